@@ -10,7 +10,13 @@ import org.deeplearning4j.nn.conf.layers.ConvolutionLayer;
 import org.deeplearning4j.nn.conf.layers.SubsamplingLayer;
 import org.deeplearning4j.nn.weights.WeightInit;
 
-/** Convolutions of 3x3 pixels, each followed by 2x2 pooling, and then dense layers. */
+/**
+ * A CNN: blocks of a 3x3 convolution without padding, ReLU and 2x2 max pooling, followed by dense
+ * layers with ReLU. Its input is (batch, channel, height, width).
+ *
+ * @param filters the output channels of each convolution
+ * @param units the size of each dense layer
+ */
 record CnnArchitecture(List<Integer> filters, List<Integer> units) implements NetworkArchitecture {
   @Override
   public InputFormat inputFormat() {

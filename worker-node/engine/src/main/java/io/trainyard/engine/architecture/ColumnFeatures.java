@@ -7,22 +7,22 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Fits features of the form {@code tanh(weight * x + bias)} to the columns of a table. The first
- * feature of a column is its value, scaled by median and interquartile range and clipped smoothly.
- * The others are soft steps between its quantiles, from which a network builds thresholds as trees
- * do. Features that a column has no use for are 0.
+ * Fits the numerical embedding of a table: several features {@code tanh(weight * x + bias)} for
+ * each column. The first feature of a column is its value, scaled by median and interquartile range
+ * and clipped smoothly. The others are soft steps between its quantiles, from which a network
+ * builds thresholds as trees do. Features that a column does not need are 0.
  */
 final class ColumnFeatures {
-  /** The first feature levels off at so many interquartile ranges from the median. */
+  /** The first feature saturates at this many interquartile ranges from the median. */
   static final double CLIP = 3;
 
-  /** The share of the values at each end that steps ignore. */
+  /** The steps ignore this fraction of the values at each end. */
   private static final double TAIL = 0.02;
 
-  /** A step does nine tenths of its rise between its two quantiles. */
+  /** With this sharpness, 90 % of a step's rise lies between its two quantiles. */
   private static final double SHARPNESS = 3;
 
-  /** So the network starts as a smooth function, and uses steps where they help. */
+  /** Steps start with a small scale, so the network starts smooth and uses them where they help. */
   private static final float SCALE_OF_STEP = 0.05f;
 
   /** A smaller spread counts as none; its reciprocal times a far value could overflow. */
@@ -39,8 +39,9 @@ final class ColumnFeatures {
   }
 
   /**
-   * The parameters of three layers with a weight and a bias for each feature: the features, the
-   * {@link ColumnRelevance}, and the scales, whose biases are left out.
+   * Returns five blocks with one float for each feature: the weights and biases of the tanh layer,
+   * the weights and zero biases of the {@link ColumnRelevance} layer, and the weights of the
+   * trainable scales.
    */
   static float[] parameters(Batch sample, Target target, int columns, int featuresPerColumn) {
     ColumnFeatures fitted = new ColumnFeatures(columns, featuresPerColumn);

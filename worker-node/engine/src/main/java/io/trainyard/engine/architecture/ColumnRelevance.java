@@ -9,18 +9,18 @@ import java.util.stream.IntStream;
 
 /**
  * Estimates how much each column says about the label, so that a network with few rows does not
- * learn the noise of useless ones. It boosts the means of each column's bins: what strong columns
- * explain is taken away, and weaker ones show. Not thread-safe.
+ * overfit to useless columns. It runs a few passes of boosting with the means of each column's
+ * bins: once the effect of strong columns is subtracted, weaker ones show. Not thread-safe.
  */
 final class ColumnRelevance {
   private static final int BINS = 8;
   private static final int PASSES = 3;
   private static final double SHRINKAGE = 0.5;
 
-  /** More classes share their outputs, which bounds the time. */
+  /** With more classes, several share one output, which bounds the time. */
   private static final int MAX_OUTPUTS = 16;
 
-  /** Not 0, because a column may matter only together with another one. */
+  /** No weight is 0, because a column may matter only together with another one. */
   private static final double MIN_WEIGHT = 0.1;
 
   private final int items;
@@ -34,7 +34,8 @@ final class ColumnRelevance {
     float[] targets = new float[items * target.outputSize()];
     target.encodeTargets(sample, targets);
     for (int i = 0; i < targets.length; i++) {
-      residuals[i / target.outputSize() * outputs + i % target.outputSize() % outputs] += targets[i];
+      residuals[i / target.outputSize() * outputs + i % target.outputSize() % outputs] +=
+          targets[i];
     }
     subtractMeans(new byte[items], 1);
   }
@@ -57,7 +58,10 @@ final class ColumnRelevance {
     return Arrays.stream(weights).map(weight -> weight / size).toArray();
   }
 
-  /** The bin of each value. Equal values go by their middle rank, which sets rare ones apart. */
+  /**
+   * Returns the quantile bin of each value. Equal values use their middle rank, which gives rare
+   * values a bin of their own.
+   */
   static byte[] bins(float[] values, float[] sorted) {
     byte[] bins = new byte[values.length];
     for (int i = 0; i < bins.length; i++) {
@@ -81,7 +85,7 @@ final class ColumnRelevance {
     return low;
   }
 
-  /** The most that each column explains, alone or after others. */
+  /** Returns the largest gain of each column, alone or after other columns are subtracted. */
   private double[] gains(List<byte[]> bins) {
     double[] gains = bins.stream().mapToDouble(this::gain).toArray();
     for (int pass = 0; pass < PASSES; pass++) {
@@ -98,7 +102,10 @@ final class ColumnRelevance {
     return gains;
   }
 
-  /** The squares that the bins' means explain, beyond two deviations above what chance does. */
+  /**
+   * Returns the sum of squares that the bins' means explain, minus what noise would explain (its
+   * mean plus two standard deviations).
+   */
   private double gain(byte[] bins) {
     int[] counts = new int[BINS];
     double[] means = means(bins, counts);
@@ -125,7 +132,9 @@ final class ColumnRelevance {
     }
   }
 
-  /** The mean residuals of each bin. Also counts the items of each. */
+  /**
+   * Returns the mean residuals as (bin, output), and writes the size of each bin into the counts.
+   */
   private double[] means(byte[] bins, int[] counts) {
     double[] means = new double[BINS * outputs];
     for (int item = 0; item < items; item++) {

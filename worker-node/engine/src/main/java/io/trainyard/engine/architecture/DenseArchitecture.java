@@ -5,7 +5,10 @@ import io.trainyard.simd.SimdNetworkBuilder;
 
 /** The architecture of an MLP, whose layers can also be built without DL4J. */
 public interface DenseArchitecture extends NetworkArchitecture {
-  /** Adds the layers of {@link #addTo}, without dropout. {@code HeapModelTest} compares both. */
+  /**
+   * Adds the layers of {@link #addTo} to the fast path, without dropout. {@code HeapModelTest}
+   * checks that both give the same outputs.
+   */
   void addForPrediction(SimdNetworkBuilder layers, ItemShape item);
 
   @Override

@@ -8,19 +8,21 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * Draws the filters with which the first convolution over recordings starts. Plain random filters
- * show little but the level of a smooth recording. So most of these have the mean 0, and each is
- * scaled until its outputs for the training items have the mean 0 and the deviation 1.
+ * Initialises the first convolution over recordings from the data. Plain random filters respond
+ * mostly to the level of a smooth recording, so most of these filters have the mean 0. Each is then
+ * scaled so that its outputs on the training items have the mean 0 and the standard deviation 1.
  */
 record FilterInitializer(ItemShape item, int kernelSize, Random random) {
   private static final int PATCHES = 1000;
 
-  /** One filter in so many keeps its mean, and so sees the level. */
+  /** One in this many filters keeps its mean, and so responds to the level. */
   private static final int LEVEL_FILTER_INTERVAL = 4;
 
   private static final double MIN_DEVIATION = 1e-3;
 
-  /** The biases, then the weights by place in the kernel, channel and filter. */
+  /**
+   * Returns the biases, followed by the weights with the shape (kernel position, channel, filter).
+   */
   float[] parameters(Batch sample, int filters) {
     int[] starts =
         IntStream.generate(

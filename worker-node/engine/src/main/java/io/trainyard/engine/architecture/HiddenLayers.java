@@ -11,7 +11,7 @@ import org.deeplearning4j.nn.weights.WeightInit;
 import org.nd4j.linalg.learning.config.IUpdater;
 import org.nd4j.linalg.learning.regularization.Regularization;
 
-/** Adds layers to a network, with the chosen dropout and weight decay. */
+/** Adds layers to a DL4J configuration, with the run's dropout and weight decay. */
 public final class HiddenLayers {
   private final NeuralNetConfiguration.ListBuilder layers;
   private final double dropout;
@@ -19,9 +19,7 @@ public final class HiddenLayers {
   private final DoubleFunction<IUpdater> updaters;
   private boolean hasEarlierUnits;
 
-  /**
-   * @param updaters gives the optimizer for a multiple of the learning rate
-   */
+  /** The updaters give DL4J's optimizer for a factor of the learning rate. */
   public HiddenLayers(
       NeuralNetConfiguration.ListBuilder layers,
       double dropout,
@@ -42,7 +40,7 @@ public final class HiddenLayers {
     layers.inputPreProcessor(layers.getLayerwise().size(), reshaping).layer(layer);
   }
 
-  /** Lets the weights and the biases of a layer learn at multiples of the learning rate. */
+  /** Multiplies the learning rate of a layer's weights and biases. A factor of 0 freezes them. */
   <B extends BaseLayer.Builder<B>> B withRateFactors(
       B layer, double weightRateFactor, double biasRateFactor) {
     return layer
@@ -57,8 +55,8 @@ public final class HiddenLayers {
   }
 
   /**
-   * Adds the weight decay, and switches off units of the layer with units before this one. DL4J
-   * drops inputs of a layer, and takes the share that it keeps.
+   * Adds the weight decay, and dropout on the layer's input unless it is the first dense or
+   * recurrent layer. DL4J takes the probability of keeping an input, not of dropping it.
    */
   <B extends BaseLayer.Builder<B>> B withDecayAndDropout(B layer) {
     boolean drops = hasEarlierUnits && dropout > 0;

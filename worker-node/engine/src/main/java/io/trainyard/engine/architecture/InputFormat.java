@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The shape in which a network takes an item, and the order of its numbers. */
+/** The shape in which a network takes one item, without the batch dimension. */
 public enum InputFormat {
-  /** [numbers], in the order of the item. */
+  /** The shape (feature), in the order of the stored item. */
   FLAT,
-  /** [channels, rows, columns] of a picture. */
+  /** The shape (channel, height, width) of a picture. */
   CHANNELS_FIRST,
-  /** [numbers in a row, rows]: the network reads the item row by row. */
+  /** The shape (feature, time step), in which each row of the item is one time step. */
   ROWS_AS_STEPS,
-  /** [channels, steps] of a recording, in the order of the item. */
+  /** The shape (channel, time step) of a recording, in the order of the stored item. */
   CHANNELS_BY_STEPS;
 
-  /** Why an item cannot have this format; empty if it can. */
+  /** Returns why an item cannot have this format, or empty if it can. */
   Optional<ShapeObstacle> obstacle(ItemShape item) {
     return switch (this) {
       case FLAT, CHANNELS_BY_STEPS -> Optional.empty();
@@ -48,7 +48,7 @@ public enum InputFormat {
     };
   }
 
-  /** For each input of the network, the index of the item's number that it takes. */
+  /** Returns, for each input of the network, the index of its value in the stored item. */
   public int[] order(ItemShape item) {
     int columns = this == FLAT || this == CHANNELS_BY_STEPS ? 1 : shape(item).get(0);
     int rows = item.size() / columns;

@@ -7,7 +7,12 @@ import org.deeplearning4j.nn.conf.layers.recurrent.LastTimeStep;
 import org.deeplearning4j.nn.weights.WeightInit;
 import org.nd4j.linalg.activations.Activation;
 
-/** Recurrent layers. */
+/**
+ * Stacked LSTM layers that read an item row by row. The input is (batch, feature, time step), and
+ * the output layer takes the last hidden state.
+ *
+ * @param units the hidden size of each layer
+ */
 record LstmArchitecture(List<Integer> units) implements NetworkArchitecture {
   @Override
   public InputFormat inputFormat() {
@@ -19,7 +24,7 @@ record LstmArchitecture(List<Integer> units) implements NetworkArchitecture {
     return parameterCount(inputFormat().shape(item).get(0), units, outputSize);
   }
 
-  /** The parameters of recurrent layers and an output layer, for steps of so many numbers. */
+  /** Counts the parameters of the LSTM layers, with four gates each, and of the output layer. */
   static long parameterCount(long inputSize, List<Integer> units, int outputSize) {
     long sum = 0;
     long inputs = inputSize;
@@ -35,7 +40,7 @@ record LstmArchitecture(List<Integer> units) implements NetworkArchitecture {
     return parameterCount(item, outputSize) * inputFormat().shape(item).get(1);
   }
 
-  /** Each layer gives the next one its units of all steps; the last one only those at the end. */
+  /** Each layer passes on its hidden states of all time steps, and the last layer only its last. */
   @Override
   public void addTo(HiddenLayers layers, ItemShape item) {
     for (int i = 0; i < units.size(); i++) {

@@ -5,7 +5,11 @@ import io.trainyard.simd.SimdNetworkBuilder;
 import java.util.List;
 import org.deeplearning4j.nn.weights.WeightInit;
 
-/** Dense layers. */
+/**
+ * A multilayer perceptron: dense layers with ReLU on a (batch, feature) input.
+ *
+ * @param units the size of each hidden layer
+ */
 record MlpArchitecture(List<Integer> units) implements DenseArchitecture {
 
   @Override
@@ -13,7 +17,7 @@ record MlpArchitecture(List<Integer> units) implements DenseArchitecture {
     return parameterCount(item.size(), units, outputSize);
   }
 
-  /** The parameters of dense layers and an output layer after this number of inputs. */
+  /** Counts the weights and biases of the dense layers and of the output layer. */
   static long parameterCount(long inputSize, List<Integer> units, int outputSize) {
     long sum = 0;
     long layerInputSize = inputSize;
@@ -25,8 +29,8 @@ record MlpArchitecture(List<Integer> units) implements DenseArchitecture {
   }
 
   /**
-   * For tables, the first layer starts with Xavier weights: RELU's grow as the number of inputs
-   * falls, and with a few columns the network would fit noise between the rows.
+   * For tables, the first layer has Xavier initialisation. He initialisation (DL4J's RELU) gives
+   * large weights to few inputs, and the network would then fit noise between the rows.
    */
   @Override
   public void addTo(HiddenLayers layers, ItemShape item) {

@@ -13,7 +13,9 @@ import java.util.Optional;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 import org.nd4j.linalg.learning.config.Adam;
 
-/** The layers between input and output. Each model type has a record, with the layers' sizes. */
+/**
+ * The hidden layers of a network. Each model type implements it as a record of the layers' sizes.
+ */
 public interface NetworkArchitecture {
   static NetworkArchitecture of(ModelType model, Hyperparameters hyperparameters) {
     return switch (model) {
@@ -29,7 +31,8 @@ public interface NetworkArchitecture {
   }
 
   /**
-   * The same for recordings, of which an MLP receives the embedding; empty if it cannot learn them.
+   * Returns the architecture for recordings, or empty if the model type cannot take them. An MLP
+   * receives their embedding.
    */
   static Optional<NetworkArchitecture> forRecordings(
       ModelType model, Hyperparameters hyperparameters) {
@@ -46,49 +49,49 @@ public interface NetworkArchitecture {
 
   InputFormat inputFormat();
 
-  /** Why the network cannot take items of this shape; empty if it can. */
+  /** Returns why the network cannot take items of this shape, or empty if it can. */
   default Optional<ShapeObstacle> obstacle(ItemShape item) {
     return inputFormat().obstacle(item);
   }
 
-  /** The number of trainable parameters, with those of the output layer. */
+  /** Counts the parameters, including those of the output layer. */
   long parameterCount(ItemShape item, int outputSize);
 
-  /** How often the forward pass of one item multiplies by a parameter, roughly. */
+  /** Estimates the multiply-adds of the forward pass for one item. */
   default long multiplyAdds(ItemShape item, int outputSize) {
     return parameterCount(item, outputSize);
   }
 
   void addTo(HiddenLayers layers, ItemShape item);
 
-  /** Completes the target's layer, which follows the others. */
+  /** Configures the target's output layer, which follows the hidden layers. */
   default OutputLayer.Builder outputLayer(HiddenLayers layers, OutputLayer.Builder targetLayer) {
     return layers.withDecayAndDropout(targetLayer);
   }
 
-  /** Whether it starts with layers that are fitted to the training items before the first step. */
+  /** Returns whether the first layers are initialised from the training items. */
   default boolean initsFromData() {
     return false;
   }
 
-  /** The parameters of these layers, for a sample of the training items. */
+  /** Computes the parameters of those first layers from a sample of the training items. */
   default float[] initialParameters(Batch sample, ItemShape item, Target target, long seed) {
     return new float[0];
   }
 
-  /** The share of an item's label that is spread evenly over all classes while it is learned. */
+  /** Returns the fraction of a one-hot target that training spreads evenly over all classes. */
   default float labelSmoothing() {
     return 0;
   }
 
-  /** The share of its mean square that Adam keeps in each step. */
+  /** Returns the decay of Adam's second moment. */
   default double adamBeta2() {
     return Adam.DEFAULT_ADAM_BETA2_VAR_DECAY;
   }
 
   /**
-   * For how many iterations several workers learn before they average their parameters. Balances
-   * the time that this takes against accuracy; see docs/decisions/0011-helpers.md.
+   * Returns how many iterations workers train before they average their parameters. It balances the
+   * time of the exchange against accuracy; see docs/decisions/0011-helpers.md.
    */
   default int iterationsPerRound() {
     return 20;

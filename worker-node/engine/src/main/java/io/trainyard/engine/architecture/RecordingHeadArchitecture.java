@@ -10,17 +10,20 @@ import org.deeplearning4j.nn.weights.WeightInit;
 import org.nd4j.linalg.activations.Activation;
 
 /**
- * The MLP behind the random convolutions of recordings: a fixed layer that standardises each
- * feature and clips it smoothly, and dense layers. Stored models depend on these layers.
+ * The MLP that follows the random convolutions of recordings: a frozen layer that standardises each
+ * feature and clips it with tanh, and dense layers. Stored models depend on these layers.
  */
 record RecordingHeadArchitecture(List<Integer> units) implements NetworkArchitecture {
-  /** A feature levels off at so many deviations from its mean. */
+  /** A feature saturates at this many standard deviations from its mean. */
   private static final double CLIP = 3;
 
-  /** A feature that varies less shows only rounding, and is left out. */
+  /** A feature that varies less has only rounding noise, and is set to 0. */
   private static final double MIN_DEVIATION = 1e-4;
 
-  /** Few items change few directions of the first weights; in all others, they stay as noise. */
+  /**
+   * The first weights start small: few items train only a few of their directions, and the initial
+   * values in all others remain as noise.
+   */
   private static final double FIRST_LAYER_INIT_SCALE = 0.15;
 
   @Override
@@ -49,8 +52,8 @@ record RecordingHeadArchitecture(List<Integer> units) implements NetworkArchitec
   }
 
   /**
-   * With far more features than items, any labels can be separated. Answers that have to reach
-   * finite targets let every item count, as in a ridge regression.
+   * With far more features than items, any labels can be separated. Smoothed targets keep the
+   * logits finite, so that every item keeps its influence, as in a ridge regression.
    */
   @Override
   public float labelSmoothing() {

@@ -11,20 +11,21 @@ import org.deeplearning4j.nn.conf.layers.GlobalPoolingLayer;
 import org.deeplearning4j.nn.conf.layers.PoolingType;
 
 /**
- * The LSTM for recordings: two strided convolutions shorten them to a few dozen steps, and the
- * recurrent layers' units are pooled over time. Stored models depend on the sizes of these layers.
+ * The LSTM for recordings, whose input is (batch, channel, time step). Two strided convolutions
+ * shorten a recording to a few dozen steps, LSTM layers read these, and their hidden states are
+ * max-pooled over time. Stored models depend on the sizes of these layers.
  */
 record RecordingLstmArchitecture(List<Integer> units) implements NetworkArchitecture {
   private static final int FIRST_FILTERS = 32;
   private static final int SECOND_FILTERS = 64;
   private static final int MIN_KERNEL_SIZE = 9;
 
-  /** The recurrent layers see about so many steps, unless the recordings are shorter. */
+  /** The LSTM sees about this many time steps, unless the recordings are shorter. */
   private static final double TARGET_STEPS = 32;
 
-  /** A convolution without padding, for an input of this size. */
+  /** A 1D convolution without padding, for an input of (inChannels, steps). */
   private record Convolution(int inChannels, int steps, int filters, int stride) {
-    /** Neighbouring outputs share half of their input. */
+    /** The kernel is wide enough that neighbouring outputs share half of their input. */
     int kernelSize() {
       return Math.min(steps / 3, Math.max(MIN_KERNEL_SIZE, 2 * stride + 1));
     }

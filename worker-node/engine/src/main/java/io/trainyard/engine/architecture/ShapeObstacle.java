@@ -4,13 +4,13 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 
 /**
- * Why a network cannot take items of a shape.
+ * The reason why a network cannot take items of a shape.
  *
- * @param sentence for users
- * @param coded the same for other languages
+ * @param sentence the reason in English
+ * @param coded the reason as a code, which can be worded in other languages
  */
 public record ShapeObstacle(String sentence, CodedReason coded) {
-  /** With the sentence that the catalogue has for the code. */
+  /** Creates an obstacle with the catalogue's sentence for the code. */
   public static ShapeObstacle of(CodedReason coded, Object... details) {
     return new ShapeObstacle(coded.sentence(details), coded);
   }

@@ -17,10 +17,11 @@ import org.deeplearning4j.nn.weights.WeightInit;
 import org.nd4j.linalg.activations.Activation;
 
 /**
- * The MLP for tables, after RealMLP (Holzmüller et al., 2024;
- * docs/decisions/0023-tabular-recipe.md): fixed {@link ColumnFeatures} with fixed weights for their
- * relevance, a scale for each of them that learns fast, and dense layers whose rates suit their
- * number of inputs. Stored models depend on the sizes and activations of these layers.
+ * The MLP for tables, after RealMLP (Holzmüller et al., 2024; see
+ * docs/decisions/0023-tabular-recipe.md). It has frozen {@link ColumnFeatures}, frozen {@link
+ * ColumnRelevance} weights, a trainable scale for each feature, and dense layers with SELU whose
+ * learning rates depend on their fan-in. Stored models depend on the sizes and activations of these
+ * layers.
  */
 public record TabularArchitecture(List<Integer> units) implements DenseArchitecture {
   private static final int MAX_FEATURES_PER_COLUMN = 8;
@@ -28,11 +29,12 @@ public record TabularArchitecture(List<Integer> units) implements DenseArchitect
   /** Wider tables get fewer features for each column, and at least one. */
   private static final int MAX_FEATURES = 512;
 
-  /** A dense layer with so many inputs learns at the run's rate. */
+  /** A dense layer's learning rate is the run's times {@code sqrt(REFERENCE_FAN_IN / fanIn)}. */
   private static final double REFERENCE_FAN_IN = 256;
 
   /**
-   * Faster scales drop all columns but the few that happen to separate the rows of a small table.
+   * At a higher rate, the scales would drop all columns but the few that happen to separate the
+   * rows of a small table.
    */
   private static final double SCALE_RATE_FACTOR = 8;
 
@@ -47,7 +49,7 @@ public record TabularArchitecture(List<Integer> units) implements DenseArchitect
   @Override
   public void addTo(HiddenLayers layers, ItemShape item) {
     addFeatures(layers, item);
-    // A column's features count as one input, whose size is that before the clipping.
+    // All features of a column count as one input, and dividing by CLIP has shrunk its variance.
     double fanIn = item.size() / (ColumnFeatures.CLIP * ColumnFeatures.CLIP);
     for (int size : units) {
       layers.add(

@@ -1,4 +1,6 @@
-/** What distinguishes the networks of the model types, one class for each. */
+/**
+ * The layers of each model type: MLP, CNN and LSTM, and their variants for tables and recordings.
+ */
 @NullMarked
 package io.trainyard.engine.architecture;
 

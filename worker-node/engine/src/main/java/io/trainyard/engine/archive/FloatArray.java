@@ -7,19 +7,20 @@ import org.bytedeco.javacpp.FloatPointer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fixed number of floats. If they are many, they are outside the Java heap, which has no room for
- * copies of a large network. Thread-safe as long as nobody changes or releases them.
+ * A flat array of floats, such as all parameters of a network. A large array is outside the Java
+ * heap, which has no room for copies of a large network. Thread-safe as long as nobody changes or
+ * releases it.
  */
 public final class FloatArray {
-  /** 24 MB. */
+  /** Arrays of up to 24 MB are allocated in the heap. */
   static final int MAX_FLOATS_IN_HEAP = 6_000_000;
 
-  /** So many values are copied at a time; they fit into the processor's cache. */
+  /** The number of floats that are copied at a time, chosen to fit into the processor's cache. */
   public static final int BLOCK = 4096;
 
   private final FloatBuffer values;
 
-  /** Where the values are if they are not in the heap. */
+  /** The native memory of the values; null if they are in the heap. */
   private final @Nullable FloatPointer memory;
 
   private FloatArray(FloatBuffer values, @Nullable FloatPointer memory) {
@@ -32,7 +33,7 @@ public final class FloatArray {
     return length <= MAX_FLOATS_IN_HEAP ? of(new float[length]) : outsideHeap(length);
   }
 
-  /** The same for one of many arrays, which would fill the heap together. */
+  /** Creates a native array of any size, for callers whose many arrays would fill the heap. */
   public static FloatArray outsideHeap(int length) {
     return at(new FloatPointer((long) length), length);
   }
@@ -43,12 +44,12 @@ public final class FloatArray {
     return zeros;
   }
 
-  /** The given values, which are not copied. */
+  /** Wraps the values without copying them. */
   public static FloatArray of(float[] values) {
     return new FloatArray(FloatBuffer.wrap(values), null);
   }
 
-  /** The values at a place in native memory, which must stay valid. They are not copied. */
+  /** Wraps native memory, which must stay valid, without copying it. */
   public static FloatArray at(FloatPointer memory, int length) {
     memory.capacity(length);
     return new FloatArray(memory.asBuffer(), memory);
@@ -58,7 +59,9 @@ public final class FloatArray {
     return values.capacity();
   }
 
-  /** The live values; use only absolute positions, and not after {@link #release}. */
+  /**
+   * Returns a view of the values. Use only absolute positions, and never after {@link #release}.
+   */
   public FloatBuffer buffer() {
     return values;
   }
@@ -69,7 +72,7 @@ public final class FloatArray {
     return copy;
   }
 
-  /** A copy of the values of several arrays, one after the other. */
+  /** Concatenates the arrays into a new one. */
   public static FloatArray joined(List<FloatArray> parts) {
     FloatArray all =
         allocate(parts.stream().mapToInt(FloatArray::length).reduce(0, Math::addExact));
@@ -81,7 +84,7 @@ public final class FloatArray {
     return all;
   }
 
-  /** A copy of some values, in the heap. */
+  /** Copies a range into a new array in the heap. */
   public FloatArray slice(int from, int length) {
     float[] slice = new float[length];
     get(from, slice, length);
@@ -103,7 +106,7 @@ public final class FloatArray {
     }
   }
 
-  /** Copies values from a position on to the start of an array. */
+  /** Copies {@code length} values, starting at {@code from}, to the start of a Java array. */
   public void get(int from, float[] into, int length) {
     try {
       requireMemory();
@@ -113,7 +116,9 @@ public final class FloatArray {
     }
   }
 
-  /** The opposite of {@link #get}. */
+  /**
+   * Copies the first {@code length} values of a Java array into this one, starting at {@code to}.
+   */
   public void put(int to, float[] from, int length) {
     try {
       requireMemory();
@@ -131,7 +136,7 @@ public final class FloatArray {
     }
   }
 
-  /** The Euclidean length. */
+  /** Returns the L2 norm. */
   public double norm() {
     float[] block = new float[BLOCK];
     double squares = 0;
@@ -145,7 +150,7 @@ public final class FloatArray {
     return Math.sqrt(squares);
   }
 
-  /** The Euclidean distance to an array of the same length. */
+  /** Returns the Euclidean distance to an array of the same length. */
   public double distanceTo(FloatArray other) {
     float[] own = new float[BLOCK];
     float[] theirs = new float[BLOCK];
@@ -161,7 +166,6 @@ public final class FloatArray {
     return Math.sqrt(squares);
   }
 
-  /** Whether no value is NaN or infinite. */
   public boolean isFinite() {
     float[] block = new float[BLOCK];
     for (int first = 0; first < length(); first += BLOCK) {
@@ -175,7 +179,7 @@ public final class FloatArray {
     return true;
   }
 
-  /** The values in the heap; copied only if they are not there already. */
+  /** Returns the backing array if the values are in the heap, and otherwise a copy. */
   public float[] toArray() {
     if (values.hasArray()) {
       return values.array();

@@ -2,7 +2,9 @@ package io.trainyard.engine.archive;
 
 import java.io.IOException;
 
-/** An archive has invalid content. Callers replace this exception by one for their type of file. */
+/**
+ * Signals invalid content in a zip entry. Callers wrap it in the exception for their type of file.
+ */
 public final class InvalidArchiveException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -46,7 +46,7 @@ public final class Nd4jArrayCodec {
     out.flush();
   }
 
-  /** The number of bytes that {@link #write} produces for a number of values. */
+  /** Returns the number of bytes that {@link #write} produces for this many values. */
   public static long encodedLength(long values) {
     long head = 2L + MODE.length() + 8 + 2 + "LONG".length() + 8L * SHAPE_LENGTH;
     return head + 2 + MODE.length() + 8 + 2 + "FLOAT".length() + values * Float.BYTES;
@@ -71,13 +71,13 @@ public final class Nd4jArrayCodec {
     }
   }
 
-  /** Like {@link #read}, but into an array that exists. After an error its values are undefined. */
+  /** Reads like {@link #read} into an existing array, whose values are undefined after an error. */
   public static void readInto(FloatArray values, String entry, InputStream from)
       throws IOException {
     read(entry, from, values.length(), values::put);
   }
 
-  /** Validates an array like {@link #read}, but holds only a few numbers in memory. */
+  /** Validates an array like {@link #read}, but holds only one block of it in memory. */
   public static void check(String entry, InputStream from, int expected) throws IOException {
     read(entry, from, expected, (first, values, length) -> {});
   }
@@ -130,7 +130,7 @@ public final class Nd4jArrayCodec {
 
   private static void expect(
       String entry, String what, DataInputStream in, long length, String type) throws IOException {
-    in.readUTF(); // ND4J's allocation mode varies
+    in.readUTF(); // This skips ND4J's allocation mode, which varies.
     long actual = in.readLong();
     String actualType = in.readUTF();
     if (actual != length || !actualType.equals(type)) {
@@ -143,7 +143,6 @@ public final class Nd4jArrayCodec {
     return new long[] {RANK, 1, length, 1, 1, FLOAT_FLAGS, 1, 'c'};
   }
 
-  /** Throws if a number is NaN or infinite. */
   public static void checkFinite(String entry, FloatArray values) throws InvalidArchiveException {
     if (!values.isFinite()) {
       throw notFinite(entry);

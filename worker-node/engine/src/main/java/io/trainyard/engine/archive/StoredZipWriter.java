@@ -21,7 +21,9 @@ public final class StoredZipWriter {
     this.zip = new ZipOutputStream(to);
   }
 
-  /** Writes the content of an entry. Called twice; must write the same bytes both times. */
+  /**
+   * Writes the content of an entry. It is called twice, and must write the same bytes both times.
+   */
   @FunctionalInterface
   public interface Content {
     void writeTo(OutputStream out) throws IOException;

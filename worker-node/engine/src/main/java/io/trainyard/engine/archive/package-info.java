@@ -1,4 +1,6 @@
-/** Shared by model files and checkpoints: uncompressed zip entries and the arrays in them. */
+/**
+ * The parts that model files and checkpoints share: float arrays, their encoding, and zip entries.
+ */
 @NullMarked
 package io.trainyard.engine.archive;
 

@@ -18,11 +18,18 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * The file format of a checkpoint: a zip with four to six entries in a fixed order, stored without
- * compression: the header as JSON, the parameters, the updater state (both as in a model file), the
- * parameters after the best epoch if they are to become the model, the held-out answers of folds,
- * and the SHA-256 of the others. With folds, an array has one fold after the other. The same
- * checkpoint always gives the same bytes. Thread-safe; does not need the maths library.
+ * Writes and reads checkpoint files. The same checkpoint always gives the same bytes. This class is
+ * thread-safe, and needs the native libraries only to build a network. A file is an uncompressed
+ * zip with these entries, in this order:
+ *
+ * <ol>
+ *   <li>the {@link CheckpointHeader} as JSON;
+ *   <li>the parameters, encoded as in a model file; with folds, one fold after the other;
+ *   <li>the optimizer's state;
+ *   <li>the best epoch's parameters, if they are to become the model;
+ *   <li>the out-of-fold predictions, if there are folds;
+ *   <li>the SHA-256 of the other entries.
+ * </ol>
  */
 public final class CheckpointFile {
   static final String HEADER = "checkpoint.json";
@@ -37,8 +44,8 @@ public final class CheckpointFile {
   /**
    * Writes the file without closing the stream.
    *
-   * @throws InvalidCheckpointException if a number is NaN or infinite, because no training can
-   *     resume from it and this one is about to be reported as diverged; nothing has been written
+   * @throws InvalidCheckpointException if a value is NaN or infinite, in which case nothing is
+   *     written; the training is then about to be reported as diverged
    */
   public static void write(TrainingCheckpoint checkpoint, OutputStream to) throws IOException {
     NetworkState network = checkpoint.state().network();
@@ -73,7 +80,7 @@ public final class CheckpointFile {
   }
 
   /**
-   * Validates a file like {@link #read(InputStream, long)}, but holds only a few numbers in memory.
+   * Validates a file like {@link #read(InputStream, long)}, but only streams the arrays.
    *
    * @return the provenance that the file states
    */
@@ -82,8 +89,8 @@ public final class CheckpointFile {
   }
 
   /**
-   * Like {@link #read(InputStream, long)}, but reads only what predictions need. It does not reach
-   * the file's SHA-256, so the caller must have verified the bytes.
+   * Reads only what predictions need. It does not reach the file's SHA-256, so the caller must have
+   * verified the bytes.
    */
   public static TrainedModel readForPrediction(InputStream from, long size) throws IOException {
     return CheckpointReader.read(from, size, CheckpointReader::readForPrediction);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON entry of a checkpoint file: everything except the arrays. */
+/** The JSON entry of a checkpoint file, which has everything except the arrays. */
 record CheckpointHeader(
     int format,
     String runId,
@@ -17,10 +17,12 @@ record CheckpointHeader(
     ModelProvenance provenance,
     TrainingProgress progress,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<FoldProgress> folds) {
-  /** Increase the newest format when older versions would misread new files. */
+  /**
+   * The format without best parameters. Add a new one if older versions would misread new files.
+   */
   static final int FORMAT = 1;
 
-  /** The same with the parameters after the best epoch. */
+  /** The format that also has the best epoch's parameters. */
   static final int WITH_BEST = 2;
 
   CheckpointHeader {
@@ -30,7 +32,6 @@ record CheckpointHeader(
     folds = folds == null ? null : List.copyOf(folds);
   }
 
-  /** Whether this version can read the file. */
   boolean isKnownFormat() {
     return format == FORMAT || format == WITH_BEST;
   }
@@ -39,7 +40,7 @@ record CheckpointHeader(
     return format == WITH_BEST;
   }
 
-  /** How many numbers the held-out answers of all folds have. */
+  /** Returns the number of floats in the out-of-fold predictions of all folds. */
   long predictionFloats() {
     return folds == null ? 0 : folds.stream().mapToLong(FoldProgress::answers).sum();
   }

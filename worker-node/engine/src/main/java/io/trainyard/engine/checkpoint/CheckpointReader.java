@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads one untrusted checkpoint file from start to end. */
 final class CheckpointReader {
-  /** With 1,000 classes the confusion matrix has a million numbers. */
+  /** The header can be large: with 1,000 classes, the confusion matrix has a million cells. */
   private static final int MAX_HEADER_BYTES = 16 << 20;
 
   private static final int HASH_LENGTH = 64;
@@ -159,7 +159,7 @@ final class CheckpointReader {
     return (int) floats;
   }
 
-  /** Of all networks together. */
+  /** Returns the number of parameters of all networks and adapters together. */
   private static int parameterCount(CheckpointHeader header) {
     try {
       return Math.toIntExact(header.provenance().totalParameterCount());

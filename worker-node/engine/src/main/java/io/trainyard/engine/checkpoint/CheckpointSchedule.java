@@ -5,8 +5,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Decides when to take a checkpoint: at the end of each epoch, and when the last one is too old.
- * Checkpoints never take more than their share of the time, and never overlap. Thread-safe: the
- * learning thread asks and starts, and the storing thread finishes.
+ * Checkpoints take a bounded fraction of the time, and never overlap. Thread-safe: the training's
+ * thread starts a checkpoint, and the thread that stores it finishes it.
  */
 public final class CheckpointSchedule {
   private final Intervals intervals;
@@ -16,10 +16,10 @@ public final class CheckpointSchedule {
   private boolean inProgress;
 
   /**
-   * How often to take checkpoints.
+   * The limits for the time between two checkpoints.
    *
-   * @param maxInterval maximum time between the starts of two checkpoints within an epoch
-   * @param costFactor minimum time between two starts, as a multiple of the last checkpoint's
+   * @param maxInterval the time after which a checkpoint is due within an epoch
+   * @param costFactor the least time between two starts, as a multiple of the last checkpoint's
    *     duration: with 20, checkpoints take at most 5 % of the time
    */
   public record Intervals(Duration maxInterval, int costFactor) {
@@ -43,21 +43,22 @@ public final class CheckpointSchedule {
   }
 
   /**
-   * Whether to take a checkpoint now. Cheap enough to call after every iteration.
+   * Returns whether to take a checkpoint now. It is cheap enough to call after every iteration.
    *
-   * @param epochEnded whether an epoch has just ended; an end that was skipped is not made up for
+   * @param epochEnded whether an epoch has just ended; if its checkpoint is skipped, it is not
+   *     taken later
    */
   public synchronized boolean isDue(boolean epochEnded) {
     if (inProgress) {
       return false;
     }
     long since = ticker.getAsLong() - startedNanos;
-    // Divide, because multiplying a very long duration would overflow.
+    // This divides, because multiplying a very long duration would overflow.
     boolean affordable = since / intervals.costFactor() >= costNanos;
     return affordable && (epochEnded || since >= intervals.maxInterval().toNanos());
   }
 
-  /** Takes a cost for granted until the first checkpoint has ended. */
+  /** Sets an estimate of a checkpoint's cost, which holds until the first one has been measured. */
   public synchronized void assumeCost(Duration cost) {
     costNanos = cost.toNanos();
   }

@@ -4,7 +4,9 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import org.jspecify.annotations.Nullable;
 
-/** A checkpoint is invalid or belongs to another training; nothing of it has been used. */
+/**
+ * Signals that a checkpoint is invalid or belongs to another training. None of it has been used.
+ */
 public final class InvalidCheckpointException extends TrainyardException {
   private static final long serialVersionUID = 1L;
 

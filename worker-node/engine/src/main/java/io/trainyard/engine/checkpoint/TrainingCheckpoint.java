@@ -7,12 +7,11 @@ import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.train.TrainingSnapshot;
 
 /**
- * A copy of a run's training state with its provenance. Thread-safe as long as nobody changes the
- * arrays, which are not copied.
+ * A checkpoint in memory: the state of a training, and the run and model that it belongs to.
+ * Thread-safe as long as nobody changes the arrays, which are not copied.
  *
- * @param attempt the attempt of the run that took it, from 1
- * @param provenance of the model at this point: hyperparameters with all steering, epochs done,
- *     iterations
+ * @param attempt the attempt of the run that took it, counted from 1
+ * @param provenance the model's description at this point, with all steering and the current counts
  */
 public record TrainingCheckpoint(
     String runId, int attempt, ModelProvenance provenance, TrainingSnapshot state) {

@@ -1,4 +1,6 @@
-/** Checkpoints: copies of a training's state, their file format, and when to take one. */
+/**
+ * Checkpoints, from which a training resumes: their content, their file format, and their timing.
+ */
 @NullMarked
 package io.trainyard.engine.checkpoint;
 

@@ -4,7 +4,11 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.engine.targets.Target;
 import org.jspecify.annotations.Nullable;
 
-/** The loss of one batch. Several threads may add different items. */
+/**
+ * Computes the loss of a batch and its gradient with respect to the logits, between the forward and
+ * the backward pass. The {@link Target} has the loss function. Several threads may call {@link
+ * #backward} for different items.
+ */
 final class BatchLoss {
   private final Target target;
   private final Batch batch;
@@ -20,7 +24,7 @@ final class BatchLoss {
     this.losses = new double[batch.items()];
   }
 
-  /** Turns the sums of the last layer for an item into their gradient, in place. */
+  /** Records an item's loss, and overwrites its logits with the gradient of that loss. */
   void backward(int item, float[] logits) {
     float weight = classWeights == null ? 1 : classWeights[batch.classOf(item)];
     target.activate(logits, 0);

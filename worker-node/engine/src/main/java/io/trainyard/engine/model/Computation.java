@@ -6,27 +6,33 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
 import org.jspecify.annotations.Nullable;
 
-/** Computes with the parameters and the optimizer's state of a DL4J network. Not thread-safe. */
+/**
+ * The backend that computes a {@link Network}: {@link SimdComputation} is the usual fast path,
+ * {@link Dl4jComputation} the slow fallback, and {@link LoraComputation} fine-tunes an encoder. Not
+ * thread-safe.
+ */
 sealed interface Computation permits SimdComputation, Dl4jComputation, LoraComputation {
-  /** Restores DL4J's order of the numbers, which holds until the next step. */
+  /**
+   * Returns the parameters and the optimizer's state in DL4J's order, which the next step may undo.
+   */
   ParameterStore parameterStore();
 
-  /** Returns the answers, item by item. */
+  /** Runs the forward pass with the last layer's activation. The result is (batch, output). */
   float[] predict(Batch batch);
 
-  /** Changes the parameters by one step, and counts the iteration. */
+  /** Runs forward pass, loss, backward pass and optimizer update, and counts the iteration. */
   StepResult trainStep(Batch batch, StepSettings settings);
 
-  /** Frees native memory of its own at once. */
+  /** Frees the native memory that the backend has allocated itself. */
   default void release() {}
 
   /**
-   * What may differ from step to step.
+   * The values that may change from step to step.
    *
-   * @param classWeights how much an item of each class counts; null if all count the same
-   * @param seed of dropout and importance sampling
-   * @param parts see {@link Network#trainStep(Batch, double)}
-   * @param weight multiplies the mean gradient of the batch
+   * @param classWeights the weight of each class in the loss; null if all count the same
+   * @param seed the seed of dropout and importance sampling
+   * @param shardCount see {@link Network#trainStep(Batch, double)}
+   * @param gradientScale the factor of the batch's mean gradient
    */
   @SuppressWarnings("ArrayRecordComponent")
   record StepSettings(
@@ -37,13 +43,13 @@ sealed interface Computation permits SimdComputation, Dl4jComputation, LoraCompu
       double gradientScale) {}
 
   /**
-   * How good the network was on a batch before it learned it.
+   * The mean loss and the score of a batch, from the forward pass before the update.
    *
    * @param score null if it was not measured for this batch
    */
   record StepResult(double loss, @Nullable Score score) {}
 
-  /** Whether the gradient of a step may come from an importance sample of its batch. */
+  /** Returns whether a step may estimate its gradient from an importance sample of the batch. */
   static boolean allowsImportanceSampling(Hyperparameters settings, NetworkLayout layout) {
     return !settings.get(HyperparameterCatalog.GRADIENT, layout.model()).equals("exact");
   }

@@ -13,11 +13,12 @@ import org.jspecify.annotations.Nullable;
 import org.nd4j.linalg.factory.Nd4j;
 
 /**
- * DL4J's own layers: the reference for tests, and the fallback where {@link SimdComputation} cannot
- * run. Several times slower, and its Adam does not know that a batch is only a part.
+ * Computes with DL4J's own layers. It is the reference for tests, and the fallback where {@link
+ * SimdComputation} cannot run. It is several times slower, and its Adam does not correct for a
+ * batch that is only a shard.
  */
 final class Dl4jComputation implements Computation {
-  /** DL4J does not return its answers from a step, so a score takes another pass. */
+  /** DL4J returns no outputs from a step. A score takes another forward pass, so it is rare. */
   private static final int SCORE_INTERVAL = 10;
 
   private final MultiLayerNetwork network;
@@ -38,7 +39,7 @@ final class Dl4jComputation implements Computation {
     network.setListeners(new GradientScaler());
   }
 
-  /** DL4J calls it between the backward pass and the optimizer. */
+  /** Scales the gradient between DL4J's backward pass and its optimizer. */
   private final class GradientScaler extends BaseTrainingListener {
     @Override
     public void onGradientCalculation(Model model) {
@@ -75,7 +76,7 @@ final class Dl4jComputation implements Computation {
     gradientScale = settings.gradientScale();
     boolean scored = network.getIterationCount() % SCORE_INTERVAL == 0;
     Score score = scored ? target.score(batch, predict(batch)) : null;
-    // DL4J's loss includes this penalty for large weights; no other loss that users see does.
+    // DL4J's loss includes the weight decay's penalty, which no loss that users see does.
     double penalty = network.calcRegularizationScore(true);
     Nd4j.getRandom().setSeed(settings.seed());
     network.fit(arrays.features(batch), arrays.targets(batch));

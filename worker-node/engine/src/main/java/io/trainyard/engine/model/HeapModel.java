@@ -23,15 +23,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small MLP that only predicts, with the same bits as a {@link TrainedModel}. It needs neither
- * DL4J nor a native library, which take seconds to load and keep memory for each thread.
- * Thread-safe.
+ * A small MLP for inference only, whose parameters are in the Java heap. It gives the same bits as
+ * a {@link TrainedModel}, but needs neither DL4J nor the native libraries, which take seconds to
+ * load and keep memory for each thread. Thread-safe.
  */
 public final class HeapModel implements PredictingModel {
-  /** 12 MB. */
+  /** The parameters of all networks take at most 12 MB. */
   private static final long MAX_PARAMETERS = 3_000_000;
 
-  /** From so many on, the networks of the folds answer side by side. */
+  /** From this batch size on, the networks of the folds run in parallel. */
   private static final int MIN_ITEMS_FOR_THREADS = 16;
 
   private final ModelProvenance provenance;
@@ -44,10 +44,10 @@ public final class HeapModel implements PredictingModel {
 
   private final Queue<Request> waiting = new ConcurrentLinkedQueue<>();
 
-  /** Their buffers grow with the batches, and can be made again. */
+  /** The networks' buffers grow with the batch size, so the garbage collector may drop them. */
   private SoftReference<List<SimdNetwork>> networks = new SoftReference<>(null);
 
-  /** An item that was asked about alone. The model's lock guards its answer. */
+  /** A request for a single item. The model's lock guards its output. */
   private static final class Request {
     private final float[] item;
     private float @Nullable [] output;
@@ -108,7 +108,10 @@ public final class HeapModel implements PredictingModel {
     return new float[][] {predictWithWaiting(own)};
   }
 
-  /** The weights take most of the time, so the items of all waiting threads cost as much as one. */
+  /**
+   * Predicts the items of all waiting threads as one batch. Reading the weights takes most of the
+   * time, so the batch costs about as much as one item.
+   */
   private synchronized float[] predictWithWaiting(Request own) {
     if (own.output == null) {
       List<Request> group = new ArrayList<>(List.of(own));

@@ -4,7 +4,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import org.jspecify.annotations.Nullable;
 
-/** A file is not a valid model file; none of its content has been used. */
+/** Signals that a file is not a valid model file. None of its content has been used. */
 public final class InvalidModelException extends TrainyardException {
   private static final long serialVersionUID = 1L;
 

@@ -11,16 +11,16 @@ import io.trainyard.engine.tags.MultiLabelExport;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what the kinds of a model's data and label bring to its exports. */
+/** Chooses the parts of an export that depend on a model's kind of data and kind of label. */
 public final class ModelExports {
   private ModelExports() {}
 
-  /** The preparation is given, because the files of old models do not have it. */
+  /** The preparation is a parameter, because the files of old models do not contain it. */
   public static KindExport kind(ModelProvenance model, @Nullable Preparation preparation) {
     return ModelKinds.of(preparation).export(new ItemShape(model.itemShape()), model.embedding());
   }
 
-  /** The one place where exports tell the kinds of label apart. */
+  /** This is the only place where exports distinguish the kinds of label. */
   public static LabelExport label(ModelProvenance model, @Nullable Double threshold) {
     return switch (LabelKind.of(model.preparation())) {
       case CLASSES -> new ClassificationExport(model.labels(), threshold);

@@ -18,10 +18,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file format of a trained model: a zip that plain DL4J can open, with the provenance, the
- * class names, a README, trees and the assessment. Of several networks, DL4J opens the first; the
- * others have only their parameters, and none has an updater state. Entries are stored without
- * compression. The same model always gives the same bytes. Thread-safe.
+ * Writes and reads model files. A model file is an uncompressed zip that plain DL4J can open, with
+ * further entries for the provenance, the class names, a README, trees and the assessment. If the
+ * model has several networks, DL4J opens the first, and no optimizer state is stored. The same
+ * model always gives the same bytes. Thread-safe.
  */
 public final class ModelFile {
   static final String CONFIGURATION = "configuration.json";
@@ -55,7 +55,7 @@ public final class ModelFile {
       }
       zip.finish();
     } finally {
-      // The state ends with the network.
+      // The arrays are native memory, which is freed once the network is unreachable.
       Reference.reachabilityFence(model);
     }
   }
@@ -89,7 +89,7 @@ public final class ModelFile {
     }
   }
 
-  /** The entry with the parameters of a network, counted from 0. */
+  /** Returns the name of the entry with a network's parameters. Networks count from 0. */
   static String coefficients(int network) {
     return network == 0 ? COEFFICIENTS : "coefficients-" + (network + 1) + ".bin";
   }
@@ -99,9 +99,9 @@ public final class ModelFile {
   }
 
   /**
-   * Reads an untrusted file, without the state that learning needs. It deserializes no Java objects
-   * and loads no class that the file names: it builds a new network from the validated provenance
-   * and copies only arrays of the expected length with finite numbers.
+   * Reads an untrusted file, without the optimizer's state. It deserializes no Java objects and
+   * loads no class that the file names: it builds a new network from the validated provenance, and
+   * copies only arrays that have the expected length and finite values.
    *
    * @throws InvalidModelException if it is not a valid model file
    */
@@ -109,7 +109,7 @@ public final class ModelFile {
     return ModelFileReader.read(file, ModelFileReader::forPrediction);
   }
 
-  /** Reads the state of a network, counted from 0, with the same care, but builds no network. */
+  /** Reads and validates the state of one network, counted from 0, without building the network. */
   public static NetworkState readState(Path file, int network) throws IOException {
     return ModelFileReader.read(file, zip -> ModelFileReader.state(zip, network));
   }
@@ -119,7 +119,7 @@ public final class ModelFile {
     return ModelFileReader.read(file, ModelFileReader::provenance);
   }
 
-  /** Null unless the model is fine-tuned. */
+  /** Reads the LoRA adapters, or returns null if the model is not fine-tuned. */
   public static @Nullable LoraAdapters readAdapters(Path file) throws IOException {
     return ModelFileReader.read(
             file,
@@ -134,8 +134,7 @@ public final class ModelFile {
   }
 
   /**
-   * Validates a file like {@link #readForPrediction}, but builds no network and holds only a few
-   * numbers in memory.
+   * Validates a file like {@link #readForPrediction}, but builds no network and streams the arrays.
    *
    * @return the provenance that the file states
    */
@@ -145,13 +144,13 @@ public final class ModelFile {
 
   /**
    * Reads the provenance and the parameters like {@link #readForPrediction}, but builds no network.
-   * The parameters stay in a temporary file that is deleted already, and take no space in the heap.
+   * The parameters are mapped from a deleted temporary file, so they take no space in the heap.
    */
   public static ModelParameters readParameters(Path file) throws IOException {
     return ModelFileReader.read(file, ModelFileReader::parameters);
   }
 
-  /** Like {@link #readForPrediction}, but a small MLP becomes a {@link HeapModel}. */
+  /** Reads like {@link #readForPrediction}, but returns a small MLP as a {@link HeapModel}. */
   public static PredictingModel readToServe(Path file) throws IOException {
     return ModelFileReader.read(file, ModelFileReader::toServe);
   }

@@ -36,12 +36,14 @@ final class ModelFileEntries {
 
   private ModelFileEntries() {}
 
-  /** The entries with the parameters of each network. */
+  /** Returns the names of the entries with the parameters of each network. */
   static List<String> coefficients(ModelProvenance provenance) {
     return ALL_COEFFICIENTS.subList(0, provenance.networkCount());
   }
 
-  /** The same, followed by that of the adapters if there are any. */
+  /**
+   * Returns the {@link #coefficients}, followed by the adapters' entry if the model has adapters.
+   */
   static List<String> arrays(ModelProvenance provenance) {
     return Stream.concat(
             coefficients(provenance).stream(),
@@ -58,7 +60,7 @@ final class ModelFileEntries {
     REQUIRED.forEach(name -> require(zip, name));
   }
 
-  /** The file has the parameters of exactly the networks that its provenance states. */
+  /** Checks that the file has the entries of exactly the networks that its provenance states. */
   static void checkNetworks(ZipFile zip, ModelProvenance provenance) {
     arrays(provenance).forEach(name -> require(zip, name));
     if (provenance.adapterParameterCount() == 0 && zip.getEntry(ModelFile.ADAPTERS) != null) {

@@ -119,10 +119,10 @@ final class ModelFileReader {
     return detector.orElse(null);
   }
 
-  /** The values are the last bytes of the entry. */
+  /** Maps an entry's parameters from a temporary file. They are the last bytes of the entry. */
   private static ByteBuffer mapped(ZipFile zip, String entry, int parameters) throws IOException {
     Path copy = Files.createTempFile("trainyard-parameters", ".bin");
-    // Windows deletes a mapped file in no other way.
+    // DELETE_ON_CLOSE is the only way to delete a mapped file on Windows.
     try (FileChannel channel =
             FileChannel.open(
                 copy,
@@ -151,7 +151,7 @@ final class ModelFileReader {
 
   /** Turns every exception about the file's content into an {@link InvalidModelException}. */
   static <T> T read(Path file, Reading<T> reading) throws IOException {
-    // Checked first, because ZipFile reads the whole directory into memory.
+    // This check comes first, because ZipFile reads the whole directory into memory.
     if (ZipDirectorySize.of(file).orElse(0) > MAX_DIRECTORY_BYTES) {
       throw new InvalidModelException("has many more entries than a model");
     }
@@ -209,7 +209,7 @@ final class ModelFileReader {
     }
   }
 
-  /** Reads what learning changes, without a network, which would take as much memory again. */
+  /** Reads a network's state without building the network, which would double the memory. */
   static NetworkState state(ZipFile zip, int network) throws IOException {
     ModelProvenance provenance = provenance(zip);
     checkClasses(configuration(zip), layout(provenance), provenance);
@@ -259,8 +259,8 @@ final class ModelFileReader {
   }
 
   /**
-   * The network is never built from the file's configuration, but a configuration that names other
-   * classes is rejected.
+   * Rejects a DL4J configuration that names unexpected Java classes. Trainyard itself never builds
+   * a network from the file's configuration, but plain DL4J does.
    */
   private static void checkClasses(
       JsonNode configuration, NetworkLayout layout, ModelProvenance provenance) throws IOException {

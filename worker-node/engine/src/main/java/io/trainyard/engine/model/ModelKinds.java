@@ -15,16 +15,16 @@ import io.trainyard.engine.sound.SoundKind;
 import io.trainyard.engine.table.TableKind;
 import org.jspecify.annotations.Nullable;
 
-/** The engine's one list of the kinds of data. */
+/** Maps each kind of data to its {@link ModelKind}. This is the engine's only list of the kinds. */
 public final class ModelKinds implements Preparation.Cases<ModelKind> {
   private ModelKinds() {}
 
-  /** The kind of a model. Without a preparation, it takes pictures or plain items. */
+  /** Returns the kind of a model. A model without a preparation takes pictures or plain items. */
   public static ModelKind of(@Nullable Preparation preparation) {
     return preparation == null ? new PictureKind(null) : preparation.match(new ModelKinds());
   }
 
-  /** The kind of a dataset, which is also known for an old table without a preparation. */
+  /** Returns the kind of a dataset, and also recognises an old table without a preparation. */
   public static ModelKind ofDataset(DatasetManifest manifest) {
     return manifest.preparation() == null
             && DatasetManifest.TABULAR_CLASSIFICATION.equals(manifest.kind())

@@ -9,13 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A trained model without a network that could compute, for exports to other formats.
+ * The stored values of a trained model, for exports to other formats. It cannot predict.
  *
  * @param networks the parameters of each network in DL4J's flat order, as little-endian floats
- * @param trees one for each network
- * @param familiarity null if the model has no test for unfamiliar items
- * @param threshold see {@link Threshold}; null if the more probable class wins
- * @param sums those of the verdict; null if it has none
+ * @param trees the trees beside each network
+ * @param familiarity the novelty detector; null if the model has none
+ * @param threshold the decision {@link Threshold}; null if the more probable class wins
+ * @param sums the verdict's accuracy for sums of predictions; null if it was not measured
  */
 public record ModelParameters(
     ModelProvenance provenance,
@@ -34,7 +34,7 @@ public record ModelParameters(
     this(provenance, networks, trees, familiarity, threshold, null);
   }
 
-  /** Only a model of two classes takes it. */
+  /** Sets the decision threshold of a binary classifier. Other models ignore it. */
   public ModelParameters withThreshold(@Nullable Double stored) {
     return new ModelParameters(
         provenance, networks, trees, familiarity, provenance.classes() == 2 ? stored : null, sums);

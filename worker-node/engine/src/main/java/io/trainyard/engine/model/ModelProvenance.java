@@ -25,22 +25,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records how a model was trained; stored in its file. Together with the arrays it is enough to
- * build the network again. It contains no time, so the same training always gives the same file.
+ * The description of a model and of its training, which model files and checkpoints store as JSON.
+ * With the parameters, it is enough to build the network again. It contains no time, so the same
+ * training always gives the same file.
  *
- * @param datasetId the dataset that the model learned from
+ * @param datasetId the dataset on which the model was trained
  * @param synthetic whether Trainyard generated the dataset
- * @param itemShape shape of the model's items
- * @param labels the class names, one per class
- * @param epochs epochs learned
- * @param iterations batches learned
+ * @param labels the name of each class
+ * @param epochs the number of epochs trained
+ * @param iterations the number of batches trained on
  * @param preparation how an item is made from a row or a picture; null for MNIST and in older
- *     files. The examples of a table are replaced with invented ones
- * @param margin for a number: nine in ten answers for new items are at most so far from their
- *     targets; null for classes, and before the first validation
- * @param networks how many networks of the same layout answer with their mean; null for one
- * @param temperature calibrates probabilities: each is raised to the power of 1 / temperature, and
- *     divided by the sum of these; null if they stay as they are
+ *     files. The example values of a table are replaced with invented ones
+ * @param margin the distance from their targets within which 90 % of a regression's predictions
+ *     lie; null for classification, and before the first validation
+ * @param networks the number of networks whose outputs are averaged; null for one
+ * @param temperature the temperature that calibrates the probabilities: each is raised to the power
+ *     of 1 / temperature, and then they are normalised; null if they are not calibrated
  * @param tags the calibration and threshold of each tag; null for other labels, and in checkpoints
  * @param shift see {@link Calibration#shift}
  */
@@ -62,18 +62,18 @@ public record ModelProvenance(
     @Nullable Double temperature,
     @Nullable List<PlattScaling> tags,
     @Nullable Double shift) {
-  /** More networks than any run trains. */
+  /** This limit for files is above the number of folds that any run can have. */
   public static final int MAX_NETWORKS = 32;
 
   public ModelProvenance {
-    // Untrusted JSON may omit them.
+    // Untrusted JSON may omit these fields.
     Objects.requireNonNull(model, "model");
     Objects.requireNonNull(datasetId, "datasetId");
     Objects.requireNonNull(hyperparameters, "hyperparameters");
     Objects.requireNonNull(versions, "versions");
     itemShape = List.copyOf(itemShape);
     labels = List.copyOf(labels);
-    // Here, so that it also holds for the files and checkpoints of earlier versions.
+    // Real values are removed here, so that files of earlier versions lose them, too.
     preparation = ModelKinds.of(preparation).withoutRealItems().orElse(preparation);
     if (margin != null && !(margin >= 0 && Double.isFinite(margin))) {
       throw new IllegalArgumentException("a margin of " + margin);
@@ -97,7 +97,7 @@ public record ModelProvenance(
     }
   }
 
-  /** For one network that has not learned yet, so that nothing is counted or calibrated. */
+  /** Describes one untrained network, without counts or calibration. */
   public static ModelProvenance untrained(
       ModelType model,
       String datasetId,
@@ -125,13 +125,12 @@ public record ModelProvenance(
         /* shift= */ null);
   }
 
-  /** The same provenance with new hyperparameters and counts. */
   public ModelProvenance withProgress(Hyperparameters effective, int epochs, int iterations) {
     return with(effective, epochs, iterations, preparation, networks, calibration());
   }
 
   /**
-   * Returns the network's input layout.
+   * Returns the layout of the model's networks.
    *
    * @throws UnsupportedShapeException if no network can have this shape
    * @throws TrainyardException if this version does not know one of the hyperparameters
@@ -170,12 +169,12 @@ public record ModelProvenance(
     return networks == null ? 1 : networks;
   }
 
-  /** The parameters of all networks and adapters together. */
+  /** Returns the number of parameters of all networks and adapters together. */
   public long totalParameterCount() {
     return layout().parameterCount() * networkCount() + adapterParameterCount();
   }
 
-  /** 0 unless the encoder is fine-tuned. */
+  /** Returns the number of LoRA parameters, which is 0 unless the encoder is fine-tuned. */
   public int adapterParameterCount() {
     return tunedEncoder()
         .map(encoder -> Parameter.sizeOf(LoraAdapters.parametersOf(encoder)))
@@ -186,7 +185,7 @@ public record ModelProvenance(
     return Encoder.of(hyperparameters).filter(encoder -> hyperparameters.fineTunes());
   }
 
-  /** Turns the mean answer of the networks into that of the model. */
+  /** Calibrates the mean output of the networks for one item. */
   public float[] calibrated(float[] output) {
     return calibration().apply(output);
   }
@@ -217,18 +216,20 @@ public record ModelProvenance(
         calibration.shift());
   }
 
-  /** The target of a model that predicts a number; cheaper than its {@link #layout}. */
+  /** Returns the target of a regression model, without the cost of building its {@link #layout}. */
   public RegressionTarget regressionTarget() {
     return RegressionTarget.of(
         ((OneNumber) label()).scale(), hyperparameters.get(HyperparameterCatalog.ANSWER, model));
   }
 
-  /** The margin for the range of a predicted number. */
+  /**
+   * Returns the margin of a regression's prediction interval, or a default if none was measured.
+   */
   public double rangeMargin() {
     return margin == null ? RegressionTarget.BASELINE_MARGIN : margin;
   }
 
-  /** The step in front of the network; empty if the network takes the items as they are. */
+  /** Returns the embedding in front of the network, or empty if the network takes raw items. */
   public Optional<Embedding> embedding() {
     return kind().embedding(model, hyperparameters, new ItemShape(itemShape));
   }
@@ -241,7 +242,7 @@ public record ModelProvenance(
     return ModelKinds.of(preparation);
   }
 
-  /** How many numbers the optimizer keeps between two steps. */
+  /** Returns the number of floats in the optimizer's state for one network. */
   public int optimizerStateSize() {
     long size =
         (layout().parameterCount() + adapterParameterCount())

@@ -21,7 +21,9 @@ public final class ModelReadme {
         : ModelExports.kind(model, model.preparation()).readme().over(shared).fill("README.md");
   }
 
-  /** What the READMEs and programs for all kinds of data share, with the parts of the label. */
+  /**
+   * Returns the templates and values that READMEs and example programs of all kinds of data share.
+   */
   public static Templates templates(ModelProvenance model, @Nullable Double threshold) {
     NetworkLayout layout = model.layout();
     boolean plain =
@@ -44,7 +46,7 @@ public final class ModelReadme {
         .withOptional("temperature", model.temperature());
   }
 
-  /** The section about those entries of a model file that not every file has; may be empty. */
+  /** Returns the README's section about the optional entries of a model file; it may be empty. */
   public static String otherEntries(Set<String> entries) {
     boolean several = entries.contains(ModelFile.coefficients(1));
     boolean familiarity = entries.contains(ModelFile.FAMILIARITY);
@@ -63,7 +65,7 @@ public final class ModelReadme {
         .fill("other-files.md");
   }
 
-  /** The code that brings an item's numbers into the network's order. */
+  /** Returns the Java code that reshapes a flat item into the network's input. */
   private static String reorderCode(NetworkLayout layout) {
     ItemShape item = layout.itemShape();
     List<Integer> network = layout.networkShape();

@@ -17,8 +17,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Copies a stored model file without what it has of single items: the row that versions up to 0.2.0
- * stored as the example, and the true numbers in the assessment. Thread-safe.
+ * Copies a stored model file without values from the user's data: the example row that versions up
+ * to 0.2.0 stored, and a regression's true targets in the assessment. Thread-safe.
  */
 public final class ModelWithoutItems {
   private ModelWithoutItems() {}
@@ -26,7 +26,7 @@ public final class ModelWithoutItems {
   /**
    * Writes the copy without closing the stream. The same file always gives the same bytes.
    *
-   * @param id of the model; it becomes the comment of the zip, whose hash is another one
+   * @param id the model's id, which the copy gets as its zip comment, because its own hash differs
    * @return false, with nothing written, if the file has nothing to leave out
    */
   public static boolean write(Path file, String id, OutputStream to) throws IOException {
@@ -42,7 +42,7 @@ public final class ModelWithoutItems {
     return true;
   }
 
-  /** Returns the names of the entries that it has added. */
+  /** Copies the cleaned entries except the README, and returns their names. */
   public static Set<String> copyAllButReadme(
       Path file, ModelProvenance provenance, StoredZipWriter zip) throws IOException {
     Map<String, byte[]> replaced = new HashMap<>();
@@ -63,7 +63,7 @@ public final class ModelWithoutItems {
     }
   }
 
-  /** That of classes has only positions and class names. */
+  /** A classifier's assessment has only positions and class names, so it needs no cleaning. */
   private static Optional<Assessment> assessmentOfNumbers(Path file, ModelProvenance provenance)
       throws IOException {
     return ModelExports.label(provenance, null).assessmentRevealsItems()

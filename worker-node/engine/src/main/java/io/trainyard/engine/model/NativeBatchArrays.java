@@ -10,7 +10,7 @@ import org.nd4j.linalg.api.buffer.DataType;
 import org.nd4j.linalg.api.ndarray.INDArray;
 import org.nd4j.linalg.factory.Nd4j;
 
-/** The native arrays for batches: a reusable pair for each of the last few batch sizes. */
+/** Copies batches into ND4J's native arrays, which it reuses for the last few batch sizes. */
 final class NativeBatchArrays {
   private static final int MAX_SIZES = 4;
 

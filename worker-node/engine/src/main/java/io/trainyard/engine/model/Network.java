@@ -16,11 +16,12 @@ import org.jspecify.annotations.Nullable;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
 /**
- * A neural network that can learn and predict. Not thread-safe. With the same layout, seed and
- * batches, the parameters are the same to the bit.
+ * A neural network with its parameters and its optimizer's state. DL4J defines the layers and
+ * initialises the parameters, and a {@link Computation} runs them. With the same layout, seed and
+ * batches, the parameters are the same to the bit. Not thread-safe.
  */
 public final class Network implements TrainableNetwork {
-  /** A share of a full batch. With more items, the last batch of an epoch does no harm. */
+  /** The gradient of a batch below this fraction of the full size is scaled down. */
   private static final double TINY_BATCH_FRACTION = 1.0 / 8;
 
   private final NetworkLayout layout;
@@ -52,17 +53,17 @@ public final class Network implements TrainableNetwork {
   }
 
   /**
-   * Creates a network with random weights that depend only on the seed. As long as it only
-   * predicts, it takes a quarter of the memory.
+   * Creates a network with random weights that depend only on the seed. Until its first training
+   * step, it takes a quarter of the memory.
    *
-   * @param hyperparameters those with which the layout was made
+   * @param hyperparameters the values from which the layout was made
    */
   public static Network initialise(NetworkLayout layout, Hyperparameters hyperparameters) {
     return new Network(
         layout, hyperparameters, model -> SimdComputation.of(model, layout, hyperparameters));
   }
 
-  /** Networks that are the head of this encoder, and whose parameters include its adapters. */
+  /** Returns a factory of heads for this encoder. Their parameters include its LoRA adapters. */
   public static Factory fineTuning(TunableEncoder encoder) {
     return (layout, hyperparameters) ->
         new Network(
@@ -71,19 +72,17 @@ public final class Network implements TrainableNetwork {
             head -> Optional.of(new LoraComputation(head, layout, hyperparameters, encoder)));
   }
 
-  /** A network that computes with DL4J's own layers; tests compare against it. */
+  /** Creates a network that computes with DL4J's own layers, as a reference for tests. */
   static Network withDl4jLayers(NetworkLayout layout, Hyperparameters hyperparameters) {
     return new Network(layout, hyperparameters, model -> Optional.empty());
   }
 
-  /**
-   * False if the network computes with DL4J's own layers, which are slower and round differently.
-   */
+  /** Returns false if DL4J's own layers compute, which are slower and round differently. */
   public boolean isFast() {
     return !(computation instanceof Dl4jComputation);
   }
 
-  /** The working memory of its layers; empty for DL4J's, whose needs are unknown. */
+  /** Returns the working memory of the fast path's layers, or empty for another backend. */
   public OptionalLong heapBytes() {
     return computation instanceof SimdComputation simd
         ? OptionalLong.of(simd.heapBytes())
@@ -99,38 +98,30 @@ public final class Network implements TrainableNetwork {
     return learningRate;
   }
 
-  /**
-   * Takes effect with the next step; the optimizer's moments stay unchanged.
-   *
-   * @param learningRate of the optimizer, above 0
-   */
   @Override
   public void setLearningRate(double learningRate) {
     this.learningRate = learningRate;
   }
 
-  /** Those with which the network was created. */
+  /** Returns the hyperparameters with which the network was created, without later steering. */
   public Hyperparameters hyperparameters() {
     return hyperparameters;
   }
 
-  /**
-   * Lets some classes count more than others in the loss from now on. Files do not contain the
-   * weights.
-   *
-   * @param weights one for each class
-   */
+  /** Sets the weight of each class in the loss. Model files and checkpoints do not store them. */
   public void setClassWeights(float[] weights) {
     checkLength("classes", weights.length, layout.target().outputSize());
     classWeights = weights.clone();
   }
 
-  /** Whether {@link #initFromData} is due before the next step. */
+  /** Returns whether {@link #initFromData} must be called before the next step. */
   public boolean needsInitFromData() {
     return iteration() == 0 && layout.architecture().initsFromData();
   }
 
-  /** Fits the first layers to a sample of the training items. */
+  /**
+   * Initialises the first layers from a sample of the training items, if the architecture does so.
+   */
   public void initFromData(Batch sample) {
     if (layout.architecture().initsFromData()) {
       float[] initial =
@@ -142,7 +133,7 @@ public final class Network implements TrainableNetwork {
     }
   }
 
-  /** The score of a recent batch before the network learned it; null before the first batch. */
+  /** Returns the score of the latest scored training batch, or null before the first. */
   public @Nullable Score trainingScore() {
     return trainingScore;
   }
@@ -151,7 +142,7 @@ public final class Network implements TrainableNetwork {
     return dl4j.numParams();
   }
 
-  /** The number of batches learned so far. */
+  /** Returns the number of batches trained on so far. */
   public long iteration() {
     return dl4j.getIterationCount();
   }
@@ -163,21 +154,22 @@ public final class Network implements TrainableNetwork {
   }
 
   /**
-   * Learns from one batch, which is full if it has as many items as its capacity.
+   * Trains on one batch: forward pass, loss, backward pass and optimizer update. The batch's
+   * capacity must be the run's batch size.
    *
-   * @return its mean loss before the step, in which classes have their weights
+   * @return the mean loss before the update, with class weights
    */
   public double trainStep(Batch batch) {
     return trainStep(batch, 1);
   }
 
   /**
-   * Learns from a part of a batch, with steps as large as those for the whole batch.
+   * Trains on one worker's shard of a batch, with an update as large as that for the whole batch.
    *
-   * @param shardCount how many such parts make the whole batch
+   * @param shardCount how many shards of this size make the whole batch; it need not be whole
    */
   public double trainStep(Batch batch, double shardCount) {
-    // So that a resumed training has the same randomness, it depends only on seed and iteration.
+    // The seed depends only on the run's seed and the iteration, so a resume has the same dropout.
     long seed = NetworkConfiguration.nativeSeed(SeedMixer.mix(hyperparameters.seed(), iteration()));
     Computation.StepResult result =
         computation.trainStep(
@@ -199,21 +191,21 @@ public final class Network implements TrainableNetwork {
     return fraction < TINY_BATCH_FRACTION ? fraction : 1;
   }
 
-  /** Counts an iteration in which this network had nothing to learn. */
+  /** Counts an iteration in which this worker's shard had no items. */
   public void skipIteration() {
     dl4j.setIterationCount(dl4j.getIterationCount() + 1);
   }
 
   /**
-   * Returns the answers for a batch's items, such as the probabilities of the classes.
-   *
-   * @return the target's outputs for each item, item by item
+   * Returns the outputs for a batch, such as class probabilities, with the shape (batch, output).
    */
   public float[] predict(Batch batch) {
     return computation.predict(batch);
   }
 
-  /** Copies the parameters into the heap, in DL4J's flat order. For networks of moderate size. */
+  /**
+   * Copies the parameters into the heap in DL4J's flat order. A large network may not fit there.
+   */
   public float[] parameters() {
     return copyParameters().toArray();
   }
@@ -223,7 +215,6 @@ public final class Network implements TrainableNetwork {
     return liveParameters().copy();
   }
 
-  /** Copies everything that learning changes. Takes about a millisecond for a default network. */
   @Override
   public NetworkState copyState() {
     NetworkState now = liveState();
@@ -231,12 +222,11 @@ public final class Network implements TrainableNetwork {
         now.parameters().copy(), now.optimizerState().copy(), now.iteration(), now.epoch());
   }
 
-  /** The parameters without a copy: they are valid until the next step. */
+  /** Returns the parameters without copying them; they are valid until the next step. */
   FloatArray liveParameters() {
     return computation.parameterStore().parameters();
   }
 
-  /** The state without a copy: it is valid until the next step. */
   @Override
   public NetworkState liveState() {
     FloatArray optimizerState = computation.parameterStore().optimizerState();
@@ -245,7 +235,7 @@ public final class Network implements TrainableNetwork {
   }
 
   /**
-   * Restores a copy made by {@link #state()}; learning continues as if it had never stopped.
+   * Restores a state. If that has no optimizer state, the current one stays.
    *
    * @throws IllegalArgumentException if the state belongs to another network
    */
@@ -299,7 +289,7 @@ public final class Network implements TrainableNetwork {
     dl4j.setEpochCount(dl4j.getEpochCount() + 1);
   }
 
-  /** The configuration from which plain DL4J builds the same network. */
+  /** Returns the configuration from which plain DL4J builds the same network. */
   String dl4jConfigurationJson() {
     MultiLayerConfiguration stock =
         NetworkConfiguration.of(layout, hyperparameters.withLearningRate(learningRate));
@@ -308,7 +298,7 @@ public final class Network implements TrainableNetwork {
     return stock.toJson();
   }
 
-  /** Its arrays may be out of date: see {@link ParameterStore}. */
+  /** Returns the DL4J network, whose arrays may be out of date; see {@link ParameterStore}. */
   MultiLayerNetwork dl4j() {
     return dl4j;
   }

@@ -14,15 +14,11 @@ import org.nd4j.linalg.activations.Activation;
 import org.nd4j.linalg.api.buffer.DataType;
 import org.nd4j.linalg.learning.config.IUpdater;
 
-/** The networks as DL4J configurations, in float32. */
+/** Builds the DL4J configuration of a network from its layout. All values are float32. */
 public final class NetworkConfiguration {
   private NetworkConfiguration() {}
 
-  /**
-   * Returns the configuration of a new network.
-   *
-   * @param hyperparameters those with which the layout was made
-   */
+  /** The hyperparameters must be those from which the layout was made. */
   public static MultiLayerConfiguration of(NetworkLayout layout, Hyperparameters hyperparameters) {
     Optimizer optimizer = Optimizer.of(hyperparameters, layout.model());
     DoubleFunction<IUpdater> updaters =

@@ -24,8 +24,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes the items that a network takes, what it predicts, and the sizes of its layers. Needs no
- * native library.
+ * The shape of a network: its input, its layers and what it predicts. It needs no native library.
  */
 public record NetworkLayout(
     ModelType model, ItemShape itemShape, Target target, NetworkArchitecture architecture) {
@@ -35,18 +34,18 @@ public record NetworkLayout(
   public static final long MAX_PARAMETERS = 100_000_000;
 
   /**
-   * The largest network that can be trained, enough for pictures of 256 x 256 pixels with the
-   * default layers. Outside the heap, a worker needs 36 bytes for each parameter: 4 for the weight,
-   * 4 for its gradient, 8 for the optimizer's moments, 12 for the copy that becomes a checkpoint,
-   * and 8 for the best and the last weights. Rounds with several workers take 16 more, while the
-   * last weights are not needed. The master needs 4 to make predictions.
+   * The largest network that can be trained, which is enough for pictures of 256 x 256 pixels with
+   * the default layers. Outside the heap, a worker needs 36 bytes for each parameter: 4 for the
+   * weight, 4 for its gradient, 8 for the optimizer's state, 12 for the copy that becomes a
+   * checkpoint, and 8 for the best and the last weights. Rounds with helpers take 16 more, but do
+   * not overlap with the copy of the last weights. The master needs 4 bytes to predict.
    */
   public static final long MAX_TRAINABLE_PARAMETERS = 32_000_000;
 
   /**
-   * Returns the layout for a type of model and a shape of items.
+   * Returns the layout of a classifier.
    *
-   * @param hyperparameters of which only those count that change the layers or the loss
+   * @param hyperparameters only those that change the layers or the loss matter
    * @throws UnsupportedShapeException if the model cannot take the items; the message says why
    */
   public static NetworkLayout of(
@@ -54,7 +53,7 @@ public record NetworkLayout(
     return of(model, item, classes, null, hyperparameters);
   }
 
-  /** The same for data whose preparation may say that the label is a number or tags. */
+  /** Returns the layout for any label. The preparation says whether that is a number or tags. */
   public static NetworkLayout of(
       ModelType model,
       ItemShape item,
@@ -137,24 +136,23 @@ public record NetworkLayout(
             MAX_TRAINABLE_PARAMETERS));
   }
 
-  /** Whether the network tells classes apart from pixels, without an encoder. */
+  /** Returns whether the network classifies pictures from their pixels, without an encoder. */
   public boolean classifiesPictures() {
     return target instanceof ClassificationTarget
         && itemShape.pictureChannels() > 0
         && architecture.inputFormat() != InputFormat.CHANNELS_BY_STEPS;
   }
 
-  /** The item's shape inside the network. */
+  /** Returns the shape of one item at the network's input, see {@link InputFormat}. */
   public List<Integer> networkShape() {
     return architecture.inputFormat().shape(itemShape);
   }
 
-  /** The number of trainable parameters. */
   public long parameterCount() {
     return architecture.parameterCount(itemShape, target.outputSize());
   }
 
-  /** For each input of the network, the index of the item's number that it takes. */
+  /** Returns, for each input of the network, the index of its value in the stored item. */
   public int[] featureOrder() {
     return architecture.inputFormat().order(itemShape);
   }

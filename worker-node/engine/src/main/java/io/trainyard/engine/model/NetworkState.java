@@ -3,9 +3,9 @@ package io.trainyard.engine.model;
 import io.trainyard.engine.archive.FloatArray;
 
 /**
- * Everything that learning changes in a network. The arrays are in DL4J's flat order.
+ * Everything that training changes in a network. The arrays are in DL4J's flat order.
  *
- * @param optimizerState the optimizer's moments; empty if not kept
+ * @param optimizerState Adam's moments or SGD's momentum; empty if it was not stored
  */
 public record NetworkState(
     FloatArray parameters, FloatArray optimizerState, int iteration, int epoch) {

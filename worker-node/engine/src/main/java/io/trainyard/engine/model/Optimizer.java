@@ -13,7 +13,11 @@ import org.nd4j.linalg.learning.regularization.L2Regularization;
 import org.nd4j.linalg.learning.regularization.Regularization;
 import org.nd4j.linalg.learning.regularization.WeightDecay;
 
-/** The options of {@link HyperparameterCatalog#OPTIMIZER}. */
+/**
+ * The options of {@link HyperparameterCatalog#OPTIMIZER}: Adam, AdamW, and SGD with Nesterov
+ * momentum. This enum only configures them, for DL4J and for the fast path, where {@link
+ * OptimizerStep} describes the update.
+ */
 enum Optimizer {
   ADAM(2),
   ADAMW(2),
@@ -23,9 +27,7 @@ enum Optimizer {
 
   private final int momentCount;
 
-  /**
-   * @param momentCount how many numbers it keeps for each parameter between two steps
-   */
+  /** The count is the number of floats that the optimizer's state has for each parameter. */
   Optimizer(int momentCount) {
     this.momentCount = momentCount;
   }
@@ -40,8 +42,10 @@ enum Optimizer {
   }
 
   /**
-   * @param rateFactor of a layer's rate. Adam's steps have the size of the rate, whatever the
-   *     gradient; those of SGD grow with it, and would explode with a factor above 1
+   * Returns DL4J's form of this optimizer for one layer.
+   *
+   * @param rateFactor the factor of the layer's learning rate. SGD caps it at 1: its steps grow
+   *     with the gradient and would explode, whereas Adam's have the size of the rate
    */
   IUpdater updater(double learningRate, double rateFactor, double beta2) {
     return this == SGD
@@ -53,7 +57,7 @@ enum Optimizer {
             Adam.DEFAULT_ADAM_EPSILON);
   }
 
-  /** The same as {@link #updater} and {@link #regularization}, for the fast path. */
+  /** Returns the fast path's equivalent of {@link #updater} and {@link #regularization}. */
   OptimizerStep step(
       Computation.StepSettings settings,
       double beta2,
@@ -82,8 +86,9 @@ enum Optimizer {
   }
 
   /**
-   * What keeps weights small; biases have none. AdamW subtracts learningRate * weightDecay * weight
-   * after Adam's step, the others add weightDecay * weight to the gradient.
+   * Returns DL4J's form of the weight decay, which biases do not get. AdamW subtracts {@code
+   * learningRate * weightDecay * weight} after Adam's step; the others add {@code weightDecay *
+   * weight} to the gradient.
    */
   List<Regularization> regularization(double weightDecay) {
     if (weightDecay == 0) {

@@ -7,17 +7,19 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** Lets the small networks of folds answer at the same time; large ones fill the threads alone. */
+/**
+ * Runs the networks of several folds in parallel if they are small. A large network uses all
+ * threads by itself, so large ones run one after the other.
+ */
 public final class ParallelInference {
-  /** Of the working memory of all networks, which the heap then has to hold at once. */
+  /** The limit for the working memory of all networks, which the heap must hold at once. */
   private static final long MAX_WORKING_BYTES = 48 << 20;
 
   private ParallelInference() {}
 
   /**
-   * Returns the results in the order of the networks.
-   *
-   * @param work uses only the network with its index
+   * Returns the results in the order of the networks. The work may use only the network whose index
+   * it receives.
    */
   public static <T> List<T> map(List<Network> networks, IntFunction<T> work) {
     if (networks.size() == 1 || !areSmall(networks)) {

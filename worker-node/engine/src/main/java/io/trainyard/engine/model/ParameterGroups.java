@@ -9,17 +9,16 @@ import org.jspecify.annotations.Nullable;
 import org.nd4j.linalg.learning.config.IUpdater;
 
 /**
- * The groups in which DL4J updates a network's parameters, each at a multiple of the learning rate.
- * Asks DL4J only when the network learns, because that allocates the optimizer's state.
+ * The optimizer's parameter groups: ranges of the flat parameters, each with its own factor of the
+ * learning rate. They are read from DL4J only at the first training step, because that allocates
+ * the optimizer's state.
  */
 final class ParameterGroups {
   private final MultiLayerNetwork network;
   private final double configuredRate;
   private @Nullable List<Group> groups;
 
-  /**
-   * @param configuredRate the learning rate from which the network's configuration was made
-   */
+  /** The configured rate is the learning rate from which the network's configuration was made. */
   ParameterGroups(MultiLayerNetwork network, double configuredRate) {
     this.network = network;
     this.configuredRate = configuredRate;
@@ -32,7 +31,10 @@ final class ParameterGroups {
     return groups;
   }
 
-  /** DL4J's own method rebuilds the updater and misses the layer inside LastTimeStep. */
+  /**
+   * Sets the rate of DL4J's optimizer. DL4J's own method would rebuild the optimizer, and would
+   * miss the layer inside LastTimeStep.
+   */
   void setDl4jRate(double learningRate) {
     List<Group> known = all();
     for (int i = 0; i < known.size(); i++) {
@@ -41,7 +43,7 @@ final class ParameterGroups {
   }
 
   private Group group(UpdaterBlock block) {
-    // Without the last bits of the quotient, a network that resumes at another rate gets the same.
+    // Rounding to a float gives the same factor if the network resumes at another learning rate.
     return new Group(
         Math.toIntExact(block.getParamOffsetStart()),
         Math.toIntExact(block.getParamOffsetEnd()),

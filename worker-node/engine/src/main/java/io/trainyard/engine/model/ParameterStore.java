@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
 /**
- * The live parameters of a network and the state of its optimizer. They are in DL4J's native
- * arrays, unless a small network learns on the fast path. Its numbers move to the heap when the
+ * Holds the parameters of a network and its optimizer's state, each as one flat array. They are
+ * views of DL4J's native arrays. A small network on the fast path moves both to the heap when the
  * optimizer's state is first needed, and DL4J's arrays are out of date from then on. Not
  * thread-safe.
  */
 final class ParameterStore {
-  /** 12 MB with Adam's moments. */
+  /** With Adam's two moments, these parameters take 12 MB. */
   private static final int MAX_PARAMETERS_IN_HEAP = 1_000_000;
 
   private final MultiLayerNetwork network;
@@ -22,16 +22,16 @@ final class ParameterStore {
   private FloatArray parameters;
   private @Nullable FloatArray optimizerState;
 
-  /**
-   * @param fast false if DL4J computes with the numbers
-   */
+  /** If the network is not on the fast path, DL4J computes with its arrays, so they never move. */
   ParameterStore(MultiLayerNetwork network, boolean fast) {
     this.network = network;
     this.movesToHeap = fast && network.numParams() <= MAX_PARAMETERS_IN_HEAP;
     this.parameters = of(network.params());
   }
 
-  /** Numbers in the heap that begin with those of the network, and go beyond them. */
+  /**
+   * Creates a store in the heap that has the network's parameters, followed by room for adapters.
+   */
   ParameterStore(MultiLayerNetwork network, int parameterCount, int momentCount) {
     this.network = network;
     this.movesToHeap = false;
@@ -39,13 +39,13 @@ final class ParameterStore {
     this.optimizerState = FloatArray.zeros(parameterCount * momentCount);
   }
 
-  /** Valid until the first call of {@link #optimizerState}. */
+  /** Returns the parameters. The first call of {@link #optimizerState} may move them. */
   FloatArray parameters() {
     checkNotReleased();
     return parameters;
   }
 
-  /** The first call allocates it. */
+  /** Returns the optimizer's state, which the first call allocates. */
   FloatArray optimizerState() {
     checkNotReleased();
     if (optimizerState == null) {
@@ -58,14 +58,14 @@ final class ParameterStore {
     return optimizerState;
   }
 
-  /** The addresses are kept here, so ND4J cannot notice a use of freed memory. */
+  /** This class keeps raw addresses, so ND4J cannot notice a use of freed memory. */
   private void checkNotReleased() {
     if (network.params().wasClosed()) {
       throw new IllegalStateException("the network was released");
     }
   }
 
-  /** The numbers of a row where they are; ND4J would copy them number by number. */
+  /** Returns a view of an ND4J row vector, which ND4J itself would copy float by float. */
   static FloatArray of(INDArray row) {
     if (row.offset() != 0 || row.data().length() != row.length()) {
       throw new IllegalStateException("DL4J keeps these numbers in a part of another array");

@@ -5,22 +5,30 @@ import io.trainyard.engine.novelty.NoveltyDetector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A model in memory that answers items. */
+/** A model that is loaded for inference. */
 public sealed interface PredictingModel permits TrainedModel, HeapModel {
   ModelProvenance provenance();
 
-  /** Null for checkpoints, for models of older versions, and if there were too few items. */
+  /**
+   * Returns the novelty detector. It is null for checkpoints, for models of older versions, and if
+   * there were too few items.
+   */
   @Nullable NoveltyDetector familiarity();
 
-  /** Null unless the encoder is fine-tuned. */
+  /** Returns the LoRA adapters, or null if the encoder is not fine-tuned. */
   @Nullable LoraAdapters adapters();
 
-  /** How many items go through the network together; fewer if they are large. */
+  /** Returns how many items go through the network together, which is fewer for large items. */
   int batchSize();
 
-  /** The calibrated answer for the numbers that the network receives for each item. */
+  /**
+   * Returns the calibrated outputs of each item, such as its class probabilities.
+   *
+   * @param items the network's input for each item, in the order in which items are stored
+   * @throws IllegalArgumentException if an item has the wrong size
+   */
   float[][] predict(List<float[]> items);
 
-  /** Frees native memory at once; a model that has some cannot be used afterwards. */
+  /** Frees native memory at once. A model that had any cannot be used afterwards. */
   default void release() {}
 }

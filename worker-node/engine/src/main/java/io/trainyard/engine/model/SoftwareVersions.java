@@ -7,7 +7,6 @@ import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 public record SoftwareVersions(String trainyard, String dl4j, String java, String system) {
   private static final String DL4J = "1.0.0-M2.1";
 
-  /** The versions in this process. */
   public static SoftwareVersions current() {
     return new SoftwareVersions(
         versionOf(SoftwareVersions.class, "development"),
@@ -16,7 +15,7 @@ public record SoftwareVersions(String trainyard, String dl4j, String java, Strin
         System.getProperty("os.name") + " " + System.getProperty("os.arch"));
   }
 
-  /** Classes from a folder have no version. */
+  /** Classes that are loaded from a folder instead of a jar have no version. */
   private static String versionOf(Class<?> type, String otherwise) {
     return Objects.requireNonNullElse(type.getPackage().getImplementationVersion(), otherwise);
   }

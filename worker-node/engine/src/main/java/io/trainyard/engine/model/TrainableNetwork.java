@@ -1,21 +1,21 @@
 package io.trainyard.engine.model;
 
-/** What learning changes in a network. Tests replace it to learn without any mathematics. */
+/** The state that training changes in a {@link Network}. Simulations replace it with a fake. */
 public interface TrainableNetwork {
   double learningRate();
 
-  /** Takes effect with the next step; the optimizer's moments stay unchanged. */
+  /** Sets the rate for the next step. The optimizer's state stays unchanged. */
   void setLearningRate(double learningRate);
 
-  /** Copies everything that learning changes. */
+  /** Copies the parameters, the optimizer's state and the counters. */
   NetworkState copyState();
 
   /**
-   * The state without a copy: it is valid until the next step. Whoever writes into it must then
-   * {@link #restore} it, which costs nothing.
+   * Returns the state without copying it; it is valid until the next step. A caller that writes
+   * into it must then pass it to {@link #restore}, which copies nothing in that case.
    */
   NetworkState liveState();
 
-  /** Restores a copy; learning continues as if it had never stopped. */
+  /** Restores a state, after which training continues as if it had never stopped. */
   void restore(NetworkState state);
 }

@@ -17,8 +17,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One or several trained networks with their trees and provenance. The model's answer is the mean
- * of theirs. Not thread-safe.
+ * One or several trained networks with their trees and provenance. The model's prediction is the
+ * calibrated mean of their outputs. Its {@code with} methods share the networks and do not copy
+ * them. Not thread-safe.
  */
 public final class TrainedModel implements PredictingModel {
   private static final int MAX_BATCH_SIZE = 256;
@@ -37,10 +38,8 @@ public final class TrainedModel implements PredictingModel {
   private final @Nullable LoraAdapters adapters;
 
   /**
-   * Creates a model that owns the networks.
-   *
-   * @param networks all with the same layout
-   * @param provenance its number of networks is replaced
+   * Creates a model that owns the networks, which must all have the same layout. The provenance's
+   * number of networks is replaced.
    */
   public TrainedModel(List<Network> networks, ModelProvenance provenance) {
     this(
@@ -71,10 +70,9 @@ public final class TrainedModel implements PredictingModel {
   }
 
   /**
-   * A model that only makes predictions; the state that learning needs is not created.
+   * Loads a model for inference, without allocating an optimizer state.
    *
-   * @param parameters called for each network in turn, and then for the adapters; writes straight
-   *     into their memory
+   * @param parameters fills the memory of each network in turn, and then that of the adapters
    */
   public static TrainedModel forPrediction(ModelProvenance provenance, ParameterReader parameters)
       throws IOException {
@@ -100,7 +98,9 @@ public final class TrainedModel implements PredictingModel {
     }
   }
 
-  /** The same from one array with all parameters. */
+  /**
+   * Loads a model for inference from one array with the parameters of all networks and adapters.
+   */
   public static TrainedModel ofParameters(ModelProvenance provenance, FloatArray all)
       throws IOException {
     AtomicInteger first = new AtomicInteger();
@@ -108,7 +108,7 @@ public final class TrainedModel implements PredictingModel {
         provenance, into -> into.set(all.slice(first.getAndAdd(into.length()), into.length())));
   }
 
-  /** The error for models that would take too much memory. */
+  /** Returns the error for a model that would take too much of the master's memory. */
   public static TrainyardException tooLargeForPrediction() {
     return new TrainyardException(
         ErrorCode.MODEL_TOO_LARGE,
@@ -117,19 +117,17 @@ public final class TrainedModel implements PredictingModel {
             + " parameters; download this one to use it elsewhere.");
   }
 
-  /** Reads all parameters of a network. */
   @FunctionalInterface
   public interface ParameterReader {
     void readInto(FloatArray parameters) throws IOException;
   }
 
-  /** Frees the native memory at once; the model cannot be used afterwards. */
   @Override
   public void release() {
     networks.forEach(Network::release);
   }
 
-  /** The only network, or the first of several. */
+  /** Returns the only network, or the first of several. */
   public Network network() {
     return networks.get(0);
   }
@@ -138,17 +136,16 @@ public final class TrainedModel implements PredictingModel {
     return networks;
   }
 
-  /** One for each network. */
+  /** Returns the trees beside each network. */
   public List<BlendedTrees> trees() {
     return trees;
   }
 
-  /** The same networks, not copies, each with its trees. */
   public TrainedModel withTrees(List<BlendedTrees> added) {
     return new TrainedModel(networks, added, provenance, assessment, familiarity, adapters);
   }
 
-  /** The mean answers of some of the networks, each together with its trees; not calibrated. */
+  /** Blends each given network with its trees, and returns their uncalibrated mean outputs. */
   public float[] meanOutputsWithTrees(List<Network> some, Batch batch) {
     return mean(
         ParallelInference.map(
@@ -159,17 +156,14 @@ public final class TrainedModel implements PredictingModel {
                     .blendInto(some.get(i).predict(batch), batch)));
   }
 
-  /** The same networks, not copies, with another provenance. */
   public TrainedModel with(ModelProvenance changed) {
     return new TrainedModel(networks, trees, changed, assessment, familiarity, adapters);
   }
 
-  /** The same networks, not copies, with a test for unfamiliar items. */
   public TrainedModel with(NoveltyDetector detector) {
     return new TrainedModel(networks, trees, provenance, assessment, detector, adapters);
   }
 
-  /** The same networks, not copies, behind a fine-tuned encoder. */
   private TrainedModel with(LoraAdapters trained) {
     return new TrainedModel(networks, trees, provenance, assessment, familiarity, trained);
   }
@@ -179,7 +173,6 @@ public final class TrainedModel implements PredictingModel {
     return familiarity;
   }
 
-  /** The same networks, not copies, with what the run found out about their quality. */
   public TrainedModel withAssessment(byte[] json) {
     if (json.length > MAX_ASSESSMENT_BYTES) {
       throw new IllegalArgumentException(ModelFile.ASSESSMENT + " has " + json.length + " bytes");
@@ -196,14 +189,6 @@ public final class TrainedModel implements PredictingModel {
     return provenance;
   }
 
-  /**
-   * Predicts the classes of items, of which up to {@link #batchSize()} go through the network
-   * together.
-   *
-   * @param items the numbers that the network receives for each item, in the item's order
-   * @return for each item the probability of each class; they add up to 1
-   * @throws IllegalArgumentException if an item has another size
-   */
   @Override
   public float[][] predict(List<float[]> items) {
     return predictInBatches(
@@ -218,7 +203,9 @@ public final class TrainedModel implements PredictingModel {
   }
 
   /**
-   * @param meanOutputs gives the answers for a batch of items, one after the other
+   * Cuts the items into batches and calibrates their outputs.
+   *
+   * @param meanOutputs computes the outputs of one batch, with the shape (batch, output)
    */
   static float[][] predictInBatches(
       List<float[]> items,
@@ -259,7 +246,9 @@ public final class TrainedModel implements PredictingModel {
     return Math.min(MAX_BATCH_SIZE, Integer.highestOneBit(Math.max(1, fittingItems)));
   }
 
-  /** Like {@link Network#predict}, with the mean of the answers; one network's keep their bits. */
+  /**
+   * Returns the mean of {@link Network#predict} over the networks; for one, the bits are the same.
+   */
   public static float[] meanOutputs(List<Network> networks, Batch batch) {
     return mean(ParallelInference.map(networks, i -> networks.get(i).predict(batch)));
   }

@@ -16,9 +16,11 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** The entries of a model file that have {@link TreeEnsemble}: one for each kind and network. */
+/**
+ * Writes and reads the trees of a model file, with one entry for each kind of trees and network.
+ */
 final class TreeEntries {
-  /** Several times as much as any run grows. */
+  /** This limit for all trees of a file is several times what any run grows. */
   private static final int MAX_BYTES = 32 << 20;
 
   private TreeEntries() {}
@@ -31,7 +33,7 @@ final class TreeEntries {
     return networks.boxed().flatMap(i -> Stream.of(TreeKind.values()).map(kind -> name(kind, i)));
   }
 
-  /** Trees without weight are left out. */
+  /** Returns the trees by the name of their entry, except those whose blend weight is 0. */
   static Map<String, TreeEnsemble> of(List<BlendedTrees> added) {
     Map<String, TreeEnsemble> entries = new LinkedHashMap<>();
     for (int i = 0; i < added.size(); i++) {
@@ -48,7 +50,7 @@ final class TreeEntries {
     }
   }
 
-  /** Reads those of an untrusted file; one for each network. */
+  /** Reads the trees of each network from an untrusted file. */
   static List<BlendedTrees> read(ZipFile zip, ModelProvenance provenance) throws IOException {
     List<BlendedTrees> all = new ArrayList<>();
     int remainingBytes = MAX_BYTES;

@@ -8,7 +8,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.architecture.ShapeObstacle;
 
-/** A type of model cannot take items of this shape; the message says why. */
+/** Signals that a type of model cannot take items of a shape. The message says why. */
 public final class UnsupportedShapeException extends TrainyardException {
   private static final long serialVersionUID = 1L;
 
@@ -24,7 +24,7 @@ public final class UnsupportedShapeException extends TrainyardException {
     this.obstacle = obstacle;
   }
 
-  /** The reason for other languages. */
+  /** Returns the reason as a code, which can be worded in other languages. */
   public CodedReason codedReason() {
     return obstacle.coded();
   }

@@ -1,4 +1,6 @@
-/** Networks, trained models and their file format. */
+/**
+ * Networks with their optimizer and compute backends, trained models, and the model file format.
+ */
 @NullMarked
 package io.trainyard.engine.model;
 

@@ -6,13 +6,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a native library does not load.
+ * The reason why a native library does not load, worded for the user.
  *
  * @param reason a clause without a full stop
- * @param remedy a command that helps, if one is known
+ * @param remedy a command that helps; null if none is known
  */
 public record LoadFailure(String reason, @Nullable String remedy) {
-  /** The JVM's own words on Windows, in every language. */
+  /** The JVM uses this message on Windows, whatever the system's language. */
   private static final String DLL_MISSING = "Can't find dependent libraries";
 
   private static final LoadFailure NO_REDISTRIBUTABLE =
@@ -35,7 +35,8 @@ public record LoadFailure(String reason, @Nullable String remedy) {
   }
 
   /**
-   * Java's launcher loads the C++ runtime of its own folder, so installing a newer one is no help.
+   * Explains a failure of ONNX Runtime. Java's launcher loads the C++ runtime from its own folder,
+   * so if that one is too old, only a newer JDK helps.
    */
   public static LoadFailure ofOnnxRuntime(Throwable error, Path javaHome) {
     if (of(error).reason.contains("onnxruntime.dll")
@@ -51,7 +52,7 @@ public record LoadFailure(String reason, @Nullable String remedy) {
             "winget install EclipseAdoptium.Temurin.17.JDK");
   }
 
-  /** The reason and the remedy, without a full stop. */
+  /** Returns the reason and the remedy, without a full stop. */
   public String text() {
     return remedy == null ? reason : reason + " (to install it: " + remedy + ")";
   }

@@ -14,7 +14,7 @@ import org.bytedeco.javacpp.presets.javacpp;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The DLLs that ONNX Runtime needs, and that Windows itself lacks. Thread-safe. */
+/** Loads the Visual C++ DLLs that ONNX Runtime needs and that Windows itself lacks. Thread-safe. */
 public final class VisualCppRuntime {
   private static final Logger LOG = LoggerFactory.getLogger(VisualCppRuntime.class);
   private static final boolean WINDOWS = System.getProperty("os.name").startsWith("Windows");
@@ -22,7 +22,9 @@ public final class VisualCppRuntime {
   /** ONNX Runtime fails in its first mutex with an older msvcp140.dll. */
   private static final int OLDEST_MINOR_VERSION = 40;
 
-  /** The start of a VS_FIXEDFILEINFO of version 14, with its minor version. */
+  /**
+   * Matches the start of a DLL's VS_FIXEDFILEINFO for version 14, and captures the minor version.
+   */
   private static final Pattern VERSION =
       Pattern.compile("\\xBD\\x04\\xEF\\xFE.{4}(.)\\x00\\x0E\\x00", Pattern.DOTALL);
 
@@ -52,7 +54,9 @@ public final class VisualCppRuntime {
     }
   }
 
-  /** The version of the folder's msvcp140.dll, if it has one that is too old for ONNX Runtime. */
+  /**
+   * Returns the version of the folder's msvcp140.dll, if it has one that ONNX Runtime cannot use.
+   */
   static Optional<String> outdatedVersionIn(Path folder) {
     Path dll = folder.resolve("msvcp140.dll");
     try {

@@ -1,4 +1,6 @@
-/** What the encoders' libraries need from the system, and what to say if they do not load. */
+/**
+ * Loads the system libraries that ONNX Runtime and the tokenizers need, and explains load failures.
+ */
 @NullMarked
 package io.trainyard.engine.natives;
 

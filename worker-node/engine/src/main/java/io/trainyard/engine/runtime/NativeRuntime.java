@@ -15,13 +15,13 @@ import java.util.Properties;
 import org.nd4j.linalg.factory.Nd4j;
 
 /**
- * Loads and checks the native maths libraries of a process that trains or predicts. Thread-safe.
- * The libraries read these settings when the process starts, so whatever starts the process must
- * set them:
+ * Loads and checks the native libraries of a process that trains or predicts. Thread-safe. The
+ * libraries read these settings when the process starts, so whatever starts the process must set
+ * them:
  *
  * <ul>
- *   <li>environment variable {@code OMP_NUM_THREADS=1}: with more, the maths threads busy-wait for
- *       each other and small networks learn more slowly; more workers scale better than more
+ *   <li>environment variable {@code OMP_NUM_THREADS=1}: with more, the native threads busy-wait for
+ *       each other and small networks train more slowly; more workers scale better than more
  *       threads;
  *   <li>{@code -Dorg.bytedeco.javacpp.maxbytes=2g}: native memory for arrays, by default as much as
  *       the heap;
@@ -76,7 +76,10 @@ public final class NativeRuntime {
     return report;
   }
 
-  /** A warm-up that needs no native libraries, so a run may begin meanwhile. */
+  /**
+   * Lets the JVM compile the fast path. This needs no native libraries, so a run may start
+   * meanwhile.
+   */
   public static void warmUpLayers() {
     if (SimdAvailability.isAvailable()) {
       SimdWarmUp.run();

@@ -3,7 +3,7 @@ package io.trainyard.engine.runtime;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 
-/** ND4J's native library cannot be loaded, so this process can neither train nor predict. */
+/** Signals that ND4J's native library cannot be loaded, so this process cannot train or predict. */
 public final class NativesMissingException extends TrainyardException {
   private static final long serialVersionUID = 1L;
 

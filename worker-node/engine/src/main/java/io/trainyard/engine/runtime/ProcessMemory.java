@@ -2,11 +2,11 @@ package io.trainyard.engine.runtime;
 
 import org.bytedeco.javacpp.Pointer;
 
-/** The main memory that this process uses, with the native memory of the maths libraries. */
+/** Measures the physical memory of this process, including that of the native libraries. */
 public final class ProcessMemory {
   private ProcessMemory() {}
 
-  /** Returns 0 if the operating system does not tell. */
+  /** Returns 0 if the operating system does not report it. */
   public static long bytes() {
     return Pointer.physicalBytes();
   }

@@ -1,4 +1,4 @@
-/** The native maths libraries of the process: threads, BLAS, warm-up. */
+/** The native libraries of the process (ND4J and OpenBLAS): loading, checks and warm-up. */
 @NullMarked
 package io.trainyard.engine.runtime;
 

@@ -1,14 +1,13 @@
 package io.trainyard.engine.train;
 
 /**
- * A steering request that a training has applied. Applying it again before the same iteration has
- * the same effect.
+ * A change of a hyperparameter that a training has applied. Applying it again before the same
+ * iteration has the same effect.
  *
- * @param request the request as it was sent
- * @param value the value in effect: the requested one, except that epochs are never fewer than
- *     those begun
- * @param iteration the first iteration that uses the value, counted from 1 over all epochs; the
- *     last one plus 1 if the request came after the last iteration and before the test
+ * @param value the value in effect, which is the requested one unless that asks for fewer epochs
+ *     than have begun
+ * @param iteration the first iteration that uses the value, counted from 1; one more than the last
+ *     iteration if the request came just before the test
  */
 public record AppliedSteering(HyperparameterRequest request, double value, long iteration) {
   public AppliedSteering {
@@ -18,7 +17,7 @@ public record AppliedSteering(HyperparameterRequest request, double value, long 
     }
   }
 
-  /** A request that the journal records as applied before this iteration. */
+  /** Rebuilds a change that the journal records as applied before this iteration. */
   public static AppliedSteering recorded(HyperparameterRequest request, long iteration) {
     return new AppliedSteering(request, request.value(), iteration);
   }

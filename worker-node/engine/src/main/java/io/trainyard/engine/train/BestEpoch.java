@@ -9,10 +9,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The epoch with the best score on the validation split; the lower loss breaks a tie, and decides
- * alone for expected values.
+ * The epoch with the best validation score. The lower loss breaks a tie. For a regression with a
+ * Tweedie loss, the loss alone decides.
  *
- * @param margin nine in ten answers are at most so far from their targets; null for classes
+ * @param margin the distance from their targets within which 90 % of a regression's predictions
+ *     lie; null for classification
  */
 public record BestEpoch(
     int epoch,
@@ -30,6 +31,7 @@ public record BestEpoch(
     return new BestEpoch(epoch, result.score(), result.loss(), result.margin());
   }
 
+  /** Returns the better of the previous best epoch and the epoch that was just validated. */
   public static BestEpoch better(
       Optional<BestEpoch> previous, int epoch, EvaluationResult result, Target target) {
     return previous
@@ -38,7 +40,9 @@ public record BestEpoch(
         .orElse(of(epoch, result));
   }
 
-  /** Whether a result is a step forward, beyond a tie. */
+  /**
+   * Returns whether the result is strictly better, and so resets the patience of early stopping.
+   */
   boolean isBeatenBy(EvaluationResult result, Target target) {
     return target.deviance().isPresent()
         ? result.loss() < loss

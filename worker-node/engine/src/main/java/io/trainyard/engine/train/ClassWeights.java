@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Computes how much an item of each class counts in the loss. */
+/** Computes the class weights of the loss for imbalanced data. */
 public final class ClassWeights {
   private static final int BATCH_SIZE = 1024;
 
@@ -25,16 +25,16 @@ public final class ClassWeights {
   }
 
   /**
-   * Returns weights with which all classes that have items count the same. Their mean over the
-   * items is 1, so the learning rate keeps its meaning.
+   * Returns the weight {@code items / (classes * itemsOfClass)} for each class, or empty if the
+   * training was stopped. Classes without items are ignored. The mean weight of an item is 1, so
+   * the learning rate keeps its meaning.
    *
-   * @param stopped called after each batch of items, which may have to be loaded
-   * @return one for each class; empty if stopped
+   * @param stopped asked after each batch, because loading the labels can take long
    */
   public static Optional<float[]> balanced(SplitData training, int classes, BooleanSupplier stopped)
       throws IOException {
     long[] counts = new long[classes];
-    // Reads the labels only.
+    // A batch without features reads only the labels.
     Batch batch = new Batch(BATCH_SIZE, new int[0]);
     try (ItemStream stream = training.inOrder()) {
       while (stream.next(batch)) {

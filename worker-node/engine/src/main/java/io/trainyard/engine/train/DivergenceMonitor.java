@@ -6,8 +6,9 @@ import io.trainyard.engine.targets.EvaluationResult;
 import java.util.Optional;
 
 /**
- * Decides whether a training has diverged, and keeps the network that then remains. Each check
- * returns an outcome only if the training must end. Not thread-safe.
+ * Decides whether a training has diverged: its loss or parameters are no longer finite, or the
+ * {@link ExplosionDetector} finds that the loss has exploded. A check returns an outcome only if
+ * the training must end, and that outcome has the {@link FallbackNetwork}. Not thread-safe.
  */
 final class DivergenceMonitor implements AutoCloseable {
   private final TrainingJob job;
@@ -36,18 +37,19 @@ final class DivergenceMonitor implements AutoCloseable {
     return explosionDetector;
   }
 
-  /** Takes the loss of a batch that the tally has not counted yet. */
+  /** Checks the loss of a batch before the {@link ProgressTracker} counts it. */
   Optional<TrainingOutcome> checkLoss(double loss) {
     explosionDetector.add(loss);
     fallback.batchDone(loss);
     return Double.isFinite(loss) ? Optional.empty() : diverged(tracker.iteration() + 1, loss);
   }
 
+  /** Checks for an explosion after the {@link ProgressTracker} has counted the batch. */
   Optional<TrainingOutcome> checkCountedBatch() {
     return checkCurve(false);
   }
 
-  /** Returns whether the state is fit for a checkpoint. */
+  /** Updates the fallback, and returns whether the network is healthy enough for a checkpoint. */
   boolean roundDone() {
     fallback.roundDone(tracker.iteration());
     return explosionDetector.isCalm() || endsWithBestAnyway();
@@ -63,7 +65,7 @@ final class DivergenceMonitor implements AutoCloseable {
   }
 
   Optional<TrainingOutcome> checkValidation(EvaluationResult result) {
-    // An epoch of a tiny dataset can end within the spike of the first steps.
+    // An epoch of a tiny dataset can end within the loss spike of the first steps.
     boolean finiteLossCounts =
         tracker.iteration() > ExplosionDetector.SPIKE_ITERATIONS && !endsWithBestAnyway();
     if (finiteLossCounts ? explosionDetector.isConfirmedBy(result) : result.hasDiverged()) {
@@ -72,7 +74,7 @@ final class DivergenceMonitor implements AutoCloseable {
     double rate = tracker.hyperparameters().learningRate();
     if (tracker.epochsDone() == 0
         && explosionDetector.hasNotRecovered(tracker.epoch(), result.loss(), rate)) {
-      // The fallback may be one of the networks that only guess.
+      // No network is kept, because the fallback may itself be no better than the baseline.
       return Optional.of(
           new TrainingOutcome.Diverged(
               tracker.iteration(), lossAtEndOfCurve(), rate, Optional.empty()));
@@ -84,7 +86,10 @@ final class DivergenceMonitor implements AutoCloseable {
     return explosionDetector.isConfirmedBy(result) ? diverged(result) : Optional.empty();
   }
 
-  /** Called at the start and after each epoch, with the validation of the network if it has one. */
+  /**
+   * Offers the current network and the best epoch's as the fallback. The loop calls it at the start
+   * and after each epoch, with the current network's validation result if there is one.
+   */
   void updateFallback(Optional<EvaluationResult> result) {
     FloatArray best = earlyStopping.bestParameters();
     if (best == null || fallback.canCopyOptimizerState()) {
@@ -108,7 +113,10 @@ final class DivergenceMonitor implements AutoCloseable {
         : Optional.empty();
   }
 
-  /** Early stopping then ends a finite explosion, and the run still succeeds with a good model. */
+  /**
+   * Returns whether early stopping has a good network. It then ends a finite explosion by itself,
+   * and the run still succeeds.
+   */
   private boolean endsWithBestAnyway() {
     return earlyStopping.canStopEarly()
         && earlyStopping
@@ -128,7 +136,10 @@ final class DivergenceMonitor implements AutoCloseable {
             iteration, loss, rate, fallback.afterDivergence(tracker, iteration, loss)));
   }
 
-  /** With two decimals. The error then names the loss that the chart shows. */
+  /**
+   * Returns the loss of the curve's last point with two decimals, so that the error message names
+   * the loss that the chart shows.
+   */
   private double lossAtEndOfCurve() {
     tracker.completeCurve();
     return Math.rint(tracker.reportedLoss() * 100) / 100;

@@ -3,11 +3,11 @@ package io.trainyard.engine.train;
 import io.trainyard.contract.score.ScoreMetric;
 
 /**
- * A training ended before its last planned epoch, because the validation score no longer improved.
+ * The report that early stopping has ended a training, because the validation score no longer
+ * improved.
  *
- * @param epoch the last epoch
+ * @param epoch the last epoch that was trained
  * @param planned the number of epochs that were planned
- * @param iteration the last iteration
  * @param lastImprovement the epoch in which the score last improved
  */
 public record EarlyStopReport(

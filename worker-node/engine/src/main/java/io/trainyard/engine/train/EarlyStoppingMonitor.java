@@ -10,8 +10,9 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the best epoch of a training and, if the best network becomes the model, its
- * parameters. Decides when the training stops early. Used by the learning thread.
+ * Early stopping: ends a training when the validation score has not improved for {@code patience}
+ * epochs, unless the patience is 0. It also remembers the best epoch, and copies its parameters if
+ * they are to become the model. Not thread-safe.
  */
 public final class EarlyStoppingMonitor {
   private final long patience;
@@ -22,9 +23,9 @@ public final class EarlyStoppingMonitor {
   private @Nullable FloatArray bestParameters;
 
   /**
-   * Continues the history of the state from which the training starts.
+   * Starts with the best epoch of the job's checkpoint, if there is one.
    *
-   * @param network null if only the scores are to be remembered
+   * @param network the network whose best parameters are copied; null to remember only the scores
    */
   public EarlyStoppingMonitor(TrainingJob job, @Nullable Network network) {
     this.patience = job.hyperparameters().get(HyperparameterCatalog.PATIENCE, job.layout().model());
@@ -35,14 +36,14 @@ public final class EarlyStoppingMonitor {
     this.lastImprovement = from.map(state -> state.progress().lastImprovement()).orElse(null);
     this.bestParameters =
         keepsBest ? from.map(TrainingSnapshot::bestParameters).orElse(null) : null;
-    // A best epoch does not count if its network is not available.
+    // A best epoch without its parameters could not become the model, so it is forgotten.
     this.best =
         keepsBest && bestParameters == null
             ? Optional.empty()
             : from.flatMap(state -> state.progress().best());
   }
 
-  /** Must be called after each validation, before the network learns more. */
+  /** Must be called after each validation, before the next training step. */
   void add(int epoch, EvaluationResult result) {
     if (patience > 0
         && (lastImprovement == null
@@ -52,7 +53,7 @@ public final class EarlyStoppingMonitor {
     offer(epoch, result);
   }
 
-  /** Keeps the network if it is the best so far. Does not use up any patience. */
+  /** Remembers the network if it is the best so far, without using up any patience. */
   void offer(int epoch, EvaluationResult result) {
     BestEpoch newBest = BestEpoch.better(best, epoch, result, target);
     if (networkToCopy != null && newBest.epoch() == epoch) {
@@ -65,12 +66,12 @@ public final class EarlyStoppingMonitor {
     return patience > 0;
   }
 
-  /** Whether the training stops after this epoch, even if more are planned. */
+  /** Returns whether the training stops after this epoch, even if more are planned. */
   boolean isPatienceUsedUp(int epochsDone) {
     return lastImprovement != null && epochsDone - lastImprovement >= patience;
   }
 
-  /** The first epoch after which the training can stop early; empty without patience. */
+  /** Returns the first epoch after which the training can stop early, or empty if it never can. */
   public OptionalLong earliestStop(int epochsDone) {
     long improvement = lastImprovement == null ? epochsDone + 1 : lastImprovement;
     return patience == 0 ? OptionalLong.empty() : OptionalLong.of(improvement + patience);
@@ -80,17 +81,17 @@ public final class EarlyStoppingMonitor {
     return best;
   }
 
-  /** The epoch whose network becomes the model; empty if it is simply the last one. */
+  /** Returns the best epoch if its network becomes the model, or empty if the last network does. */
   Optional<BestEpoch> modelEpoch() {
     return bestParameters == null ? Optional.empty() : best;
   }
 
-  /** The epoch in which the score has last improved; null without patience. */
+  /** Returns the epoch in which the score last improved, or null without early stopping. */
   @Nullable Integer lastImprovement() {
     return lastImprovement;
   }
 
-  /** The parameters after the best epoch; null if the last network becomes the model. */
+  /** Returns the best epoch's parameters, or null if the last network becomes the model. */
   @Nullable FloatArray bestParameters() {
     return bestParameters;
   }

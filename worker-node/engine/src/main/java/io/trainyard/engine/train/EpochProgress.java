@@ -1,11 +1,12 @@
 package io.trainyard.engine.train;
 
 /**
- * Progress within the current epoch. The number of items is also the position in the epoch's data,
- * whose order depends only on seed and epoch.
+ * The progress within the current epoch.
  *
- * @param loss sum of the cross-entropy of each item when it was learned
- * @param seconds spent on learning, without suspensions
+ * @param items the number of items trained on, which is also the position in the epoch's data,
+ *     because their order depends only on seed and epoch
+ * @param loss the sum of the losses of these items
+ * @param seconds the time spent on training, without suspensions
  */
 public record EpochProgress(long iterations, long items, double loss, double seconds) {
   static final EpochProgress NONE = new EpochProgress(0, 0, 0, 0);

@@ -4,11 +4,11 @@ import io.trainyard.engine.targets.EvaluationResult;
 import java.util.Optional;
 
 /**
- * The result of a finished epoch; iterations count over all epochs.
+ * The result of a finished epoch.
  *
- * @param trainLoss mean over the epoch's items, each measured when the network learned from it
- * @param validation result on the validation split; empty without one
- * @param seconds spent on learning, without validation
+ * @param trainLoss the mean loss of the epoch's items, each measured in its training step
+ * @param validation the result on the validation split; empty without such a split
+ * @param seconds the time spent on training, without the validation
  */
 public record EpochReport(
     int epoch,

@@ -5,35 +5,49 @@ import io.trainyard.engine.train.folds.FoldProgress;
 import java.util.Objects;
 
 /**
- * Tells a loss that has exploded from one with a spike. An exploded loss stays finite, because that
- * of an item is clipped at about 23. It counts high batches against the others instead of averaging
- * them, because one item of a rare class with a large weight can dominate a mean. Not thread-safe.
+ * Distinguishes an exploded loss from a short spike. An exploded loss stays finite, because the
+ * cross-entropy of an item is clipped at about 23. Not thread-safe.
+ *
+ * <p>Losses are compared with the baseline, the loss of a network that only guesses. The counter
+ * {@code highBatches} rises with each batch whose loss is high, and falls with each other batch. A
+ * mean would not do, because one item of a rare class with a large weight can dominate it.
  */
 public final class ExplosionDetector {
-  /** The right answer then gets a fiftieth of the probability that guessing gives it. */
+  /**
+   * At this distance from the baseline's loss, the true class gets a fiftieth of the probability
+   * that guessing gives it.
+   */
   private static final double MAX_ABOVE_BASELINE = 4;
 
-  /** Shares of the loss of guessing. Huge steps kill all units, and the network guesses again. */
+  /** A network has converged once its mean loss was below this fraction of the baseline's. */
   private static final double CONVERGED = 0.4;
 
+  /** A network has improved once its mean loss was below this fraction of the baseline's. */
   private static final double IMPROVED = 0.8;
+
+  /**
+   * For a converged network, a loss above this fraction of the baseline's is high: huge steps kill
+   * all units, and the network guesses again.
+   */
   private static final double FORGOTTEN = 0.9;
 
   /**
-   * Single batches of a network that has only improved are often as bad as guessing. So they count
-   * as high only while high batches are already ahead by this many.
+   * Single batches of a network that has improved but not converged are often as bad as the
+   * baseline. They count as high only once {@code highBatches} has reached this value.
    */
   private static final int ONSET_BATCHES = 3;
 
-  /** Adam's first steps on large pictures make a spike of about ten iterations. */
+  /** Adam's first steps on large pictures cause a spike of about ten iterations. */
   static final int SPIKE_ITERATIONS = 10;
 
   private static final int EXPLOSION_ITERATIONS = 30;
 
-  /** After a spike, a network can guess for 80 iterations and then learn well. */
+  /** After a spike, a network can stay at the baseline for 80 iterations and then train well. */
   private static final int RECOVERY_ITERATIONS = 200;
 
-  /** With lower rates, it is as likely that the data has little to learn. */
+  /**
+   * At lower rates, a loss near the baseline's may just as well mean that the data has no signal.
+   */
   private static final double HIGH_LEARNING_RATE = 0.1;
 
   private static final double NEAR_BASELINE = 0.02;
@@ -45,9 +59,9 @@ public final class ExplosionDetector {
   private int highBatches;
 
   /**
-   * Estimates what it knew before a resume from the mean losses.
+   * Estimates the state before a resume from the mean losses in the checkpoint.
    *
-   * @param lastLoss the mean of the last finished epoch; 0 if there is none
+   * @param lastLoss the mean loss of the last finished epoch; 0 if there is none
    */
   ExplosionDetector(double baselineLoss, double lastLoss, EpochProgress epoch) {
     this.baselineLoss = baselineLoss;
@@ -61,7 +75,10 @@ public final class ExplosionDetector {
     this.recentMean = weight * before + (1 - weight) * epoch.meanLoss();
   }
 
-  /** What it knows. The jobs of a fold pass it on, because one can be shorter than an explosion. */
+  /**
+   * Returns the detector's state. Each job of a fold passes it to the next, because a job can be
+   * shorter than an explosion.
+   */
   public FoldProgress.RecentLosses state() {
     return new FoldProgress.RecentLosses(recentMean, converged, improved, highBatches);
   }
@@ -92,16 +109,17 @@ public final class ExplosionDetector {
   }
 
   /**
-   * Whether a validation or test shows an explosion. With calm batches, a high loss comes from
-   * overfitting or different data; a single high batch may be a small one at the end of an epoch.
+   * Returns whether a validation or test shows an explosion. Its high loss counts only if the
+   * training loss is high too; otherwise it comes from overfitting or from different data. One high
+   * batch is not enough, because it may be the small last batch of an epoch.
    */
   boolean isConfirmedBy(EvaluationResult result) {
     return result.hasDiverged() || (highBatches > 1 && isFarAboveBaseline(result.loss()));
   }
 
   /**
-   * Whether a spike in the first epoch has left a network that only guesses. It uses only what a
-   * checkpoint has, so a resume does not change the answer.
+   * Returns whether a spike in the first epoch has left the network at the baseline. It uses only
+   * values that a checkpoint has, so a resume does not change the result.
    */
   boolean hasNotRecovered(EpochProgress epoch, double validationLoss, double learningRate) {
     return epoch.iterations() >= RECOVERY_ITERATIONS
@@ -110,13 +128,14 @@ public final class ExplosionDetector {
         && validationLoss > (1 - NEAR_BASELINE) * baselineLoss;
   }
 
-  /** Whether nothing points to an explosion. */
   boolean isCalm() {
     return highBatches == 0;
   }
 
   /**
-   * @param lastChance whether the training ends, so that the network cannot recover
+   * Returns whether the loss has been high for too long.
+   *
+   * @param lastChance whether the training is about to end, so that the network cannot recover
    */
   boolean hasExploded(boolean lastChance) {
     return highBatches >= (lastChance ? SPIKE_ITERATIONS : EXPLOSION_ITERATIONS);

@@ -9,14 +9,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters that remain if a training diverges: those with the best validation score, or,
- * while none has a score, the latest with a calm loss. They are always finite. Not thread-safe.
+ * A copy of the network that the user keeps if the training diverges. It has the parameters with
+ * the best validation score or, before the first validation, the latest ones with a normal loss.
+ * They are always finite. Not thread-safe.
  */
 final class FallbackNetwork implements AutoCloseable {
-  /** A copy takes less time than one iteration. */
+  /** A copy costs less than one iteration, so this interval makes its cost negligible. */
   private static final int ITERATIONS_BETWEEN_COPIES = 200;
 
-  /** 16 MB, which stay in the heap. A larger network needs its memory for learning. */
+  /** A larger optimizer state (over 16 MB) is not copied, because the training needs the memory. */
   private static final int MAX_OPTIMIZER_STATE_FLOATS = 4_000_000;
 
   private final TrainableNetwork network;
@@ -34,7 +35,10 @@ final class FallbackNetwork implements AutoCloseable {
     this.explosion = explosion;
   }
 
-  /** The loss of the first batch is the only evidence for resumed parameters without a score. */
+  /**
+   * Drops resumed parameters without a validation score if their first batch has a bad loss, which
+   * is the only evidence about them.
+   */
   void batchDone(double loss) {
     if (!batchSeen && score == null && !(Double.isFinite(loss) && explosion.isCalm())) {
       close();
@@ -48,7 +52,7 @@ final class FallbackNetwork implements AutoCloseable {
     }
   }
 
-  /** Copies the network if it is better than the kept one. */
+  /** Copies the network if it is better than the current copy. */
   void offer(long currentIteration, Optional<EvaluationResult> validation) {
     lastOfferIteration = currentIteration;
     if (currentIteration == 0 || !isBetter(validation)) {
@@ -73,7 +77,7 @@ final class FallbackNetwork implements AutoCloseable {
     return network.liveState().optimizerState().length() <= MAX_OPTIMIZER_STATE_FLOATS;
   }
 
-  /** Uses the copy of a training that keeps its best network anyway, which saves memory. */
+  /** Shares the copy that early stopping has made of the best epoch, which saves memory. */
   void borrow(long copyIteration, BestEpoch best, FloatArray copy) {
     if (!explosion.isFarAboveBaseline(best.loss())
         && (score == null || best.score().isBetterThan(score))) {
@@ -99,9 +103,9 @@ final class FallbackNetwork implements AutoCloseable {
   }
 
   /**
-   * A copy for a training that has diverged. Moments that were not kept are zero; Adam's first
-   * steps are then up to 6.6 times the rate, because it corrects for empty moments only at low
-   * iteration counts.
+   * Returns the fallback as a state from which a new training can continue. An optimizer state that
+   * was not copied is zero. Adam's first steps are then up to 6.6 times the learning rate, because
+   * its bias correction works only at low iteration counts.
    */
   Optional<TrainingOutcome.KeptNetwork> afterDivergence(
       ProgressTracker tracker, long divergedIteration, double loss) {

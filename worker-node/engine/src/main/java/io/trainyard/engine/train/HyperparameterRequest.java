@@ -1,11 +1,11 @@
 package io.trainyard.engine.train;
 
 /**
- * A request to change a hyperparameter from now on. The constructor rejects values out of bounds.
+ * A user's request to change a hyperparameter of a running training.
  *
- * @param value the new value, not a difference; for epochs a whole number
- * @param requestOffset the request's journal offset; of two requests for the same key the higher
- *     offset wins
+ * @param value the new value, which must be within the hyperparameter's bounds
+ * @param requestOffset the request's offset in the journal; of two requests for the same key, the
+ *     one with the higher offset wins
  */
 public record HyperparameterRequest(SteerableHyperparameter key, double value, long requestOffset) {
   public HyperparameterRequest {

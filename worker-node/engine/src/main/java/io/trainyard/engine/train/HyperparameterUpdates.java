@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Applies steering requests to the hyperparameters. For each hyperparameter only a request with a
- * higher journal offset than the last one is applied; one that the journal records as applied at a
- * later iteration waits for that iteration. Used by the learning thread.
+ * Applies steering requests to the hyperparameters. A request counts only if it is newer than the
+ * last one for its hyperparameter. A request that an earlier attempt has applied is replayed at the
+ * same iteration, so that a resumed training has the same result. Not thread-safe.
  */
 final class HyperparameterUpdates {
   private final List<AppliedSteering> recorded;
@@ -23,8 +23,10 @@ final class HyperparameterUpdates {
   private Hyperparameters hyperparameters;
 
   /**
-   * @param contained steering that the resumed state already contains
-   * @param recorded steering that the journal records as applied, including after that state
+   * Starts with the hyperparameters of the resumed state.
+   *
+   * @param contained the steering that the resumed state already contains
+   * @param recorded the steering that the journal records as applied, also after that state
    */
   HyperparameterUpdates(
       Hyperparameters initial,
@@ -39,12 +41,11 @@ final class HyperparameterUpdates {
     contained.forEach(this::apply);
   }
 
-  /** The current values, including all steering so far. */
   Hyperparameters hyperparameters() {
     return hyperparameters;
   }
 
-  /** The last applied steering of each hyperparameter. */
+  /** Returns the last applied steering of each hyperparameter. */
   List<AppliedSteering> applied() {
     return List.copyOf(applied.values());
   }
@@ -77,8 +78,8 @@ final class HyperparameterUpdates {
   }
 
   /**
-   * How many iterations can be learned before the next recorded steering. An earlier attempt can
-   * have applied it within a round of this one, because its rounds were shorter.
+   * Returns the number of iterations before the next recorded steering. The next round must end
+   * there, because the attempt that applied the steering may have had shorter rounds.
    */
   long iterationsUntilRecorded(long nextIteration) {
     return recorded.stream()
@@ -101,7 +102,7 @@ final class HyperparameterUpdates {
         due.add(request);
       }
     }
-    // Newest first, so that older requests for the same hyperparameter are skipped.
+    // The newest request comes first, so that older ones for its hyperparameter are skipped.
     due.sort(Comparator.comparingLong(HyperparameterRequest::requestOffset).reversed());
     return due;
   }

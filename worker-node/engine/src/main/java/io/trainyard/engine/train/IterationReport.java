@@ -5,12 +5,11 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A point of a training's curve. It covers the iterations since the previous one; iterations count
- * over all epochs.
+ * A point of the loss curve, which covers the iterations since the previous point.
  *
- * @param loss the mean over the items of these iterations
- * @param score see {@link LossCurve.Point}
- * @param age how long ago the iteration was learned; a round reports all its points at its end
+ * @param loss the mean loss of the items of these iterations
+ * @param score the mean training score, such as the accuracy; null if it was not measured
+ * @param age how long ago the iteration ran; a round reports all its points at its end
  */
 public record IterationReport(
     int epoch,

@@ -5,13 +5,13 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 
 /**
- * How the learning rate changes during a run. It depends only on the position in the run, so a
- * resumed training has the same rates.
+ * The learning rate schedule: a linear warm-up, and a constant rate, cosine annealing or step
+ * decay. It depends only on the iteration, so a resumed training has the same rates.
  *
  * @param name one of the options of {@link HyperparameterCatalog#SCHEDULE}
- * @param warmupEpochs epochs in which the rate rises
  */
 record LearningRateSchedule(String name, double warmupEpochs, long iterationsPerEpoch) {
+  /** Step decay cuts the run into this many equal stages, each with a tenth of the rate before. */
   private static final int DECAY_STAGES = 3;
 
   static LearningRateSchedule of(
@@ -23,12 +23,11 @@ record LearningRateSchedule(String name, double warmupEpochs, long iterationsPer
   }
 
   /**
-   * The learning rate of an iteration, always above 0.
+   * Returns the learning rate of an iteration, which is always above 0.
    *
-   * @param peakRate the run's learning rate
-   * @param iteration counted from 0 over all epochs since the first one, also if the run continues
-   *     another
-   * @param epochs the number of epochs that are planned now
+   * @param peakRate the learning rate that the user has set
+   * @param iteration the iteration, counted from 0; it includes those of a continued run
+   * @param epochs the number of epochs that are currently planned
    */
   double rate(double peakRate, long iteration, int epochs) {
     double warmupIterations = warmupEpochs * iterationsPerEpoch;
@@ -48,13 +47,9 @@ record LearningRateSchedule(String name, double warmupEpochs, long iterationsPer
     };
   }
 
-  /**
-   * Falls from 1 to 0 like half a wave.
-   *
-   * @param fraction of the run, below 1
-   */
+  /** Returns {@code (1 + cos(pi * fraction)) / 2}, for a fraction of the run below 1. */
   private static double cosine(double fraction) {
-    // The usual (1 + cos(pi * share)) / 2 would be rounded to 0 at the end of a long run.
+    // The squared form is equal, but is not rounded to 0 at the end of a long run.
     double root = StrictMath.cos(Math.PI / 2 * fraction);
     return root * root;
   }

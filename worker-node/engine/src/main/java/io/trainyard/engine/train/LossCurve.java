@@ -7,20 +7,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sums up iterations into the points of a training's curve. Every iteration is part of one point,
- * and every epoch ends with one. Times are those in which the iterations were learned, so it does
- * not matter that a round delivers them all at its end. Not thread-safe.
+ * Averages iterations into the points of the loss curve. Every iteration belongs to one point, and
+ * every epoch ends with a point. A round delivers all its batches at its end, so its time is spread
+ * over them. Not thread-safe.
  */
 public final class LossCurve {
+  /** The usual number of iterations in a point. */
   private static final int DEFAULT_INTERVAL = 10;
 
-  /** A short training takes smaller steps, so that it has this number of points. */
+  /** A short training uses a shorter interval, so that it still has this many points. */
   private static final int MIN_POINTS = 50;
 
-  /** A chart cannot show more, and a small network makes thousands of iterations a second. */
+  /**
+   * A chart cannot show points faster, and a small network runs thousands of iterations a second.
+   */
   private static final double MIN_SECONDS_PER_POINT = 0.05;
 
-  /** However fast it is, a long training keeps this number of points. */
+  /** A long training has at least this many points, even if they then come faster. */
   private static final int MIN_POINTS_OF_LONG_TRAINING = 500;
 
   private final long iterationsPerEpoch;
@@ -36,8 +39,8 @@ public final class LossCurve {
   private long scoredItems;
 
   /**
-   * @param loss the mean over the items since the previous point
-   * @param score the mean over the same batches
+   * The means over the items since the previous point.
+   *
    * @param age how long before the end of its round the point was reached
    */
   record Point(double loss, @Nullable Score score, double itemsPerSecond, Duration age) {}
@@ -52,7 +55,7 @@ public final class LossCurve {
     return iterationsPerEpoch;
   }
 
-  /** The next round starts at this time, in seconds on a clock that stops for suspensions. */
+  /** Sets the start of the next round, in seconds on a clock that stops during suspensions. */
   public void startAt(double now) {
     roundEnd = now;
   }
@@ -79,7 +82,7 @@ public final class LossCurve {
   }
 
   /**
-   * Whether a point ends with the batch that was added last.
+   * Returns whether a point ends with the batch that was added last.
    *
    * @param inEpoch the number of that batch within its epoch, from 1
    * @param total the iterations of the whole training
@@ -94,7 +97,7 @@ public final class LossCurve {
     return left == 0 || (inEpoch % interval == 0 && longEnough && !tooCloseToEnd);
   }
 
-  /** Whether all iterations are part of a point that was taken. */
+  /** Returns whether every added iteration belongs to a point that was taken. */
   boolean isComplete() {
     return iterations == 0;
   }

@@ -6,16 +6,14 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** Adds up the time spent in each phase. Not thread-safe; only one phase runs at a time. */
+/** Adds up the time spent in each {@link TrainingPhase}. Not thread-safe. */
 public final class PhaseTimer {
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final LongSupplier ticker;
   private final Map<TrainingPhase, Long> nanos = new EnumMap<>(TrainingPhase.class);
 
-  /**
-   * @param ticker monotonic nanoseconds, such as {@code System::nanoTime}
-   */
+  /** Takes a source of monotonic nanoseconds, such as {@code System::nanoTime}. */
   public PhaseTimer(LongSupplier ticker) {
     this.ticker = ticker;
   }
@@ -47,7 +45,6 @@ public final class PhaseTimer {
         seconds(TrainingPhase.SAVE));
   }
 
-  /** Work to be timed. */
   @FunctionalInterface
   public interface Work<T> {
     T run() throws IOException;

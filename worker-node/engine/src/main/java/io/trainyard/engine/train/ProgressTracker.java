@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Where a training stands: counts its batches and epochs, reports them, applies steering, and says
- * whether another epoch follows. Not thread-safe.
+ * Counts the batches and epochs of a training, reports them to the listener, applies steering, and
+ * decides whether another epoch follows. Not thread-safe.
  */
 public final class ProgressTracker {
   /**
@@ -63,7 +63,7 @@ public final class ProgressTracker {
     this.validation = from.validation();
   }
 
-  /** The seconds are those of the current epoch, and those of the whole training. */
+  /** Returns the progress, given the training time of the current epoch and of all epochs. */
   public TrainingProgress progress(
       double epochSeconds, double seconds, List<WorkerCountChange> workers) {
     return new TrainingProgress(
@@ -98,7 +98,10 @@ public final class ProgressTracker {
     return epoch;
   }
 
-  /** The iterations so far, as if all epochs had had the length that they have in this training. */
+  /**
+   * Returns the position in the learning rate schedule. It differs from {@link #iteration} if this
+   * training continues one whose epochs had another number of batches.
+   */
   public long position() {
     return epochsDone * curve.iterationsPerEpoch() + epoch.iterations();
   }
@@ -111,12 +114,11 @@ public final class ProgressTracker {
     return curve.iterationsPerEpoch() - epoch.iterations();
   }
 
-  /** See {@link HyperparameterUpdates#iterationsUntilRecorded}. */
   public long iterationsUntilSteering() {
     return updates.iterationsUntilRecorded(iteration + 1);
   }
 
-  /** Applies a change of the number of epochs first. */
+  /** Applies a requested change of the number of epochs, and returns whether one is left. */
   public boolean hasNextEpoch() {
     var unused = applySteering(BETWEEN_EPOCHS);
     return epochsDone < hyperparameters().epochs() && !earlyStopping.isPatienceUsedUp(epochsDone);
@@ -146,14 +148,14 @@ public final class ProgressTracker {
     }
   }
 
-  /** Ends the curve of a training that ends within an epoch. */
+  /** Reports the last point of a training that ends within an epoch. */
   public void completeCurve() {
     if (!curve.isComplete()) {
       reportPoint();
     }
   }
 
-  /** The loss of the curve's latest point. */
+  /** Returns the loss of the curve's latest point. */
   double reportedLoss() {
     return reportedLoss;
   }
@@ -178,7 +180,7 @@ public final class ProgressTracker {
     return iteration - epoch.iterations() + remainingEpochs * curve.iterationsPerEpoch();
   }
 
-  /** Must be called after the epoch's validation, before the network learns more. */
+  /** Must be called after the epoch's validation, before the next training step. */
   public void endEpoch(Optional<EvaluationResult> result, double seconds) {
     long epochItems = epoch.items();
     epochsDone++;
@@ -197,7 +199,7 @@ public final class ProgressTracker {
             epochItems / Math.max(1e-9, seconds)));
   }
 
-  /** To be called after the last epoch. */
+  /** Must be called after the last epoch. */
   public void reportIfStoppedEarly(ScoreMetric metric) {
     int planned = hyperparameters().epochs();
     if (epochsDone < planned) {
@@ -208,8 +210,8 @@ public final class ProgressTracker {
   }
 
   /**
-   * The progress of the network that remains of a diverged training. It counts one iteration more
-   * than the training, so that it becomes the newest checkpoint.
+   * Returns the progress of the network that a diverged training keeps. It counts one iteration
+   * more than the training ran, so that its checkpoint becomes the newest.
    */
   public TrainingProgress afterDivergence(long divergedIteration, double loss, long keptIteration) {
     return TrainingProgress.atEndOfEpoch(

@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Cuts the epochs of a training into rounds, and gives them their rates. Not thread-safe. */
+/**
+ * Plans the next {@link Round}: its number of iterations, the workers' shards, and the learning
+ * rate of each iteration. Without helpers, every round is one batch. Not thread-safe.
+ */
 final class RoundSchedule {
   private final TrainingJob job;
   private final ProgressTracker tracker;
@@ -48,8 +51,9 @@ final class RoundSchedule {
   }
 
   /**
-   * At the end of an epoch: the first round of the next, if helpers can begin it during the
-   * validation.
+   * Plans the first round of the next epoch, if helpers can begin it while the owner validates.
+   *
+   * @param expectedNanos how long the validation will probably take
    */
   Optional<Round> planDuringValidation(long expectedNanos) {
     if (!(helpers instanceof AdaptiveHelperWorkers) || tracker.isInLastPlannedEpoch()) {
@@ -59,7 +63,10 @@ final class RoundSchedule {
     return Optional.of(round(plannedAhead)).filter(round -> round.shardCount() > 1);
   }
 
-  /** The batches after the next round, up to half its length: later, its results would be stale. */
+  /**
+   * Returns the batches after the next round, on which the owner may train while it waits for
+   * helpers. They are limited to half a round, because the helpers' results would then be stale.
+   */
   Iterator<Round> following(Round next) {
     return LongStream.range(
             next.iterations(), Math.min(maxRoundIterations(), next.iterations() * 3L / 2))
@@ -67,7 +74,7 @@ final class RoundSchedule {
         .iterator();
   }
 
-  /** To be called after the last epoch. */
+  /** Tells the helpers that the last epoch has ended, and which parameters become the model. */
   void end(FloatArray modelParameters) {
     if (helpers instanceof AdaptiveHelperWorkers adaptive) {
       adaptive.trainingEnded(modelParameters, tracker.epochsDone());
@@ -102,6 +109,7 @@ final class RoundSchedule {
         && StepMerging.isAllowed(job, tracker.hyperparameters(), tracker.iteration());
   }
 
+  /** A round ends with its epoch at the latest, or where recorded steering must be replayed. */
   private long maxRoundIterations() {
     long perEpoch = job.iterationsPerEpoch();
     return Math.min(perEpoch - tracker.position() % perEpoch, tracker.iterationsUntilSteering());

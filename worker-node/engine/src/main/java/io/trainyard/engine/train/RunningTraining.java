@@ -3,20 +3,19 @@ package io.trainyard.engine.train;
 import io.trainyard.contract.run.Hyperparameters;
 
 /**
- * Access to a training between two steps. Call its methods only on the learning thread, inside a
- * call of {@link TrainingListener} or {@link StopSignal}, or after the training has stopped, on the
- * thread that ran it.
+ * A view of a training between two steps. Only the training's own thread may use it: within a call
+ * of {@link TrainingListener} or {@link StopSignal}, or after the training has stopped.
  */
 public interface RunningTraining {
-  /** Cheap: copies no arrays. */
+  /** Returns the counters and scores. This is cheap, because it copies no arrays. */
   TrainingProgress progress();
 
-  /** The current values, including all steering so far. */
+  /** Returns the hyperparameters with all steering so far. */
   Hyperparameters hyperparameters();
 
   /**
-   * Copies the full state; takes a few milliseconds per million parameters. Any other thread may
-   * encode and store the copy while the training continues, and then release its network.
+   * Copies the full state, which takes a few milliseconds per million parameters. Another thread
+   * may store the copy while the training continues, and must then release the copy's network.
    */
   TrainingSnapshot copyState();
 

@@ -12,11 +12,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Evaluates a network, or the mean of several, on whole splits. Not thread-safe. */
+/**
+ * Computes the loss and score of a network, or of the mean of several, on a whole split. Not
+ * thread-safe.
+ */
 public final class SplitEvaluator {
   private static final int MAX_BATCH_SIZE = 256;
 
-  /** 16 MB, which is fewer items if they are large. */
+  /** A batch of large items is smaller, so that its inputs take at most 16 MB. */
   private static final int MAX_BATCH_FLOATS = 4 << 20;
 
   private final List<Network> networks;
@@ -42,10 +45,14 @@ public final class SplitEvaluator {
     this.batch = network.newBatch(Math.max(1, Math.min(MAX_BATCH_SIZE, fittingItems)));
   }
 
-  /** Receives the answers, batch by batch. */
+  /** Receives the network's outputs, batch by batch. */
   @FunctionalInterface
   public interface OutputSink {
-    /** The first item of the batch has this position in the split. */
+    /**
+     * Takes the outputs of one batch, with the shape (batch, output).
+     *
+     * @param first the position of the batch's first item in the split
+     */
     void add(long first, Batch batch, float[] outputs);
 
     default OutputSink and(OutputSink other) {

@@ -4,14 +4,14 @@ import io.trainyard.contract.run.Hyperparameters;
 
 /** The hyperparameters that can change while a training runs. */
 public enum SteerableHyperparameter {
-  /** Adam's learning rate, above 0 and at most 10; its moments stay unchanged. */
+  /** The learning rate, above 0 and at most 10. A change leaves the optimizer's state as it is. */
   LEARNING_RATE {
     @Override
     Hyperparameters withValue(Hyperparameters from, double value) {
       return from.withLearningRate(value);
     }
   },
-  /** Total number of epochs, counted from the run's first: a whole number from 1 to 10,000. */
+  /** The total number of epochs, a whole number from 1 to 10,000. */
   EPOCHS {
     @Override
     Hyperparameters withValue(Hyperparameters from, double value) {
@@ -27,7 +27,7 @@ public enum SteerableHyperparameter {
    */
   abstract Hyperparameters withValue(Hyperparameters from, double value);
 
-  /** Throws the same exception if the value is out of bounds. */
+  /** Throws like {@link #withValue} if the value is out of bounds. */
   void checkValue(double value) {
     withValue(new Hyperparameters(1, 1, 1, 0), value);
   }

@@ -19,7 +19,7 @@ public final class Stopwatch {
     running = true;
   }
 
-  /** Excludes some nanoseconds that have passed since the start. */
+  /** Subtracts a suspension that has happened since {@link #start}. */
   public void exclude(long nanos) {
     since += nanos;
   }

@@ -2,7 +2,9 @@ package io.trainyard.engine.train;
 
 import java.util.function.LongSupplier;
 
-/** Asks the stop signal and measures how long it blocked the training. Not thread-safe. */
+/**
+ * A {@link StopSignal} that measures how long another one suspends the training. Not thread-safe.
+ */
 public final class SuspensionTimer implements StopSignal {
   private final StopSignal stop;
   private final LongSupplier ticker;
@@ -13,7 +15,6 @@ public final class SuspensionTimer implements StopSignal {
     this.ticker = ticker;
   }
 
-  /** Blocks for as long as the signal does. */
   @Override
   public boolean isStopRequested() {
     long start = ticker.getAsLong();
@@ -22,7 +23,7 @@ public final class SuspensionTimer implements StopSignal {
     return stopRequested;
   }
 
-  /** How long the last call of the signal blocked. */
+  /** Returns how long the last call of {@link #isStopRequested} blocked. */
   public long blockedNanos() {
     return blockedNanos;
   }

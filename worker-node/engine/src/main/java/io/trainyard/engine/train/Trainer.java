@@ -9,9 +9,10 @@ import java.io.IOException;
 import java.util.function.LongSupplier;
 
 /**
- * Trains networks. Thread-safe; a training runs on the calling thread.
+ * The entry point for training. It runs a {@link TrainingLoop} for one network, or a {@link
+ * CrossValidationLoop} for several folds, on the calling thread. Thread-safe.
  *
- * @param ticker monotonic nanoseconds, such as {@code System::nanoTime}
+ * @param ticker a source of monotonic nanoseconds, such as {@code System::nanoTime}
  */
 public record Trainer(LongSupplier ticker) {
 
@@ -31,7 +32,9 @@ public record Trainer(LongSupplier ticker) {
     return train(job, listener, stop, steering, HelperWorkers.NONE);
   }
 
-  /** Trains together with other workers, see {@link Round}. Folds are trained without them. */
+  /**
+   * Trains together with helpers, which share each {@link Round}. Folds do not use these helpers.
+   */
   public TrainingOutcome train(
       TrainingJob job,
       TrainingListener listener,
@@ -47,8 +50,8 @@ public record Trainer(LongSupplier ticker) {
   }
 
   /**
-   * Trains the folds of a job together with other workers, who do not change the result. Steering
-   * takes effect after the current segment, and a stopped training is where the last one ended.
+   * Trains the folds of a job on several workers, with the same result as on one. Steering takes
+   * effect after the current segment, and a stopped training resumes from the last finished one.
    */
   public TrainingOutcome trainFolds(
       TrainingJob job,

@@ -18,17 +18,17 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Describes a training.
+ * Everything that a training needs: the network's layout, the hyperparameters, the data, and the
+ * state to resume from.
  *
- * @param hyperparameters as submitted; steering that a resumed state contains overrides them.
- *     Epochs count from the first one, also if the training continues another
- * @param validation evaluated after each epoch; may be empty
- * @param test evaluated once, at the end
- * @param resumeFrom the state to resume from, as if the training had never stopped; empty to start
- *     from the beginning
- * @param recordedSteering steering that an earlier attempt applied; what the state does not contain
- *     is applied again before the same iteration
- * @param groups the items that belong together
+ * @param hyperparameters the submitted values, which steering in a resumed state overrides. The
+ *     epochs include those of a training that this one continues
+ * @param validation the split that is evaluated after each epoch; it may be empty
+ * @param test the split that is evaluated once, at the end
+ * @param resumeFrom the state to resume from; empty to start from the beginning
+ * @param recordedSteering the steering that earlier attempts applied; what the state does not
+ *     contain is applied again before the same iteration
+ * @param groups the items that must stay in the same fold
  */
 public record TrainingJob(
     NetworkLayout layout,
@@ -45,13 +45,13 @@ public record TrainingJob(
     if (training.items() < 1) {
       throw new IllegalArgumentException("there is nothing to learn from");
     }
-    // The job of each fold checks its own position.
+    // With folds, the job of each fold checks its own position.
     resumeFrom
         .filter(state -> state.folds() == null)
         .ifPresent(state -> checkPosition(state, hyperparameters, training));
   }
 
-  /** A training that starts from the beginning. */
+  /** Creates a job that starts from the beginning. */
   public static TrainingJob of(
       NetworkLayout layout,
       Hyperparameters hyperparameters,
@@ -71,7 +71,7 @@ public record TrainingJob(
   }
 
   /**
-   * The same training, resumed from a copy of its state. With the same data, hyperparameters,
+   * Returns this job, resumed from a checkpoint's state. With the same data, hyperparameters,
    * machine and number of threads, the final parameters are bit for bit those of an uninterrupted
    * training.
    *
@@ -83,18 +83,14 @@ public record TrainingJob(
     return with(Optional.of(state), steering);
   }
 
-  /**
-   * The same training, with the steering that an earlier attempt applied.
-   *
-   * @param steering in any order; each is applied again before its iteration
-   */
+  /** Returns this job with the steering of earlier attempts, which may be in any order. */
   public TrainingJob withRecordedSteering(List<AppliedSteering> steering) {
     return with(resumeFrom, steering);
   }
 
   /**
-   * A new training that continues another one's network, with the optimizer's moments if they were
-   * kept. The counts of epochs and iterations continue.
+   * Returns this job as the continuation of another training's network, with the optimizer's state
+   * if that was stored. The counts of epochs and iterations continue.
    *
    * @throws TrainyardException if {@code hyperparameters().epochs()}, which includes the other
    *     training's epochs, leaves no epoch to train
@@ -103,7 +99,10 @@ public record TrainingJob(
     return continuingFrom(TrainingSnapshot.ofTrainedNetwork(other, other.epoch()));
   }
 
-  /** The same from {@link TrainingSnapshot#forNewTraining} or a trained network. */
+  /**
+   * Continues a state from {@link TrainingSnapshot#forNewTraining} or {@link
+   * TrainingSnapshot#ofTrainedNetwork}.
+   */
   public TrainingJob continuingFrom(TrainingSnapshot other) {
     int epochsDone = other.progress().epochsDone();
     if (hyperparameters.epochs() <= epochsDone) {
@@ -141,7 +140,7 @@ public record TrainingJob(
         factory);
   }
 
-  /** A training of the same network from the beginning, on other forms of the same items. */
+  /** Returns a job that trains this layout from the beginning, on another encoding of the items. */
   public TrainingJob fromScratch(Hyperparameters settings, Function<Split, SplitData> items) {
     return of(
             layout,
@@ -152,7 +151,7 @@ public record TrainingJob(
         .withGroups(groups);
   }
 
-  /** Whether the network of the best epoch becomes the model. */
+  /** Returns whether the network of the best epoch becomes the model, instead of the last one. */
   public boolean keepsBest() {
     String keep = hyperparameters.get(HyperparameterCatalog.KEEP, layout.model());
     long patience = hyperparameters.get(HyperparameterCatalog.PATIENCE, layout.model());
@@ -160,21 +159,21 @@ public record TrainingJob(
   }
 
   /**
-   * Whether the folds cover the test items, too. The test's score then comes from their held-out
-   * answers, so all of these must be kept.
+   * Returns whether the folds include the test items. The test score then comes from their
+   * out-of-fold predictions, so all of these must fit into memory.
    */
   public boolean trainsOnTestSplit() {
     return hyperparameters.folds() > 1 && groups.testDrawn() && Fold.sampleOf(this).fraction() == 1;
   }
 
-  /** The test if the folds have learned it: each item has the answer of the one that did not. */
+  /** Scores the out-of-fold predictions of the test items, see {@link #trainsOnTestSplit}. */
   public EvaluationResult testOfFolds(List<HeldOutPrediction> pooled) {
     return layout
         .target()
         .evaluate(pooled.stream().filter(answer -> answer.split() == Split.TEST).toList());
   }
 
-  /** The splits that the model learns. */
+  /** Returns the splits on which at least one of the model's networks trains. */
   public List<Split> trainedSplits() {
     if (hyperparameters.folds() == 1) {
       return List.of(Split.TRAINING);
@@ -184,12 +183,15 @@ public record TrainingJob(
         : List.of(Split.TRAINING, Split.VALIDATION);
   }
 
-  /** Whether no network has seen the items of a split, so that the whole model answers them. */
+  /** Returns whether the split is evaluated with the whole model, because no fold trains on it. */
   public boolean isUnseenByAllNetworks(Split split) {
     return split == Split.TEST && !trainsOnTestSplit();
   }
 
-  /** The epoch of a continued network that must be validated first, as the one to beat. */
+  /**
+   * Returns the epoch of a continued network if it must be validated before the first step, so that
+   * it stays the model unless a later epoch is better.
+   */
   public Optional<Integer> epochToBeat() {
     return Optional.ofNullable(startProgress().inheritedEpoch())
         .filter(epoch -> keepsBest() && validation.items() > 0);
@@ -220,7 +222,7 @@ public record TrainingJob(
   private static void checkPosition(
       TrainingSnapshot state, Hyperparameters hyperparameters, SplitData training) {
     EpochProgress epoch = state.progress().epoch();
-    // Computed as a double, because a count from a manipulated file could overflow.
+    // This is a double, because a count from a manipulated file could overflow a long.
     double expectedItems =
         Math.min(
             (double) epoch.iterations() * hyperparameters.batchSize(), (double) training.items());

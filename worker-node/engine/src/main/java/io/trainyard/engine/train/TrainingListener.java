@@ -4,57 +4,56 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.engine.train.parallel.BatchMetrics;
 
 /**
- * Receives the events of a training, always on the learning thread, so a listener that blocks also
- * blocks the training. An exception from a listener ends the training.
+ * Receives the events of a training on the training's thread, so a listener that blocks also blocks
+ * the training. An exception from a listener ends the training.
  */
 public interface TrainingListener {
   default void phaseStarted(TrainingPhase phase) {}
 
   /**
-   * Called very often, after each step: an iteration, a batch of an evaluation, or a skipped batch.
-   * It shows that the training makes progress. Chunks are loaded on another thread; see {@link
-   * io.trainyard.data.item.ChunkSource#notifying}.
+   * Signals that the training is alive, after each batch that it trains on, evaluates or skips.
+   * Chunks are loaded on another thread; see {@link io.trainyard.data.item.ChunkSource#notifying}.
    */
   default void stepDone(TrainingPhase phase) {}
 
-  /** Called for each iteration, with the network's training score if it has one. */
+  /** Receives the loss and score of each training batch. */
   default void batchDone(BatchMetrics batch) {}
 
-  /** Called for each batch of a validation, whose first item has this position in the split. */
+  /** Receives the outputs of each validation batch, see {@link SplitEvaluator.OutputSink}. */
   default void validationBatchDone(long first, Batch batch, float[] answers) {}
 
-  /** Called after the validation of a continued network, see {@link TrainingJob#epochToBeat}. */
+  /** Signals that a continued network was validated, see {@link TrainingJob#epochToBeat}. */
   default void initialValidationDone(int epoch) {}
 
   /**
-   * Called after every iteration unless the loss may be exploding, and again after each epoch. The
-   * state can be copied during this call.
+   * Offers to copy the state during this call. It comes after every round unless the loss may be
+   * exploding, and again after each epoch.
    *
    * @param epochEnded whether an epoch has just ended; {@link #epochDone} was called before
    */
   default void checkpointPossible(RunningTraining training, boolean epochEnded) {}
 
   /**
-   * Called when a steering request takes effect with the next iteration. A resumed training calls
-   * it again for requests that it applies again.
+   * Signals that a request takes effect with the next iteration. A resumed training signals it
+   * again for the requests that it replays.
    */
   default void steeringApplied(AppliedSteering steering) {}
 
-  /** Called for each point of the curve; {@link LossCurve} decides where they are. */
+  /** Receives each point of the {@link LossCurve}. */
   default void iterationReported(IterationReport report) {}
 
-  /** Called before a checkpoint of the epoch can be taken, so that a resumed one cannot skip it. */
+  /** Receives an epoch's result before its checkpoint is taken, so that no resume can lose it. */
   default void epochDone(EpochReport report) {}
 
-  /** Called before the test, again if the training was resumed during the test. */
+  /** Signals early stopping before the test, and again if the training resumes during the test. */
   default void stoppedEarly(EarlyStopReport stop) {}
 
   /**
-   * Called before the test if the network of an earlier epoch becomes the model. It is the last
-   * opportunity to copy the last state, from which another training can continue.
+   * Signals that an earlier epoch's parameters are about to replace the last ones for the test.
+   * This is the last opportunity to copy the state from which another training can continue.
    */
   default void beforeBestEpochRestored(RunningTraining training) {}
 
-  /** Called at the start if the network cannot use the fast path. */
+  /** Signals at the start that the network computes with DL4J's layers, not on the fast path. */
   default void slowLayersUsed() {}
 }

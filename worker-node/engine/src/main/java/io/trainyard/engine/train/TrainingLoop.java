@@ -16,7 +16,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Runs one training on the calling thread. */
+/**
+ * Trains one network on the calling thread: it runs the epochs, validates after each, offers
+ * checkpoints, and tests at the end.
+ *
+ * <p>A training step takes this path:
+ *
+ * <ol>
+ *   <li>{@link #trainRound} takes the next {@link Round} with its learning rates from the {@link
+ *       RoundSchedule}. On one computer, a round is a single batch.
+ *   <li>{@link RoundTrainer} passes such a round straight on. With helpers, it gives each worker a
+ *       shard of the round and averages their parameters.
+ *   <li>{@link BatchTrainer} loads and augments the batch.
+ *   <li>{@link Network#trainStep} computes the forward pass, the loss, the backward pass and the
+ *       optimizer's update.
+ *   <li>{@link #trainRound} checks the loss for divergence and reports it.
+ * </ol>
+ *
+ * <p>A private method that returns an optional {@link TrainingOutcome} returns empty as long as the
+ * training goes on.
+ */
 public final class TrainingLoop implements RunningTraining {
   private final TrainingJob job;
   private final TrainingListener listener;
@@ -97,12 +116,15 @@ public final class TrainingLoop implements RunningTraining {
     return network;
   }
 
-  /** Releases the network unless the outcome has it. */
+  /** Trains to the end. The caller must release the outcome, which then owns the network. */
   TrainingOutcome run() throws IOException {
     return run(this::runEpochs);
   }
 
-  /** Trains a fold, whose run decides when it ends: neither stops early nor tests. */
+  /**
+   * Trains one fold of a cross-validation until the stop signal ends it. Early stopping and the
+   * test are left to the caller, who sees all folds.
+   */
   public TrainingOutcome runUntilStopped() throws IOException {
     return run(
         () -> {
@@ -148,7 +170,6 @@ public final class TrainingLoop implements RunningTraining {
     return testModel();
   }
 
-  /** Returns an outcome only if the training ended within the epoch. */
   private Optional<TrainingOutcome> runEpoch() throws IOException {
     if (tracker.iterationsLeftInEpoch() > 0) {
       Optional<TrainingOutcome> outcome = trainEpoch();
@@ -186,7 +207,6 @@ public final class TrainingLoop implements RunningTraining {
     return Optional.empty();
   }
 
-  /** Returns an outcome only if the training ended within the round. */
   private Optional<TrainingOutcome> trainRound() throws IOException {
     Round round = schedule.next();
     Optional<List<BatchMetrics>> trained =
@@ -221,9 +241,8 @@ public final class TrainingLoop implements RunningTraining {
   }
 
   /**
-   * Skips the items that a resumed training has already learned in this epoch.
-   *
-   * @return false if the training was stopped
+   * Skips the items of this epoch that were trained on before a resume. Returns false if the
+   * training was stopped.
    */
   private boolean skipTrainedItems() throws IOException {
     return batchTrainer
@@ -237,7 +256,10 @@ public final class TrainingLoop implements RunningTraining {
         .isPresent();
   }
 
-  /** Makes a continued network the best one so far. Returns false if the training was stopped. */
+  /**
+   * Validates the network that this training continues, so that later epochs must beat its score.
+   * Returns false if the training was stopped.
+   */
   private boolean validateInitialNetwork() throws IOException {
     Optional<Integer> epoch = job.epochToBeat();
     if (epoch.isEmpty()) {
@@ -295,7 +317,7 @@ public final class TrainingLoop implements RunningTraining {
     return testBestEpoch(best);
   }
 
-  /** Leaves the tested parameters in the network, with the last moments and counts. */
+  /** Restores the best epoch's parameters and tests them. The optimizer's state stays the last. */
   private TrainingOutcome testBestEpoch(FloatArray parameters) throws IOException {
     listener.beforeBestEpochRestored(this);
     evaluator.discardValidationPredictions();
@@ -303,7 +325,7 @@ public final class TrainingLoop implements RunningTraining {
     network.restoreParameters(parameters);
     TrainingOutcome outcome = test();
     if (outcome instanceof TrainingOutcome.Stopped) {
-      // The state can be copied now, and must be the one before the test.
+      // A stopped training may be checkpointed, and must resume from its last parameters.
       network.restoreParameters(last);
     }
     last.release();
@@ -341,7 +363,7 @@ public final class TrainingLoop implements RunningTraining {
         List.of());
   }
 
-  /** A round can take minutes, so each of its iterations must show that there is progress. */
+  /** Also signals progress, because a round with helpers can take minutes. */
   private boolean isStoppedWithinRound() {
     listener.stepDone(TrainingPhase.TRAIN);
     return isStopped();

@@ -13,35 +13,31 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How a training ended. */
+/** The way in which a training ended: it finished, was stopped, or diverged. */
 public sealed interface TrainingOutcome {
-  /** Iterations completed, counted over all epochs. */
+  /** Returns the number of completed iterations. */
   long iteration();
 
-  /**
-   * Frees the native memory of the network, if the outcome has one, at once. Neither it nor the
-   * training can be used afterwards.
-   */
+  /** Frees the networks' native memory. Neither they nor the training can be used afterwards. */
   default void release() {}
 
   /**
-   * All epochs are finished, or the training has stopped early.
+   * The training has run all its epochs or has stopped early, and its model is tested.
    *
-   * @param networks one for each fold; the model is their mean
-   * @param epochs epochs learned
-   * @param trainLoss mean of the last epoch
-   * @param validation result after the last epoch; empty without a validation split
-   * @param best the epoch after which the network was as it is now; empty if it is simply the last.
-   *     With folds, the mean of their best epochs, and the score of their held-out answers
+   * @param networks one network for each fold; the model averages their outputs
+   * @param epochs the number of epochs trained
+   * @param trainLoss the mean loss of the last epoch
+   * @param validation the result after the last epoch; empty without a validation split
+   * @param best the epoch whose parameters the network has; empty if the job keeps the last
+   *     network. With folds, it has the mean of their best epochs and their out-of-fold score
    * @param newestEpoch the last epoch that has changed any of the networks
-   * @param imagesPerSecond items learned per second of learning, over all epochs and attempts
-   * @param hyperparameters the final values, including all steering
+   * @param itemsPerSecond the training throughput over all epochs and attempts
+   * @param hyperparameters the final values, with all steering
    * @param workers each change of the number of workers; empty if it was always one
-   * @param phaseTimes of this attempt; excludes loading the dataset and saving the model, which the
-   *     caller does
-   * @param heldOut answers for the validation and test items, and with folds for the training
-   *     items, too; evenly drawn if there are more than 20,000, or more than two million numbers
-   * @param trees one for each network; may be given as empty if there are none
+   * @param phaseTimes the times of this attempt, without loading the dataset and saving the model
+   * @param heldOut the predictions for the validation and test items, and with folds also for the
+   *     training items; only a {@link io.trainyard.engine.train.folds.HeldOutSample} of many items
+   * @param trees the trees beside each network; an empty list means that no network has any
    */
   record Finished(
       List<Network> networks,
@@ -66,7 +62,7 @@ public sealed interface TrainingOutcome {
       trees = trees.isEmpty() ? Collections.nCopies(networks.size(), BlendedTrees.NONE) : trees;
     }
 
-    /** The same networks with trees that grew in so many seconds, and the results of both. */
+    /** Returns this outcome with trees, the results of the blend, and the trees' training time. */
     public Finished withTrees(
         List<BlendedTrees> added,
         Optional<EvaluationResult> validated,
@@ -92,7 +88,7 @@ public sealed interface TrainingOutcome {
           added);
     }
 
-    /** The course of this training, with the networks and results of another one. */
+    /** Returns this outcome's history with the networks and results of another training. */
     public Finished withModelOf(Finished other) {
       return new Finished(
           other.networks,
@@ -111,19 +107,19 @@ public sealed interface TrainingOutcome {
           other.trees);
     }
 
-    /** The only network, or that of the first fold. */
+    /** Returns the only network, or that of the first fold. */
     public Network network() {
       return networks.get(0);
     }
 
-    /** Of the network as it is now; null without a validation split. */
+    /** Returns the validation score of the model's epoch, or null without a validation split. */
     public @Nullable Score validationScore() {
       return best.map(BestEpoch::score)
           .or(() -> validation.map(EvaluationResult::score))
           .orElse(null);
     }
 
-    /** Of the network as it is now, see {@link EvaluationResult#margin()}. */
+    /** Returns the {@link EvaluationResult#margin()} of the model's epoch. */
     public @Nullable Double margin() {
       return best.map(BestEpoch::margin)
           .or(() -> validation.map(EvaluationResult::margin))
@@ -150,16 +146,16 @@ public sealed interface TrainingOutcome {
   }
 
   /**
-   * The loss became NaN or infinite, or has exploded, so further learning would be useless.
+   * The loss became NaN or infinite, or has exploded, so further training would be useless.
    *
-   * @param learningRate the last one that was set, without its schedule
-   * @param kept empty if the training diverged from its start
+   * @param learningRate the last rate that the user set, before the schedule scales it
+   * @param kept the last good network; empty if the training diverged from its start
    */
   record Diverged(long iteration, double loss, double learningRate, Optional<KeptNetwork> kept)
       implements TrainingOutcome {
     /**
-     * The outcome of a training that is resumed from its kept network: a worker can die after it
-     * has stored that, and before the run has failed.
+     * Repeats the outcome for a training that resumes from its kept network. That happens if a
+     * worker dies after it has stored this network, and before the run is marked as failed.
      */
     public static Diverged again(
         TrainingProgress.Divergence cause, double rate, TrainingSnapshot kept) {
@@ -179,8 +175,8 @@ public sealed interface TrainingOutcome {
   /**
    * The best network of a training that has diverged.
    *
-   * @param state from which a new training can continue with the next epoch
-   * @param iteration after which the network had these parameters
+   * @param state the state from which a new training can continue with the next epoch
+   * @param iteration the iteration after which the network had these parameters
    */
   record KeptNetwork(TrainingSnapshot state, long iteration) {}
 }

@@ -1,8 +1,8 @@
 package io.trainyard.engine.train;
 
-/** The phases of an attempt. */
+/** The phases of a training, whose times are measured separately. */
 public enum TrainingPhase {
-  /** Loading and decoding data, and building batches. */
+  /** The phase that loads and decodes data, and builds batches. */
   LOAD,
   TRAIN,
   VALIDATE,

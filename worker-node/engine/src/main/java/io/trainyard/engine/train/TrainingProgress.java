@@ -9,26 +9,25 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of a training. Together with the network's parameters and updater state it is enough
- * to resume as if the training had never stopped. An epoch is done once it has been validated; a
- * training that stops before that is still in the epoch, with all of its iterations.
+ * The counters and scores of a training, as checkpoints store them in JSON. With the parameters and
+ * the optimizer's state, they are enough to resume as if the training had never stopped. An epoch
+ * is done only once it has been validated.
  *
- * @param epochsDone epochs learned and validated
- * @param iteration batches learned, over all epochs
- * @param epoch progress within the current epoch, {@code epochsDone + 1}
- * @param lastLoss mean training loss of the last finished epoch; 0 before
- * @param items items learned, over all epochs
- * @param seconds spent on loading and learning, over all attempts
- * @param validation result after the last finished epoch; empty before it or without a validation
- *     split
+ * @param epochsDone the number of epochs that were trained and validated
+ * @param iteration the number of batches trained on
+ * @param epoch the progress within the current epoch, {@code epochsDone + 1}
+ * @param lastLoss the mean training loss of the last finished epoch; 0 before the first
+ * @param items the number of items trained on, over all epochs
+ * @param seconds the time spent on loading and training, over all attempts
+ * @param validation the last finished epoch's result; empty if there is none
  * @param best the best epoch so far
- * @param applied the last steering of each hyperparameter that the network has learned with
+ * @param applied the last steering of each hyperparameter
  * @param workers each change of the number of workers; empty if it was always one
- * @param lastImprovement the epoch in which the validation score last improved; null unless the
- *     training can stop early
- * @param divergence null unless the training has diverged, and this is the network that it kept
- * @param inheritedEpoch only at the start of a training that continues a network without a known
- *     best one: the epoch after which that network had its parameters
+ * @param lastImprovement the epoch in which the validation score last improved; null without early
+ *     stopping
+ * @param divergence null unless this is the network that a diverged training has kept
+ * @param inheritedEpoch the epoch of the parameters that this training continues; null after its
+ *     start, and if a best epoch is known
  */
 public record TrainingProgress(
     int epochsDone,
@@ -48,10 +47,10 @@ public record TrainingProgress(
   public static final TrainingProgress NONE = atEndOfEpoch(0, 0, null);
 
   /**
-   * How a training has diverged, so that it ends in the same way if it is resumed.
+   * The record of a divergence, with which a resumed training ends in the same way.
    *
-   * @param loss as text, because JSON has no NaN
-   * @param keptIteration after which the network had the kept parameters
+   * @param loss the loss as text, because JSON has no NaN
+   * @param keptIteration the iteration after which the network had the kept parameters
    */
   public record Divergence(long iteration, String loss, long keptIteration) {
     public Divergence {
@@ -61,7 +60,7 @@ public record TrainingProgress(
 
   public TrainingProgress {
     applied = List.copyOf(applied);
-    // Checkpoints of earlier versions do not have it.
+    // Checkpoints of earlier versions lack this field.
     workers = workers == null ? List.of() : List.copyOf(workers);
     if (epochsDone < 0 || iteration < epoch.iterations() || items < epoch.items()) {
       throw new IllegalArgumentException(
@@ -94,7 +93,7 @@ public record TrainingProgress(
     }
   }
 
-  /** For a network from another training, of which only the counts are known. */
+  /** Returns the progress of another training's network, of which only the counts are known. */
   public static TrainingProgress atEndOfEpoch(
       int epochsDone, long iteration, @Nullable Integer inheritedEpoch) {
     return atEndOfEpoch(epochsDone, iteration, List.of(), null, inheritedEpoch);
@@ -123,8 +122,8 @@ public record TrainingProgress(
   }
 
   /**
-   * The progress of a training that starts from this one with its own hyperparameters. It keeps the
-   * best epoch, and completes an incomplete one.
+   * Returns the progress with which a new run continues this one with its own hyperparameters. The
+   * new run keeps the best epoch, and finishes an epoch that has begun.
    */
   public TrainingProgress forNewTraining() {
     boolean withinEpoch = epoch.iterations() > 0;
@@ -144,7 +143,7 @@ public record TrainingProgress(
         null);
   }
 
-  /** The same with only the figures of the validation, so that many folds stay small. */
+  /** Drops the details of the validation, so that the progress of many folds stays small. */
   public TrainingProgress withoutDetails() {
     return new TrainingProgress(
         epochsDone,
@@ -166,7 +165,7 @@ public record TrainingProgress(
     return items / Math.max(1e-9, seconds);
   }
 
-  /** The submitted hyperparameters, changed by the steering so far. */
+  /** Returns the submitted hyperparameters with the steering so far. */
   public Hyperparameters effectiveHyperparameters(Hyperparameters submitted) {
     Hyperparameters steered = submitted;
     for (AppliedSteering steering : applied) {

@@ -7,12 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy of a training between two steps. Thread-safe as long as nobody changes the arrays, which
- * are not copied. With folds, each array has the numbers of one fold after the other.
+ * The state of a training between two steps, which a checkpoint stores. With folds, each array has
+ * the values of one fold after the other. Thread-safe as long as nobody changes the arrays, which
+ * are not copied.
  *
- * @param network parameters and the optimizer's moments
- * @param bestParameters after the best epoch; null unless they are to become the model
- * @param folds null for one network, and if only the networks of the folds are known
+ * @param network the parameters and the optimizer's state
+ * @param bestParameters the best epoch's parameters; null unless they are to become the model
+ * @param folds the state of the folds; null for one network, or if only their networks are known
  */
 public record TrainingSnapshot(
     NetworkState network,
@@ -20,9 +21,9 @@ public record TrainingSnapshot(
     @Nullable FloatArray bestParameters,
     @Nullable Folds folds) {
   /**
-   * What the folds of a training have beside their networks.
+   * The state of the folds, apart from their networks.
    *
-   * @param answers the held-out answers of one fold after the other
+   * @param predictions the out-of-fold predictions of one fold after the other
    */
   public record Folds(List<FoldProgress> progress, FloatArray predictions) {
     public Folds {
@@ -44,13 +45,13 @@ public record TrainingSnapshot(
     }
   }
 
-  /** The state of a training of one network. */
+  /** Creates the state of a training without folds. */
   public TrainingSnapshot(
       NetworkState network, TrainingProgress progress, @Nullable FloatArray bestParameters) {
     this(network, progress, bestParameters, null);
   }
 
-  /** The state of a training that does not keep its best network. */
+  /** Creates the state of a training that does not keep its best network. */
   public TrainingSnapshot(NetworkState network, TrainingProgress progress) {
     this(network, progress, null);
   }
@@ -67,8 +68,8 @@ public record TrainingSnapshot(
   }
 
   /**
-   * The same position for a training that starts from it with its own hyperparameters. The best
-   * network stays the one to beat.
+   * Returns the state with which a new run continues this one with its own hyperparameters. Its
+   * epochs must still beat the best network so far.
    */
   public TrainingSnapshot forNewTraining() {
     return bestParameters == null && progress.epoch().iterations() == 0
@@ -77,10 +78,10 @@ public record TrainingSnapshot(
   }
 
   /**
-   * The state from which a new training continues another one's network; the counts of epochs and
-   * iterations continue.
+   * Returns the state with which a new training continues a finished network. The counts of epochs
+   * and iterations continue.
    *
-   * @param keptEpoch after which the network had its parameters; 0 if it is new
+   * @param keptEpoch the epoch after which the network had its parameters; 0 if it is untrained
    */
   public static TrainingSnapshot ofTrainedNetwork(NetworkState network, int keptEpoch) {
     return new TrainingSnapshot(

@@ -12,22 +12,24 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * How many boosted trees one network gets, and how much it and each kind of trees count. The
- * smallest squared error or deviance on some held-out items decides.
+ * The number of boosted trees and the weights with which they and the forest are blended with a
+ * network, which gets the rest of the weight. A grid search minimises the squared error or the
+ * Tweedie deviance on held-out items.
  *
- * @param stage which of the counts of boosted trees that {@link MemberPredictions} has
+ * @param stage the stage of the boosted trees, see {@link MemberPredictions#counts}
  */
 record BlendWeights(int stage, float boosted, float forest) {
   private static final int GRID_STEPS = 12;
 
   /**
-   * Unequal weights are charged as much as so many items with the whole error, so that a few
-   * hundred items move them only if one member is clearly better.
+   * The penalty for unequal weights, as the error of this many items. With a few hundred items, the
+   * weights thus move only if one member is clearly better.
    */
   private static final double PENALTY_ITEMS = 40;
 
   /**
-   * Without items, all trees are kept, and the weights are equal.
+   * Chooses the stage by the boosted trees alone, and then the weights. Without items, all trees
+   * are kept and the weights are equal.
    *
    * @param balanced whether the errors of all classes count the same
    */
@@ -44,7 +46,7 @@ record BlendWeights(int stage, float boosted, float forest) {
             .stage;
     BlendWeights equal = new BlendWeights(stage, 1f / 3, 1f / 3);
     ToDoubleFunction<BlendWeights> error = equal.errorsAtStage(items, target, itemWeights);
-    // Kish's effective number of items, which a rare class keeps small.
+    // This is Kish's effective sample size, which a rare class keeps small.
     double effectiveItems =
         Math.pow(DoubleStream.of(itemWeights).sum(), 2)
             / DoubleStream.of(itemWeights).map(count -> count * count).sum();
@@ -74,12 +76,12 @@ record BlendWeights(int stage, float boosted, float forest) {
         .toArray();
   }
 
-  /** In the order of {@link MemberPredictions#at}. */
+  /** Returns the three weights in the order of {@link MemberPredictions#at}. */
   float[] weights() {
     return new float[] {Math.max(0, 1 - boosted - forest), boosted, forest};
   }
 
-  /** The error of any weights, with as many boosted trees as this choice has. */
+  /** Returns the error as a function of the weights, at this stage of the boosted trees. */
   private ToDoubleFunction<BlendWeights> errorsAtStage(
       List<MemberPredictions> items, Target target, double[] itemWeights) {
     TweedieDeviance deviance = target.deviance().orElse(null);
@@ -93,7 +95,7 @@ record BlendWeights(int stage, float boosted, float forest) {
     return choice -> choice.error(products);
   }
 
-  /** The sums of the products of two members' errors. */
+  /** Returns the Gram matrix G of the members' errors. Weights w have the squared error w'Gw. */
   private double[][] products(List<MemberPredictions> items, double[] itemWeights) {
     double[][] products = new double[3][3];
     for (int at = 0; at < itemWeights.length; at++) {

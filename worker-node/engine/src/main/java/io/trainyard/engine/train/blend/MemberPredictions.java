@@ -6,27 +6,31 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * How a network and its trees answer an item that none of them has learned.
+ * The predictions of the three members of a blend (network, boosted trees and random forest) for an
+ * item that none of them was trained on.
  *
- * @param target the right answer
- * @param boosted for each of the {@link #counts}, as far as they are needed
+ * @param target the output that would be exactly right
+ * @param boosted the prediction of the boosted trees at each stage that is needed
  */
-@SuppressWarnings("ArrayRecordComponent") // Answers are never compared.
+@SuppressWarnings("ArrayRecordComponent") // Predictions are never compared.
 record MemberPredictions(
     HeldOutPrediction ofNetwork, float[] target, float[][] boosted, float[] forest) {
+  /** A stage is a candidate for the number of boosted trees to keep. */
   static final int STAGES = 7;
 
-  /** From one stage to the next. */
+  /** Each stage has this many times the trees of the stage before. */
   private static final double GROWTH = 1.6;
 
-  /** The counts of boosted trees from which one is chosen; the last is that of all. */
+  /** Returns the number of boosted trees at each stage. The last stage has all trees. */
   static int[] counts(TreeEnsemble boosted) {
     return IntStream.range(0, STAGES)
-        .map(stage -> (int) Math.ceil(boosted.treeCount() / StrictMath.pow(GROWTH, STAGES - 1 - stage)))
+        .map(
+            stage ->
+                (int) Math.ceil(boosted.treeCount() / StrictMath.pow(GROWTH, STAGES - 1 - stage)))
         .toArray();
   }
 
-  /** Those of the network, the boosted trees and the forest. */
+  /** Returns the predictions of the network, the boosted trees and the forest, in this order. */
   List<float[]> at(int stage) {
     return List.of(ofNetwork.outputs(), boosted[stage], forest);
   }

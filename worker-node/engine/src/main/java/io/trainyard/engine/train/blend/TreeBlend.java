@@ -30,11 +30,12 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Joins grown trees with the networks of a finished training, and answers the held-out items again.
- * The {@link BlendWeights} of a fold rests on the items of the other folds, and that of a single
- * network on the validation items, so the verdict is never measured on the items that chose.
+ * Blends trained trees with the networks of a finished training, and predicts the held-out items
+ * again. The {@link BlendWeights} of a fold are chosen on the items of the other folds, and those
+ * of a single network on the validation items. So the verdict is never measured on the items that
+ * chose the weights.
  *
- * @param step called after each batch; it may throw to stop
+ * @param step runs after each batch; it may throw to stop the work
  */
 public record TreeBlend(
     TrainingJob job,
@@ -43,10 +44,9 @@ public record TreeBlend(
     Runnable step) {
   private static final int BATCH_SIZE = 256;
 
-  /** The items that one thread answers at a time. */
   private static final int ITEMS_PER_TASK = 64;
 
-  /** Takes the seconds in which the trees grew. */
+  /** Returns the outcome with the blended model. The seconds are the trees' training time. */
   public TrainingOutcome.Finished finish(double seconds) throws IOException {
     List<MemberPredictions> heldOutItems = new ArrayList<>();
     for (Split split : Split.values()) {
@@ -94,7 +94,7 @@ public record TreeBlend(
     return predictions;
   }
 
-  /** Adds the answers for those items to a list that the networks have kept theirs for. */
+  /** Tests the mean of all folds' blends, and adds the sampled predictions to {@code kept}. */
   private EvaluationResult testEnsemble(List<BlendWeights> weights, List<HeldOutPrediction> kept)
       throws IOException {
     Map<Long, HeldOutPrediction> sampled = heldOut(Split.TEST);
@@ -154,7 +154,7 @@ public record TreeBlend(
             forest.firstTrees(forest.treeCount(), foldWeights.forest())));
   }
 
-  /** Adds the trees' answers to those for items of a batch; sorted by item, and then by fold. */
+  /** Adds the trees' predictions to the networks' for a batch, sorted by item and then by fold. */
   private List<MemberPredictions> addTreePredictions(
       List<HeldOutPrediction> held, long first, Batch batch, IntUnaryOperator lastStage)
       throws IOException {
@@ -184,7 +184,8 @@ public record TreeBlend(
     TreeEnsemble forest = trees(fold, TreeKind.FOREST);
     int[] counts = Arrays.copyOf(MemberPredictions.counts(boosted), lastStage.applyAsInt(fold) + 1);
     List<float[][]> ofBoosted = boosted.stagedPredict(batch.features(), starts, counts);
-    List<float[][]> ofForest = forest.stagedPredict(batch.features(), starts, new int[] {forest.treeCount()});
+    List<float[][]> ofForest =
+        forest.stagedPredict(batch.features(), starts, new int[] {forest.treeCount()});
     return IntStream.range(0, starts.length)
         .mapToObj(
             i ->

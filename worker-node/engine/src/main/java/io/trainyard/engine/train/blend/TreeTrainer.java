@@ -7,9 +7,9 @@ import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.ClassWeights;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.folds.Fold;
+import io.trainyard.engine.trees.TreeEnsemble;
 import io.trainyard.engine.trees.TreeEnsembleTrainer;
 import io.trainyard.engine.trees.TreeKind;
-import io.trainyard.engine.trees.TreeEnsemble;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,10 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Grows the trees of a training, for its owner or a helper, on the items of each network. */
+/**
+ * Trains the trees of a run on the owner or on a helper. The trees beside a network are trained on
+ * the same items as that network.
+ */
 public final class TreeTrainer {
   /** For each row, a job holds 5 bytes of each input and 16 of each output. */
   private static final long MAX_BYTES_OF_ROWS = 128 << 20;
@@ -28,7 +31,7 @@ public final class TreeTrainer {
   private final List<SplitData> items;
   private final TreeEnsembleTrainer grower;
 
-  /** Asks for trees of one kind beside one network. */
+  /** A request to train one kind of trees for one fold. */
   public record Job(int fold, TreeKind kind) {
     public String name() {
       return kind.key() + ":" + fold;
@@ -51,14 +54,14 @@ public final class TreeTrainer {
             ClassWeights.isBalanced(layout, training.hyperparameters()));
   }
 
-  /** The longer ones first. */
+  /** Returns all jobs, with the longer ones first. */
   public List<Job> jobs() {
     return Stream.of(TreeKind.values())
         .flatMap(kind -> IntStream.range(0, items.size()).mapToObj(fold -> new Job(fold, kind)))
         .toList();
   }
 
-  /** Jobs may fill a third of the heap, as those of folds do. */
+  /** Returns how many jobs may run at a time. Together they may fill a third of the heap. */
   public int jobsAtOnce() {
     long rows = (5L * grower.inputs() + 16L * grower.target().outputSize()) * items.get(0).items();
     long each = OTHER_BYTES + Math.min(MAX_BYTES_OF_ROWS, rows);
@@ -67,11 +70,12 @@ public final class TreeTrainer {
   }
 
   /**
-   * Does jobs side by side; returns empty if stopped.
+   * Runs jobs in parallel, and returns empty if stopped.
    *
    * @param stopped asked on the calling thread, about once for each tree
    */
-  public Optional<List<TreeEnsemble>> train(List<Job> jobs, BooleanSupplier stopped) throws IOException {
+  public Optional<List<TreeEnsemble>> train(List<Job> jobs, BooleanSupplier stopped)
+      throws IOException {
     return ComputeThreads.shared()
         .map(jobs.size(), jobsAtOnce(), stopped, (i, relayed) -> train(jobs.get(i), relayed));
   }
@@ -81,7 +85,7 @@ public final class TreeTrainer {
     return grower.train(job.kind(), items.get(job.fold()), seed, stopped);
   }
 
-  /** Reads the result of another worker. */
+  /** Reads the trees that another worker has sent. */
   public TreeEnsemble read(byte[] bytes) {
     return TreeEnsemble.read(bytes, grower.inputs(), grower.target().outputSize());
   }

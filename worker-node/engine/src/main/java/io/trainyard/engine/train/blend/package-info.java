@@ -1,4 +1,7 @@
-/** Grows trees beside the networks of a table, and weighs both into one ensemble. */
+/**
+ * Trains gradient-boosted trees and a random forest beside each network of a table, and blends the
+ * three into a weighted ensemble.
+ */
 @NullMarked
 package io.trainyard.engine.train.blend;
 

@@ -32,11 +32,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a training with folds on the calling thread. Its listener sees one training, whose figures
- * are the means over the folds. It moves, is steered and can be copied only between segments.
+ * Runs a k-fold cross-validation on the calling thread. The {@link FoldPlan} cuts it into segments,
+ * the {@link FoldQueue} has workers train every fold for each segment, and the {@link FoldEnsemble}
+ * builds and tests the model.
+ *
+ * <p>The listener sees one training, whose metrics are the means over the folds. Steering and
+ * checkpoints happen only between segments.
  */
 public final class CrossValidationLoop implements RunningTraining {
-  /** With more parameters in all folds, the heap has no room for folds that go ahead. */
+  /**
+   * With more parameters in all folds, the heap has no room for starting the next segment early.
+   */
   private static final long MAX_PARAMETERS_AHEAD = FoldTrainer.MAX_PARAMETERS / 2;
 
   private final TrainingJob job;
@@ -154,7 +160,9 @@ public final class CrossValidationLoop implements RunningTraining {
     return stopRequested;
   }
 
-  /** A segment ends where the training could stop early, so that it never goes too far. */
+  /**
+   * A segment ends where early stopping could end the training, so that no fold trains too long.
+   */
   private FoldJob.Segment segmentFrom(long from, long maxIterations) {
     Hyperparameters now = hyperparameters();
     long last =
@@ -192,7 +200,7 @@ public final class CrossValidationLoop implements RunningTraining {
     return Optional.empty();
   }
 
-  /** A worker counts for two segments, because it does not get a job of each. */
+  /** Counts the workers of the last two segments, because a worker may get no job in one. */
   private void countWorkers(List<FoldResult.Report> reports) {
     Set<String> now = reports.stream().map(FoldResult.Report::worker).collect(Collectors.toSet());
     workers.record(

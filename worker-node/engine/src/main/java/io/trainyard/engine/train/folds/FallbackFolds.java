@@ -14,8 +14,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parameters that remain if a fold diverges: those of all folds after the segment with the best
- * validation score, or the latest ones while no segment has a score. Not thread-safe.
+ * The parameters that the user keeps if a fold diverges. They are those of all folds after the
+ * segment with the best validation score, or the latest ones before the first validation. Not
+ * thread-safe.
  */
 final class FallbackFolds {
   private final double baselineLoss;
@@ -42,7 +43,10 @@ final class FallbackFolds {
     }
   }
 
-  /** A copy without the optimizer's moments, which would need twice the memory. */
+  /**
+   * Returns the fallback with an optimizer state of zeros; keeping the real one would cost twice
+   * the parameters' memory.
+   */
   Optional<TrainingOutcome.KeptNetwork> afterDivergence(
       ProgressTracker tracker, long divergedIteration, double loss) {
     if (parameters.isEmpty()) {

@@ -21,25 +21,27 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * The items of one fold.
+ * The data of one fold of a cross-validation.
  *
  * @param training the items of all other folds
- * @param sample those of the validation items whose answers are kept, in their order
+ * @param validation the fold's own items, which its network never trains on
+ * @param sample the validation items whose predictions are kept, in their order
  */
 public record Fold(int number, SplitData training, SplitData validation, List<Item> sample) {
   /**
-   * An item that the fold's network does not learn.
+   * An item that the fold's network does not train on.
    *
-   * @param position its position in the fold
-   * @param index its position in its split
+   * @param position its position among the fold's validation items
+   * @param index its position in its original split
+   * @param half 0 or 1, see {@link OutOfFoldPredictions}
    */
   @SuppressWarnings("ArrayRecordComponent") // Items are never compared.
   record Item(int position, Split split, int index, double[] label, int half) {}
 
   /**
-   * Cuts the learned items of a job into its folds.
+   * Cuts the {@link TrainingJob#trainedSplits} of a job into stratified folds.
    *
-   * @throws TrainyardException if they are not held in memory
+   * @throws TrainyardException if the items are not held in memory
    */
   public static List<Fold> allOf(TrainingJob job) {
     PooledItems pool = pool(job);
@@ -92,7 +94,7 @@ public record Fold(int number, SplitData training, SplitData validation, List<It
     return new Fold(fold, pool.select(others), pool.select(IntStream.of(own)), items);
   }
 
-  /** The training of this fold alone, from its beginning. Each fold has its own seed. */
+  /** Returns the job that trains this fold from the beginning. Each fold has its own seed. */
   TrainingJob job(NetworkLayout layout, Hyperparameters run) {
     Hyperparameters own =
         new Hyperparameters(
@@ -104,7 +106,7 @@ public record Fold(int number, SplitData training, SplitData validation, List<It
     return TrainingJob.of(layout, own, training, validation, validation);
   }
 
-  /** Pairs the sample with its answers, which follow each other in the array. */
+  /** Pairs the wanted items of the sample with their predictions, whose shape is (item, output). */
   List<HeldOutPrediction> heldOut(float[] predictions, int outputSize, Predicate<Item> wanted) {
     return IntStream.range(0, sample.size())
         .filter(i -> wanted.test(sample.get(i)))

@@ -24,11 +24,11 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Puts the model of a training together from its folds, and tests it. */
+/** Builds the final model from the networks of all folds, and tests it. */
 record FoldEnsemble(TrainingJob job, List<Fold> folds, List<FoldState> states) {
   /**
-   * The mean of the epochs whose networks the folds keep; empty if these are simply the last ones.
-   * It is rounded down, so it is the last epoch only if that is the best one of all folds.
+   * Returns the mean of the folds' best epochs, or empty if they keep their last networks. It is
+   * rounded down, so it is the last epoch only if that is the best one of every fold.
    */
   Optional<Integer> bestEpoch() {
     if (!states.stream().allMatch(FoldState::hasBest)) {
@@ -74,7 +74,10 @@ record FoldEnsemble(TrainingJob job, List<Fold> folds, List<FoldState> states) {
     return test.map(result -> finished(networks, training, result, testPredictions, pooled, timer));
   }
 
-  /** A continued training can be steered to end before its first epoch has given answers. */
+  /**
+   * Returns a fold's out-of-fold predictions. They are computed here if steering has ended a
+   * continued training before its first validation.
+   */
   private List<HeldOutPrediction> heldOut(Fold fold, SplitEvaluator evaluator) throws IOException {
     Target target = job.layout().target();
     float[] kept = states.get(fold.number()).predictions().toArray();

@@ -3,16 +3,17 @@ package io.trainyard.engine.train.folds;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for one segment of the training of one fold.
+ * A request to train one fold for one segment, which any worker can carry out.
  *
- * @param start null for a new network
+ * @param start the fold's state before the segment; null for a new network
  */
 public record FoldJob(int fold, Segment segment, @Nullable FoldState start) {
   /**
-   * A part of a training that all folds go through with the same settings.
+   * A range of iterations that all folds run with the same hyperparameters.
    *
-   * @param from see {@link FoldPlan}
-   * @param epochs as planned now, which the schedule of the learning rate depends on
+   * @param from the position of its start, see {@link FoldPlan}
+   * @param to the position after its end
+   * @param epochs the currently planned epochs, on which the learning rate schedule depends
    */
   public record Segment(long from, long to, int epochs, double learningRate) {}
 

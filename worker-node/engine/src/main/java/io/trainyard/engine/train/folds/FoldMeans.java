@@ -12,9 +12,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Merges the reports of all folds on a segment into the figures of one training. */
+/** Averages the reports of all folds for a segment, so that they look like one training. */
 record FoldMeans(FoldTrainer trainer, FoldJob.Segment segment, List<FoldResult.Report> reports) {
-  /** The batches that the folds have learned at a position, as one. */
+  /** Merges the batches that the folds trained on at a position into one. */
   BatchMetrics batchAt(long position) {
     List<FoldResult.Step> steps = stepsAt(position);
     int items = steps.stream().mapToInt(FoldResult.Step::items).sum();
@@ -43,7 +43,7 @@ record FoldMeans(FoldTrainer trainer, FoldJob.Segment segment, List<FoldResult.R
     return steps;
   }
 
-  /** The validation after an epoch of the segment, from 0: the mean over the items of all folds. */
+  /** Returns the mean validation of all folds after an epoch, counted from 0 within the segment. */
   EvaluationResult validation(int epoch) {
     List<EvaluationResult> all =
         reports.stream().map(each -> each.validations().get(epoch)).toList();

@@ -5,21 +5,21 @@ import io.trainyard.engine.train.TrainingJob;
 import java.util.List;
 
 /**
- * Cuts a training with folds into segments. They depend on the job alone, never on measured time. A
- * position counts the iterations of the fold with the most training items; one with fewer leaves
- * some of them out.
+ * Cuts a cross-validation into segments, whose length depends only on the job and never on measured
+ * time. A position counts the iterations of the fold with the most training items; a fold with
+ * fewer items skips some positions. Costs are estimated in multiply-adds of the forward pass.
  *
- * @param items the most training items that a fold has
- * @param length the iterations of a segment, at most
+ * @param items the number of training items of the largest fold
+ * @param length the most iterations that a segment has
  */
 record FoldPlan(long items, int batchSize, long length) {
-  /** About half a second on one core. Costs are in uses of a parameter for one item. */
+  /** A job should cost at least this, which is about half a second on one core. */
   private static final double COST_OF_JOB = 2.5e9;
 
-  /** Building a network and sending it is to take at most a tenth of a job. */
+  /** Building a network and sending it should take at most a tenth of a job. */
   private static final double COST_OF_JOB_PER_PARAMETER = 10_000;
 
-  /** Longer than Wi-Fi needs to bring a fold with its moments and to take it back. */
+  /** A job of this cost outlasts sending a fold's state over Wi-Fi and back. */
   private static final double COST_OF_LINK_PER_PARAMETER = 100_000;
 
   private static final double COST_OF_OPTIMIZER = 10;
@@ -50,13 +50,16 @@ record FoldPlan(long items, int batchSize, long length) {
     return affordsHalves && !plan.isShort(folds.size(), epochs) ? plan.atMostHalfOf(epochs) : plan;
   }
 
-  /** After the first epoch, five long jobs would leave one of two cores idle; ten do not. */
+  /**
+   * Limits a segment to half of the epochs. After the first epoch, five folds with one long job
+   * each would leave one of two cores idle; ten jobs do not.
+   */
   private FoldPlan atMostHalfOf(int epochs) {
     return new FoldPlan(
         items, batchSize, Math.min(length, (epochs + 1) / 2 * iterationsPerEpoch()));
   }
 
-  /** Whether the whole training is less than two jobs. */
+  /** Returns whether all folds together cost less than two jobs. */
   boolean isShort(int folds, int epochs) {
     return folds * iterationsPerEpoch() * epochs < 2 * length;
   }
@@ -65,7 +68,9 @@ record FoldPlan(long items, int batchSize, long length) {
     return (items + batchSize - 1) / batchSize;
   }
 
-  /** The end of the segment that starts at a position, but not beyond the end of an epoch. */
+  /**
+   * Returns the end of the segment that starts at a position, at most the end of the last epoch.
+   */
   long end(long from, long lastEpoch) {
     long perEpoch = iterationsPerEpoch();
     if (length >= perEpoch) {
@@ -80,7 +85,8 @@ record FoldPlan(long items, int batchSize, long length) {
   }
 
   /**
-   * The iterations that a fold has made at a position. The last one of an epoch is never left out.
+   * Returns how many iterations a fold has run at a position. No fold skips the last position of an
+   * epoch.
    */
   long iterationsOf(Fold fold, long position) {
     long own = (fold.training().items() + batchSize - 1) / batchSize;
@@ -88,7 +94,7 @@ record FoldPlan(long items, int batchSize, long length) {
     return position / perEpoch * own + position % perEpoch * own / perEpoch;
   }
 
-  /** How many epochs end in a segment. */
+  /** Returns how many epochs end in a segment. */
   long epochsOf(FoldJob.Segment segment) {
     return segment.to() / iterationsPerEpoch() - segment.from() / iterationsPerEpoch();
   }

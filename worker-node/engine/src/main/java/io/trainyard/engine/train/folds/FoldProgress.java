@@ -8,19 +8,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of one fold.
+ * The progress of one fold, as checkpoints and messages store it in JSON.
  *
- * @param halves for each half of the fold's items, the epoch that was best for it; empty unless the
- *     best network is kept and has been validated
- * @param answers how many numbers its held-out answers have
+ * @param halves the best epoch for each half of the fold's items, see {@link OutOfFoldPredictions};
+ *     empty unless the best network is kept and has been validated
+ * @param answers the number of floats in the fold's out-of-fold predictions
  * @param losses null before the first job of a continued training
  */
 public record FoldProgress(
     TrainingProgress training, List<BestEpoch> halves, int answers, @Nullable RecentLosses losses) {
   /**
-   * See {@link ExplosionDetector}.
+   * The state of the fold's {@link ExplosionDetector}.
    *
-   * @param improved null in older checkpoints
+   * @param mean the moving average of the training loss
+   * @param learned whether the network has converged
+   * @param improved whether the network has improved on the baseline; null in older checkpoints
    */
   public record RecentLosses(
       double mean, boolean learned, @Nullable Boolean improved, int highBatches) {}

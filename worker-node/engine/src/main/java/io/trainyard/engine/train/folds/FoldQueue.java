@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes all folds through one segment after the other. A fold that has finished a segment can go
- * ahead with the next, so that no worker waits for the others. Not thread-safe.
+ * Hands the jobs of each segment to the workers and collects their results. A fold that has
+ * finished its segment may start the next, so that no worker waits for the others. Not thread-safe.
  */
 final class FoldQueue {
   private final FoldTrainer trainer;
@@ -26,10 +26,11 @@ final class FoldQueue {
   }
 
   /**
-   * Returns the result of each fold; empty if stopped.
+   * Trains all folds for a segment and returns their results, or empty if stopped.
    *
-   * @param starts empty for new networks
-   * @param likelyNext its results are dropped if another segment follows, as after steering
+   * @param starts the state of each fold; empty for new networks
+   * @param likelyNext the segment that folds may start ahead. Its results are dropped if steering
+   *     makes another segment follow
    */
   Optional<List<FoldResult>> finish(
       List<FoldState> starts,
@@ -56,7 +57,7 @@ final class FoldQueue {
         jobs.stream().map(job -> Objects.requireNonNull(done.remove(job.name()))).toList());
   }
 
-  /** Frees the helpers for the trees, which grow before the training returns. */
+  /** Releases the helpers, so that they can grow trees before the training returns. */
   void end() {
     workers.close();
   }

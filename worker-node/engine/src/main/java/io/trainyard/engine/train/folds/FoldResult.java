@@ -7,15 +7,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a {@link FoldJob}.
  *
- * @param end null if the fold has diverged
+ * @param end the fold's state after the segment; null if the fold has diverged
  */
 public record FoldResult(Report report, @Nullable FoldState end) {
   /**
-   * What has happened during the job.
+   * The metrics of a job, which helpers send as JSON.
    *
-   * @param job its name
-   * @param validations one for each epoch that has ended
-   * @param divergedLoss as text, because JSON has no NaN; null unless the fold has diverged
+   * @param job the job's {@link FoldJob#name}
+   * @param validations the result of each epoch that has ended
+   * @param divergedLoss the loss as text, because JSON has no NaN; null unless the fold has
+   *     diverged
    */
   public record Report(
       String job,
@@ -34,9 +35,9 @@ public record FoldResult(Report report, @Nullable FoldState end) {
   }
 
   /**
-   * One iteration.
+   * The metrics of one iteration.
    *
-   * @param accuracy of a recent batch; null for numbers
+   * @param accuracy the accuracy of a recent batch; null for a regression
    */
   public record Step(int items, double loss, @Nullable Double accuracy) {}
 }

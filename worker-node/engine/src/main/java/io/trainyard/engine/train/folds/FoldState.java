@@ -9,10 +9,9 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * One fold between two jobs. Its arrays are in the heap, and nobody changes them.
+ * The state of one fold between two jobs. Its arrays are in the heap, and nobody changes them.
  *
- * @param bestParameters the parameters after the best epoch; empty unless they are to become the
- *     model
+ * @param bestParameters the best epoch's parameters; empty unless they are to become the model
  * @param predictions see {@link OutOfFoldPredictions}; empty before the first job of a continued
  *     training
  */
@@ -33,12 +32,12 @@ public record FoldState(
     return bestParameters.length() > 0;
   }
 
-  /** The parameters that would become a part of the model. */
+  /** Returns the parameters that become part of the model if the training ends now. */
   FloatArray modelParameters() {
     return hasBest() ? bestParameters : parameters;
   }
 
-  /** The epoch after which the fold had the kept parameters. */
+  /** Returns the epoch after which the fold had its {@link #modelParameters}. */
   int keptEpoch() {
     TrainingProgress training = progress.training();
     return hasBest()
@@ -46,7 +45,7 @@ public record FoldState(
         : Objects.requireNonNullElse(training.inheritedEpoch(), training.epochsDone());
   }
 
-  /** A copy of all folds, for a checkpoint. */
+  /** Copies all folds into one state for a checkpoint. */
   static TrainingSnapshot join(List<FoldState> folds, TrainingProgress run) {
     return TrainingSnapshot.of(
             joined(folds, FoldState::parameters), joined(folds, FoldState::optimizerState), run)
@@ -63,7 +62,7 @@ public record FoldState(
     return FloatArray.joined(folds.stream().map(array).toList());
   }
 
-  /** The opposite of {@link #join}; also for the networks of a training that is continued. */
+  /** Splits the result of {@link #join}, or the networks of a continued model, into folds. */
   static List<FoldState> split(TrainingSnapshot all, FoldTrainer trainer) {
     int count = trainer.folds().size();
     TrainingSnapshot.Folds known =
@@ -88,7 +87,8 @@ public record FoldState(
   private static TrainingSnapshot.Folds continued(TrainingSnapshot all, FoldTrainer trainer) {
     int epochs = all.progress().epochsDone();
     FoldPlan plan = trainer.plan();
-    // Adam corrects for empty moments only at low iteration counts; 0 would mean a new network.
+    // Adam's bias correction works only at low iteration counts, so an empty optimizer state
+    // restarts the count. It restarts at 1, because 0 would mean an untrained network.
     long position =
         all.network().optimizerState().length() == 0 ? 0 : epochs * plan.iterationsPerEpoch();
     return new TrainingSnapshot.Folds(

@@ -28,15 +28,21 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Does the jobs of a training with folds, for its owner or a helper, several at a time. */
+/**
+ * Carries out {@link FoldJob}s on the owner or on a helper, several at a time. Each job resumes a
+ * {@link TrainingLoop} from the fold's state, and stops it at the end of the segment.
+ */
 public final class FoldTrainer {
   /**
-   * Of all folds together. The owner holds four numbers for each parameter in its heap, and has up
-   * to three such states at a time.
+   * The limit for the parameters of all folds together. The owner's heap holds up to three states
+   * of all folds at a time, each with four floats for a parameter.
    */
   public static final long MAX_PARAMETERS = 6_000_000;
 
-  /** The parameters and moments of a job's network, its result, and its best parameters. */
+  /**
+   * A job holds the parameters and the optimizer's state twice, in its network and in its result,
+   * and also the best parameters.
+   */
   private static final int COPIES_OF_PARAMETERS = 8;
 
   private final NetworkLayout layout;
@@ -47,11 +53,13 @@ public final class FoldTrainer {
   private final LongSupplier ticker;
   private volatile boolean slowLayersUsed;
 
-  /** The first job shows how much memory one needs. */
+  /** Only one job runs until the first has shown how much memory a job needs. */
   private volatile long maxJobsInHeap = 1;
 
   /**
-   * @param worker named in the results
+   * Cuts the job's data into folds.
+   *
+   * @param worker this worker's name, which the results carry
    * @throws TrainyardException if the items or the networks of the job do not fit into memory
    */
   public FoldTrainer(TrainingJob job, String worker, LongSupplier ticker) {
@@ -72,12 +80,12 @@ public final class FoldTrainer {
     this.ticker = ticker;
   }
 
-  /** How many folds of a network a worker has room for; may be 0. */
+  /** Returns how many folds of this network fit into a worker's memory, which may be 0. */
   public static long maxFolds(NetworkLayout layout) {
     return MAX_PARAMETERS / layout.parameterCount();
   }
 
-  /** Throws INVALID_HYPERPARAMETER if they are more than {@link #maxFolds}. */
+  /** Throws INVALID_HYPERPARAMETER if there are several folds, and more than {@link #maxFolds}. */
   public static void checkFits(NetworkLayout layout, int folds) {
     long maxFolds = Math.max(1, maxFolds(layout));
     if (folds > maxFolds) {
@@ -102,18 +110,18 @@ public final class FoldTrainer {
     return slowLayersUsed;
   }
 
-  /** Whether the whole training is over before a helper could be of use. */
+  /** Returns whether the whole training ends before a helper could be of use. */
   public boolean isShort() {
     return plan.isShort(folds.size(), submitted.epochs());
   }
 
-  /** How many jobs this worker should take at a time. */
+  /** Returns how many jobs this worker's memory and threads allow at a time. */
   public int jobsAtOnce() {
     return (int) Math.min(maxJobsInHeap, ComputeThreads.shared().allowed());
   }
 
   /**
-   * Does jobs side by side. Threads without a job of their own help with the steps of the others.
+   * Runs jobs in parallel. Threads without a job of their own help with the steps of the others.
    *
    * @param stopped asked on the calling thread, before each of its iterations and while it waits
    * @return empty if stopped
@@ -163,7 +171,7 @@ public final class FoldTrainer {
     }
   }
 
-  /** Follows one job. */
+  /** Collects the metrics and predictions of one job, and knows when its segment is complete. */
   private final class Recorder implements TrainingListener {
     private final String name;
     private final long iterations;

@@ -5,25 +5,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** The workers that do the jobs of a training with folds. Called on the learning thread. */
+/** The workers that carry out the jobs of a cross-validation. The training's thread calls them. */
 @FunctionalInterface
 public interface FoldWorkers extends AutoCloseable {
-  /** The training does all its jobs itself. */
+  /** Returns workers that run all jobs in this process. */
   static FoldWorkers local(FoldTrainer own) {
     return (open, stopped) -> own.train(open.stream().limit(own.jobsAtOnce()).toList(), stopped);
   }
 
   /**
-   * Gets at least one of the jobs done.
+   * Waits until at least one of the jobs is done, and returns the new results.
    *
-   * @param open the most urgent first; jobs of earlier calls that are missing here are not needed
+   * @param open the jobs, with the most urgent first; jobs of earlier calls that are missing here
+   *     are no longer needed
    * @param stopped must be asked at least once a second
    * @return empty if stopped
    */
   Optional<List<FoldResult>> finishSome(List<FoldJob> open, BooleanSupplier stopped)
       throws IOException;
 
-  /** Withdraws the open jobs. May be called twice. */
+  /** Withdraws the open jobs. Calling it twice is harmless. */
   @Override
   default void close() {}
 }

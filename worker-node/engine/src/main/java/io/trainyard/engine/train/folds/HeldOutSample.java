@@ -7,15 +7,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Says which items have their answers kept, so that these need bounded memory.
+ * Chooses the held-out items whose predictions are kept, so that these take bounded memory.
  *
- * @param fraction of all items, from 0 to 1
+ * @param fraction the fraction of all items that is kept
+ * @param outputs the number of outputs for each item
  */
 public record HeldOutSample(double fraction, int outputs) {
   private static final int MAX_ITEMS = 20_000;
   private static final int MAX_FLOATS = 2_000_000;
 
-  /** Its multiples spread evenly, and have no period that the order of the classes could share. */
+  /** Its multiples spread evenly, and have no period that could match the order of the classes. */
   private static final double GOLDEN_RATIO = 0.6180339887498949;
 
   public static HeldOutSample of(long items, int outputs) {
@@ -23,7 +24,7 @@ public record HeldOutSample(double fraction, int outputs) {
     return new HeldOutSample(Math.min(1, maxItems / Math.max(1, items)), outputs);
   }
 
-  /** Whether all answers are kept, without which folds cannot learn the test items. */
+  /** Returns whether all predictions are kept, which folds need to include the test items. */
   public static boolean keepsAll(long items, int outputs) {
     return of(items, outputs).fraction() == 1;
   }
@@ -32,7 +33,7 @@ public record HeldOutSample(double fraction, int outputs) {
     return index * GOLDEN_RATIO % 1 < fraction;
   }
 
-  /** Adds the answers for the sampled items of a split to a list. */
+  /** Returns a sink that adds the predictions for the sampled items of a split to a list. */
   public SplitEvaluator.OutputSink collectInto(List<HeldOutPrediction> kept, Split split) {
     return (first, batch, batchOutputs) -> {
       for (int item = 0; item < batch.items(); item++) {

@@ -12,9 +12,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the answers of a fold's network for the items that it does not learn. Answers of the epoch
- * that these very items have chosen as the best would be too good. So each half of the items keeps
- * those of the epoch that was best for the other half. Not thread-safe.
+ * Keeps the predictions of a fold's network for the items that it does not train on. Predictions
+ * from the epoch that these same items chose as the best would look too good. So the items are
+ * split in two halves, and each keeps the predictions of the epoch that was best for the other. Not
+ * thread-safe.
  */
 final class OutOfFoldPredictions {
   /** Fewer items would choose an epoch by chance, so the last one is taken. */
@@ -40,7 +41,7 @@ final class OutOfFoldPredictions {
     }
   }
 
-  /** Takes the answers for the next batch of a validation. */
+  /** Takes the outputs of the next validation batch. */
   void add(long first, Batch batch, float[] batchOutputs) {
     int outputSize = target.outputSize();
     List<Fold.Item> sample = fold.sample();
@@ -61,6 +62,9 @@ final class OutOfFoldPredictions {
     }
   }
 
+  /**
+   * Updates a half's best epoch. If it is this one, the other half keeps its latest predictions.
+   */
   private BestEpoch choose(int half, int epoch) {
     List<HeldOutPrediction> own =
         fold.heldOut(latest, target.outputSize(), item -> item.half() == half);
@@ -86,7 +90,7 @@ final class OutOfFoldPredictions {
     return kept;
   }
 
-  /** The fold with its answers; they must not be added to afterwards. */
+  /** Returns the fold's state, which shares the predictions, so none may be added afterwards. */
   FoldState stateOf(TrainingSnapshot training, FoldProgress.@Nullable RecentLosses losses) {
     return new FoldState(
         new FoldProgress(

@@ -1,4 +1,7 @@
-/** K-fold cross-validation: one network for each fold, which together are the model. */
+/**
+ * K-fold cross-validation, which trains one network for each fold. Together they are the model.
+ * Start reading at {@link io.trainyard.engine.train.folds.CrossValidationLoop}.
+ */
 @NullMarked
 package io.trainyard.engine.train.folds;
 

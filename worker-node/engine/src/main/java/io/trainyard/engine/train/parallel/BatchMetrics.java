@@ -6,15 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch that the network has learned.
+ * The loss and score of a training batch, both from the forward pass before the update.
  *
- * @param loss its mean cross-entropy before the step
- * @param score before the step; null if it was not measured
+ * @param loss the mean loss of the items
+ * @param score the score, such as the accuracy; null if it was not measured
  */
 public record BatchMetrics(int items, double loss, @Nullable Score score) {
   /**
-   * Weights the metrics of the shares by their items. One share would not do for all: a worker with
-   * a few items of each batch has noisy gradients, and so a worse network than the others.
+   * Averages the metrics of the shards, weighted by their items. One shard cannot stand for all: a
+   * worker with few items of each batch has noisy gradients, and so a worse network.
    */
   static BatchMetrics ofShards(Round round, int iteration, int items, List<ShardMetrics> shards) {
     if (shards.size() == 1) {

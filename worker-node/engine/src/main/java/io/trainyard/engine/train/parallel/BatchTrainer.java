@@ -20,11 +20,14 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Learns shares with the engine's network. Not thread-safe. */
+/**
+ * Loads the batches of a shard in the epoch's shuffled order, augments them, and calls {@link
+ * Network#trainStep} for each. On one computer, the shard is one whole batch. Not thread-safe.
+ */
 public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   private static final int MAX_SAMPLE_ITEMS = 4096;
 
-  /** 16 MB. */
+  /** The sample for {@link Network#initFromData} takes at most 16 MB. */
   private static final int MAX_SAMPLE_FLOATS = 4 << 20;
 
   private final Network network;
@@ -42,8 +45,8 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   private long position;
 
   /**
-   * @param hyperparameters of the run: the size of a whole batch, the seed, which determines the
-   *     order of the items in each epoch, and the augmentation
+   * The hyperparameters give the size of a whole batch, the augmentation, and the seed that
+   * determines the order of the items in each epoch.
    */
   public BatchTrainer(
       Network network, SplitData training, Hyperparameters hyperparameters, PhaseTimer timer) {
@@ -119,11 +122,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
     return timer.time(TrainingPhase.TRAIN, () -> network.trainStep(shard, step.stepsPerBatch()));
   }
 
-  /**
-   * Sets the class weights before the first iteration.
-   *
-   * @return false if stopped
-   */
+  /** Sets the class weights before the first step. Returns false if the training was stopped. */
   private boolean ensureClassWeights(BooleanSupplier stopped) throws IOException {
     if (!classWeightsSet && ClassWeights.isBalanced(network.layout(), network.hyperparameters())) {
       Optional<float[]> weights =
@@ -147,7 +146,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
     return Math.round(stepSeconds[stepSeconds.length / 2] * 1e9);
   }
 
-  /** The outputs for consecutive training items in their stored order, one after the other. */
+  /** Returns the outputs for consecutive training items in stored order, as (item, output). */
   public float[] predict(long first, int count) throws IOException {
     // An open stream would keep a second window of chunks in memory.
     close();
@@ -179,9 +178,9 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   }
 
   /**
-   * Moves to an item of an epoch, in steps of at most one batch.
+   * Moves to an item of an epoch, skipping at most one batch at a time.
    *
-   * @param stopped called before each step
+   * @param stopped asked before each skip
    * @return the stream from that item on; empty if stopped
    */
   public Optional<ItemStream> seek(int wantedEpoch, long item, BooleanSupplier stopped)

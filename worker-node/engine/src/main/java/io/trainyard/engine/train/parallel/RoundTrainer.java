@@ -17,9 +17,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Learns whole rounds of local SGD (Stich, 2019): the first share itself, the others through
- * helpers. It learns a share itself if no helper took it or its result is late, so no item is
- * skipped. Not thread-safe.
+ * Trains on one {@link Round} at a time. A round with one shard, as on a single computer, goes
+ * straight to the {@link ShardTrainer}. Not thread-safe.
+ *
+ * <p>A round with several shards is local SGD (Stich, 2019): the owner trains on the first shard,
+ * helpers train on the others, and their parameters are averaged. The owner also trains on a shard
+ * that no helper took or whose result is late, so no item is skipped.
  */
 public final class RoundTrainer implements AutoCloseable {
 
@@ -31,14 +34,13 @@ public final class RoundTrainer implements AutoCloseable {
   private @Nullable Buffers buffers;
   private @Nullable Started startedAhead;
 
+  /** A round that helpers have begun; {@code taken} is the last shard that one of them took. */
   private record Started(Round round, int taken) {}
 
-  /** All that a round needs beside the network: 8 to 20 bytes for each parameter. */
+  /** The memory that a round with helpers needs beside the network: 8 to 20 bytes a parameter. */
   private record Buffers(NetworkState start, ParameterAverager mean) {}
 
-  /**
-   * @param timer receives the time for exchanging networks as part of the training
-   */
+  /** The timer counts the exchange of parameters as training time. */
   public RoundTrainer(
       TrainableNetwork network,
       ShardTrainer shardTrainer,
@@ -53,11 +55,12 @@ public final class RoundTrainer implements AutoCloseable {
   }
 
   /**
-   * Learns a round and leaves its result in the network.
+   * Trains on a round and leaves the resulting parameters in the network.
    *
-   * @param following single batches, which the owner may learn while it waits for helpers
-   * @param stopped called before each step except the first
-   * @return the learned batches; empty if stopped, and then the network is as before the round
+   * @param following single batches on which the owner may train while it waits for helpers
+   * @param stopped asked before each step except the first
+   * @return the metrics of each batch; empty if stopped, and then the network is as before the
+   *     round
    */
   public Optional<List<BatchMetrics>> train(
       Round round, Iterator<Round> following, BooleanSupplier stopped) throws IOException {
@@ -119,7 +122,7 @@ public final class RoundTrainer implements AutoCloseable {
   private Buffers copyStart() {
     NetworkState now = network.liveState();
     if (helpers instanceof AdaptiveHelperWorkers) {
-      // Each worker keeps its own moments.
+      // Each worker keeps its own optimizer state, so it is not copied.
       now = new NetworkState(now.parameters(), FloatArray.zeros(0), now.iteration(), now.epoch());
     }
     if (buffers == null) {
@@ -138,7 +141,7 @@ public final class RoundTrainer implements AutoCloseable {
     return buffers;
   }
 
-  /** Frees the memory for rounds until the next one. */
+  /** Frees the buffers; the next round with helpers allocates them again. */
   @Override
   public void close() {
     if (buffers != null) {

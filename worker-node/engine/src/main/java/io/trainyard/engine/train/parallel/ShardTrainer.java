@@ -4,20 +4,23 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Learns one worker's share of a round: the same items, whoever learns them. */
+/**
+ * Trains on one worker's shard of a round. A shard has the same items whichever worker trains on
+ * it. {@link BatchTrainer} does the real work; simulations replace it.
+ */
 public interface ShardTrainer {
   /**
-   * Learns a share from the network's current state, and leaves its last step's learning rate in
-   * it.
+   * Trains on a shard, starting from the network's current state. The network keeps the learning
+   * rate of the last step.
    *
-   * @param stopped called before each step except the first, and while items are skipped
-   * @return empty if the learning was stopped within the round
+   * @param stopped asked before each step except the first, and while items are skipped
+   * @return empty if the training was stopped within the round
    */
   Optional<ShardMetrics> train(Round round, int shard, BooleanSupplier stopped) throws IOException;
 
-  /** The median time of an iteration of the last share, which other processes hardly change. */
+  /** Returns the median time of an iteration of the last shard, which other load hardly changes. */
   long typicalStepNanos();
 
-  /** The size of a whole batch of a round; the last one of an epoch may be smaller. */
+  /** Returns the size of an iteration's whole batch; the last one of an epoch may be smaller. */
   int batchSizeOf(Round round, int iteration);
 }
