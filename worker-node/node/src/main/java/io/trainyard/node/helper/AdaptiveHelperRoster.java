@@ -15,30 +15,30 @@ import java.util.function.LongSupplier;
 /** Reads the messages of an attempt's helpers, and admits and releases them. Not thread-safe. */
 final class AdaptiveHelperRoster {
   /** Only an idle helper offers its help. If it does so this long after a trial, that was lost. */
-  private static final long LOST_TRIAL = Duration.ofSeconds(10).toNanos();
+  private static final long LOST_TRIAL_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final HelpersConnection connection;
-  private final int most;
-  private final int window;
+  private final int maxHelpers;
+  private final int shuffleWindow;
   private final WorkLedger ledger;
   private final LongSupplier nanoTime;
   private final Map<String, RecruitedHelper> helpers = new TreeMap<>();
-  private final Map<String, HelperReleaseBackoff> pauses = new HashMap<>();
-  private final Set<String> prepared = new HashSet<>();
-  private long lastRead;
-  private long reads;
-  private long quickestRead = Long.MAX_VALUE;
+  private final Map<String, HelperReleaseBackoff> backoffs = new HashMap<>();
+  private final Set<String> invited = new HashSet<>();
+  private long lastReadAt;
+  private long readCount;
+  private long fastestReadNanos = Long.MAX_VALUE;
 
   /** See {@link BatchingConfig#shuffleWindow} for the window. */
   AdaptiveHelperRoster(
       HelpersConnection connection,
-      int most,
-      int window,
+      int maxHelpers,
+      int shuffleWindow,
       WorkLedger ledger,
       LongSupplier nanoTime) {
     this.connection = connection;
-    this.most = most;
-    this.window = window;
+    this.maxHelpers = maxHelpers;
+    this.shuffleWindow = shuffleWindow;
     this.ledger = ledger;
     this.nanoTime = nanoTime;
   }
@@ -53,97 +53,100 @@ final class AdaptiveHelperRoster {
 
   /** Each request holds up the training, so an owner that is far from Redis reads less often. */
   void readMessagesIfDue() {
-    boolean expected = helpers.values().stream().anyMatch(RecruitedHelper::expectsResultSoon);
-    double interval = (expected ? 25.0 : 200.0) * Math.max(1_000_000, quickestRead);
-    if (quickestRead == Long.MAX_VALUE
-        || nanoTime.getAsLong() - lastRead >= Math.min(interval, 2e9)) {
+    boolean resultExpected = helpers.values().stream().anyMatch(RecruitedHelper::expectsResultSoon);
+    double interval = (resultExpected ? 25.0 : 200.0) * Math.max(1_000_000, fastestReadNanos);
+    if (fastestReadNanos == Long.MAX_VALUE
+        || nanoTime.getAsLong() - lastReadAt >= Math.min(interval, 2e9)) {
       readMessages();
       all().stream()
-          .filter(helper -> helper.hasTrialTimedOut(lastRead))
+          .filter(helper -> helper.hasTrialTimedOut(lastReadAt))
           .forEach(helper -> remove(helper.worker()));
     }
   }
 
   /** For short times in which helpers wait for it. */
   void readMessagesIfCheap() {
-    if (nanoTime.getAsLong() - lastRead > 10.0 * quickestRead) {
+    if (nanoTime.getAsLong() - lastReadAt > 10.0 * fastestReadNanos) {
       readMessages();
     }
   }
 
   /** Reads the messages that have arrived. */
   void readMessages() {
-    long from;
-    Optional<MessageEnvelope> parcel;
+    long requestedAt;
+    Optional<MessageEnvelope> envelope;
     do {
-      from = nanoTime.getAsLong();
-      parcel = connection.receive(Duration.ZERO);
-      parcel.ifPresent(arrived -> handle(arrived, lastRead));
-    } while (parcel.isPresent());
-    lastRead = nanoTime.getAsLong();
+      requestedAt = nanoTime.getAsLong();
+      envelope = connection.receive(Duration.ZERO);
+      envelope.ifPresent(arrived -> handle(arrived, lastReadAt));
+    } while (envelope.isPresent());
+    lastReadAt = nanoTime.getAsLong();
     // The first request may have had to connect.
-    quickestRead = reads++ == 0 ? quickestRead : Math.min(quickestRead, lastRead - from);
+    fastestReadNanos =
+        readCount++ == 0 ? fastestReadNanos : Math.min(fastestReadNanos, lastReadAt - requestedAt);
   }
 
   /** Waits for one more message, after {@link #readMessages}. */
-  void awaitMessage(Duration patience) {
-    Optional<MessageEnvelope> parcel = connection.receive(patience);
-    lastRead = nanoTime.getAsLong();
-    parcel.ifPresent(arrived -> handle(arrived, lastRead));
+  void awaitMessage(Duration timeout) {
+    Optional<MessageEnvelope> envelope = connection.receive(timeout);
+    lastReadAt = nanoTime.getAsLong();
+    envelope.ifPresent(arrived -> handle(arrived, lastReadAt));
   }
 
   /** It starts afresh after a pause, because links and loads change. */
-  void release(String worker, HelperReleaseReason why) {
+  void release(String worker, HelperReleaseReason reason) {
     remove(worker);
-    pauses.put(worker, HelperReleaseBackoff.after(pauses.get(worker), why, nanoTime.getAsLong()));
-    if (!why.isFailure()) {
+    backoffs.put(
+        worker, HelperReleaseBackoff.after(backoffs.get(worker), reason, nanoTime.getAsLong()));
+    if (!reason.isFailure()) {
       connection.send(worker, new HelperMessage.UnloadDataset());
     }
-    ledger.recordRelease(worker, why);
+    ledger.recordRelease(worker, reason);
   }
 
   void dismissAll() {
-    prepared.forEach(worker -> connection.send(worker, new HelperMessage.UnloadDataset()));
-    prepared.clear();
+    invited.forEach(worker -> connection.send(worker, new HelperMessage.UnloadDataset()));
+    invited.clear();
     all().forEach(helper -> remove(helper.worker()));
   }
 
-  private void handle(MessageEnvelope parcel, long earliest) {
+  private void handle(MessageEnvelope envelope, long earliestArrival) {
     long now = nanoTime.getAsLong();
-    if (parcel.message() instanceof HelperMessage.Available offer) {
-      consider(offer, now);
-    } else if (parcel.message() instanceof HelperMessage.AdaptiveShardResult answer) {
-      find(answer.worker())
-          .ifPresent(helper -> helper.acceptResult(answer, parcel.payload(), earliest, now));
-    } else if (parcel.message() instanceof HelperMessage.Left left) {
+    if (envelope.message() instanceof HelperMessage.Available offer) {
+      handleOffer(offer, now);
+    } else if (envelope.message() instanceof HelperMessage.AdaptiveShardResult result) {
+      find(result.worker())
+          .ifPresent(
+              helper -> helper.acceptResult(result, envelope.payload(), earliestArrival, now));
+    } else if (envelope.message() instanceof HelperMessage.Left left) {
       remove(left.worker());
     }
   }
 
-  private void consider(HelperMessage.Available offer, long now) {
+  private void handleOffer(HelperMessage.Available offer, long now) {
     String worker = offer.worker();
-    boolean lost =
+    boolean trialLost =
         find(worker)
             .flatMap(RecruitedHelper::task)
-            .filter(task -> task.trial() && lastRead - task.sentAt() > LOST_TRIAL)
+            .filter(task -> task.trial() && lastReadAt - task.sentAt() > LOST_TRIAL_NANOS)
             .isPresent();
-    if (lost || !offer.ready()) {
+    if (trialLost || !offer.ready()) {
       remove(worker);
     }
-    HelperReleaseBackoff pause = pauses.get(worker);
-    boolean surplus = helpers.size() >= most && !helpers.containsKey(worker);
-    if (surplus && prepared.remove(worker)) {
+    HelperReleaseBackoff backoff = backoffs.get(worker);
+    boolean surplus = helpers.size() >= maxHelpers && !helpers.containsKey(worker);
+    if (surplus && invited.remove(worker)) {
       connection.send(worker, new HelperMessage.UnloadDataset());
     }
-    if (surplus || (pause != null && !pause.isOver(now))) {
+    if (surplus || (backoff != null && !backoff.isOver(now))) {
       return;
     }
     ledger.register(worker);
-    prepared.add(worker);
+    invited.add(worker);
     if (offer.ready()) {
       helpers.computeIfAbsent(worker, id -> new RecruitedHelper(id, now));
     } else {
-      connection.send(worker, new HelperMessage.LoadDataset(window));
+      connection.send(worker, new HelperMessage.LoadDataset(shuffleWindow));
     }
   }
 

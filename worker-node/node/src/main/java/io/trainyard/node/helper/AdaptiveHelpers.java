@@ -37,136 +37,143 @@ import org.jspecify.annotations.Nullable;
 public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseable {
 
   /** Networks drift apart fastest at first, so rounds start with this length and then grow. */
-  private static final int FIRST_LENGTH = 20;
+  private static final int INITIAL_MAX_ITERATIONS = 20;
 
-  private static final long LONGEST_WAIT = Duration.ofMillis(500).toNanos();
+  private static final long STOP_CHECK_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 
   private final TrainingJob job;
   private final HelpersConnection connection;
   private final AdaptiveHelperRoster roster;
-  private final OwnerSpeed speed;
-  private final HelperPredictions answers;
+  private final OwnerSpeed ownerSpeed;
+  private final HelperPredictions predictions;
   private final WorkLedger ledger;
   private final Consumer<RunWorkers> listener;
   private final LongSupplier nanoTime;
-  private final RoundThroughput statistics = new RoundThroughput();
-  private final Map<Integer, String> learners = new HashMap<>();
-  private List<WorkerTiming> planned = List.of();
-  private int longestRound = ShardPlanner.MAX_ITERATIONS;
-  private @Nullable OwnerShard own;
+  private final RoundThroughput throughput = new RoundThroughput();
+  private final Map<Integer, String> workerByShard = new HashMap<>();
+  private List<WorkerTiming> plannedWorkers = List.of();
+  private int maxRoundIterations = ShardPlanner.MAX_ITERATIONS;
+  private @Nullable OwnerShard ownerShard;
 
   /** The listener receives what each worker contributes, about once a second. */
   public AdaptiveHelpers(
       WorkerExchange exchange,
       ExchangeKeys keys,
       TrainingJob job,
-      int mostWorkers,
-      HelperPredictions answers,
+      int maxWorkers,
+      HelperPredictions predictions,
       WorkLedger ledger,
       Consumer<RunWorkers> listener,
       LongSupplier nanoTime) {
-    BatchingConfig data = BatchingConfig.of(job);
+    BatchingConfig batching = BatchingConfig.of(job);
     this.job = job;
     this.connection = new HelpersConnection(exchange, keys, nanoTime);
     this.roster =
         new AdaptiveHelperRoster(
-            connection, mostWorkers - 1, data.shuffleWindow(), ledger, nanoTime);
-    this.speed = new OwnerSpeed(data.batchSize(), ShardLimits.of(job, 2));
-    this.answers = answers;
+            connection, maxWorkers - 1, batching.shuffleWindow(), ledger, nanoTime);
+    this.ownerSpeed = new OwnerSpeed(batching.batchSize(), ShardLimits.of(job, 2));
+    this.predictions = predictions;
     this.ledger = ledger;
     this.listener = listener;
     this.nanoTime = nanoTime;
   }
 
   @Override
-  public int shardCountOfNextRound(int current) {
+  public int shardCountOfNextRound(int previousCount) {
     roster.readMessagesIfDue();
-    releaseUseless();
+    releaseUselessHelpers();
     int workers = 1 + (int) roster.all().stream().filter(RecruitedHelper::hadShard).count();
-    if (workers == 1 && current > 1) {
+    if (workers == 1 && previousCount > 1) {
       listener.accept(new RunWorkers(1, 0, List.of()));
     }
     return workers;
   }
 
-  private void releaseUseless() {
+  private void releaseUselessHelpers() {
     List<RecruitedHelper> measured =
         roster.all().stream().filter(RecruitedHelper::isMeasured).toList();
     if (measured.isEmpty()) {
       return;
     }
-    Plan usual = usualPlan(measured.stream().map(RecruitedHelper::timing));
+    Plan typical = typicalPlan(measured.stream().map(RecruitedHelper::timing));
     for (RecruitedHelper helper : measured) {
       ledger.setBandwidth(helper.worker(), helper.bandwidthMegabits());
-      if (!helper.reviewUsefulness(usual.uses(helper.worker()), nanoTime.getAsLong())) {
-        Plan onCables =
-            usualPlan(
+      if (!helper.reviewUsefulness(typical.uses(helper.worker()), nanoTime.getAsLong())) {
+        Plan withInstantLinks =
+            typicalPlan(
                 measured.stream()
-                    .map(each -> new WorkerTiming(each.worker(), each.timing().stepNanos(), 0)));
-        boolean link = onCables.uses(helper.worker()) && !usual.uses(helper.worker());
+                    .map(other -> new WorkerTiming(other.worker(), other.timing().stepNanos(), 0)));
+        boolean linkIsBottleneck =
+            withInstantLinks.uses(helper.worker()) && !typical.uses(helper.worker());
         roster.release(
-            helper.worker(), link ? HelperReleaseReason.SLOW_LINK : HelperReleaseReason.NO_GAIN);
+            helper.worker(),
+            linkIsBottleneck ? HelperReleaseReason.SLOW_LINK : HelperReleaseReason.NO_GAIN);
       }
     }
   }
 
-  private Plan usualPlan(Stream<WorkerTiming> helpers) {
-    return speed
+  private Plan typicalPlan(Stream<WorkerTiming> helpers) {
+    return ownerSpeed
         .planner()
-        .plan(ownPace(0), helpers.toList(), job.iterationsPerEpoch(), longestRound);
+        .plan(ownerTiming(0), helpers.toList(), job.iterationsPerEpoch(), maxRoundIterations);
   }
 
-  private WorkerTiming ownPace(long busyNanos) {
-    return new WorkerTiming(ledger.owner(), speed.stepNanos(), (double) busyNanos);
+  private WorkerTiming ownerTiming(long delayNanos) {
+    return new WorkerTiming(ledger.owner(), ownerSpeed.stepNanos(), (double) delayNanos);
   }
 
   @Override
   public Sharding planRound(NextRound next, TrainableNetwork network) {
     if (roster.all().isEmpty()
         || connection.isPaused()
-        || speed.needsProbe(next.ownerDelayNanos() > 0)) {
+        || ownerSpeed.needsProbe(next.ownerDelayNanos() > 0)) {
       return Sharding.ALONE;
     }
-    List<WorkerTiming> free =
+    List<WorkerTiming> idle =
         roster.all().stream()
             .filter(helper -> helper.isMeasured() && helper.task().isEmpty())
             .map(RecruitedHelper::timing)
             .toList();
-    longestRound =
+    maxRoundIterations =
         next.mergesSteps() ? ShardPlanner.MAX_MERGED_ITERATIONS : ShardPlanner.MAX_ITERATIONS;
-    int longest = (int) Math.min(longestRound, Math.max(FIRST_LENGTH, next.iterationsDone() / 3));
+    int maxIterations =
+        (int)
+            Math.min(
+                maxRoundIterations, Math.max(INITIAL_MAX_ITERATIONS, next.iterationsDone() / 3));
     Plan plan =
-        speed.planner().plan(ownPace(next.ownerDelayNanos()), free, next.iterationsLeft(), longest);
-    planned = plan.workers();
+        ownerSpeed
+            .planner()
+            .plan(ownerTiming(next.ownerDelayNanos()), idle, next.iterationsLeft(), maxIterations);
+    plannedWorkers = plan.workers();
     for (RecruitedHelper helper : roster.all()) {
       if (!plan.uses(helper.worker()) && helper.needsTrial(nanoTime.getAsLong())) {
-        send(helper, trialBefore(next), 1, /* trial= */ true, network.liveState());
+        send(helper, trialRound(next), 1, /* trial= */ true, network.liveState());
       }
     }
-    return speed.planner().withOwnerSlack(plan, next.iterationsLeft());
+    return ownerSpeed.planner().withOwnerSlack(plan, next.iterationsLeft());
   }
 
   /** Batches that are behind the owner, so that a helper which streams them need not go back. */
-  private Round trialBefore(NextRound upcoming) {
-    Round next = upcoming.singleBatch();
+  private Round trialRound(NextRound nextRound) {
+    Round next = nextRound.singleBatch();
     int iterations = ShardLimits.of(job, 2).trialIterations();
     return new Round(
         next.epoch(),
         Math.max(0, next.firstIteration() - iterations),
         List.of(1, 1),
         Collections.nCopies(iterations, next.learningRates().get(0)),
-        upcoming.mergesSteps());
+        nextRound.mergesSteps());
   }
 
   @Override
   public int startRound(Round round, NetworkState network) {
-    learners.clear();
-    learners.put(0, ledger.owner());
-    for (int share = 1; share < round.shardCount(); share++) {
+    workerByShard.clear();
+    workerByShard.put(0, ledger.owner());
+    for (int shard = 1; shard < round.shardCount(); shard++) {
       send(
-          roster.find(planned.get(share).worker()).orElseThrow(),
+          roster.find(plannedWorkers.get(shard).worker()).orElseThrow(),
           round,
-          share,
+          shard,
           /* trial= */ false,
           network);
     }
@@ -174,29 +181,30 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
   }
 
   private void send(
-      RecruitedHelper helper, Round round, int share, boolean trial, NetworkState network) {
-    long from = nanoTime.getAsLong();
-    double steps = round.iterations() * speed.planner().relativeCost(round.fraction(share));
+      RecruitedHelper helper, Round round, int shard, boolean trial, NetworkState network) {
+    long startNanos = nanoTime.getAsLong();
+    double steps = round.iterations() * ownerSpeed.planner().relativeCost(round.fraction(shard));
     connection.send(
         helper.worker(),
         helper.assign(
-            new RecruitedHelper.Task(round, share, steps, trial, from), network.parameters()));
+            new RecruitedHelper.Task(round, shard, steps, trial, startNanos),
+            network.parameters()));
     // Checking and adding the result takes about as long again.
-    speed.recordHelperOverhead(2.0 * (nanoTime.getAsLong() - from));
+    ownerSpeed.recordHelperOverhead(2.0 * (nanoTime.getAsLong() - startNanos));
   }
 
   @Override
   public void batchTrainedAlone(long nanos, long typicalStepNanos) {
-    speed.recordWholeBatch(nanos, typicalStepNanos);
+    ownerSpeed.recordWholeBatch(nanos, typicalStepNanos);
     ledger.addWork(ledger.owner(), (double) nanos);
-    if (own != null) {
-      statistics.addExtraBatch(ledger.owner(), job.hyperparameters().batchSize(), nanos);
+    if (ownerShard != null) {
+      throughput.addExtraBatch(ledger.owner(), job.hyperparameters().batchSize(), nanos);
     }
   }
 
   @Override
-  public void ownerShardTrained(OwnerShard share) {
-    own = share;
+  public void ownerShardTrained(OwnerShard shard) {
+    ownerShard = shard;
     roster.readMessages();
   }
 
@@ -204,45 +212,45 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
   @Override
   public boolean hasTimeForExtraBatch() {
     roster.readMessagesIfCheap();
-    return 6 * speed.stepNanos() < Objects.requireNonNull(own).nanos()
-        && planned.stream().anyMatch(pace -> nanosLeft(pace.worker()) > 0);
+    return 6 * ownerSpeed.stepNanos() < Objects.requireNonNull(ownerShard).nanos()
+        && plannedWorkers.stream().anyMatch(timing -> nanosUntilTimeout(timing.worker()) > 0);
   }
 
   /** Waits as long as the helper's measured speed suggests, whatever the patience. */
   @Override
   public Optional<ShardMetrics> awaitResult(
-      int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
-    String worker = planned.get(share).worker();
-    OwnerShard beside = Objects.requireNonNull(own);
-    awaitAnswer(worker, stopped);
+      int shard, Duration timeout, BooleanSupplier stopped, ParameterSink sink) {
+    String worker = plannedWorkers.get(shard).worker();
+    OwnerShard reference = Objects.requireNonNull(ownerShard);
+    waitForHelper(worker, stopped);
     Optional<HelperResult> result = roster.find(worker).flatMap(RecruitedHelper::takeResult);
-    Optional<HelperReleaseReason> refusal =
+    Optional<HelperReleaseReason> rejection =
         result.isPresent()
-            ? result.get().rejectionReason(beside)
+            ? result.get().rejectionReason(reference)
             : Optional.of(HelperReleaseReason.LATE);
-    learners.put(share, refusal.isEmpty() ? worker : ledger.owner());
-    if (refusal.isEmpty()) {
-      result.orElseThrow().delta().streamSum(beside.startParameters(), parameters);
+    workerByShard.put(shard, rejection.isEmpty() ? worker : ledger.owner());
+    if (rejection.isEmpty()) {
+      result.orElseThrow().delta().streamSum(reference.startParameters(), sink);
       return result.map(HelperResult::metrics);
     }
     if (roster.find(worker).isPresent() && !stopped.getAsBoolean()) {
-      roster.release(worker, refusal.get());
+      roster.release(worker, rejection.get());
     }
     return Optional.empty();
   }
 
-  private void awaitAnswer(String worker, BooleanSupplier stopped) {
+  private void waitForHelper(String worker, BooleanSupplier stopped) {
     if (roster.find(worker).flatMap(RecruitedHelper::task).isPresent()) {
       roster.readMessages();
     }
-    for (long left = nanosLeft(worker);
-        left > 0 && !connection.isPaused() && !stopped.getAsBoolean();
-        left = nanosLeft(worker)) {
-      roster.awaitMessage(Duration.ofNanos(Math.min(left, LONGEST_WAIT)));
+    for (long remaining = nanosUntilTimeout(worker);
+        remaining > 0 && !connection.isPaused() && !stopped.getAsBoolean();
+        remaining = nanosUntilTimeout(worker)) {
+      roster.awaitMessage(Duration.ofNanos(Math.min(remaining, STOP_CHECK_INTERVAL_NANOS)));
     }
   }
 
-  private long nanosLeft(String worker) {
+  private long nanosUntilTimeout(String worker) {
     return roster
         .find(worker)
         .filter(helper -> helper.task().isPresent())
@@ -253,30 +261,33 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
   @Override
   public void roundDone(RoundTimes times) {
     Round round = times.round();
-    speed.recordShard(round, Objects.requireNonNull(own));
-    double cost = speed.planner().relativeCost(round.fraction(0));
-    double alone = own.nanos() / cost;
+    ownerSpeed.recordShard(round, Objects.requireNonNull(ownerShard));
+    double cost = ownerSpeed.planner().relativeCost(round.fraction(0));
+    double soloNanos = ownerShard.nanos() / cost;
     // Helpers make the services on the owner's computer busier, so the reported saving is cautious.
-    double undisturbed = own.typicalStepNanos() * round.iterations() / cost;
-    learners.forEach((share, worker) -> ledger.addWork(worker, alone * round.fraction(share)));
-    for (int share = 1; share < round.shardCount(); share++) {
-      String worker = planned.get(share).worker();
-      double part = round.fraction(share) / (1 - round.fraction(0));
-      ledger.addSaving(worker, part * (undisturbed - times.nanos()));
-      roster.find(worker).ifPresent(helper -> helper.addSaving(part * (alone - times.nanos())));
+    double undisturbedSoloNanos = ownerShard.typicalStepNanos() * round.iterations() / cost;
+    workerByShard.forEach(
+        (shard, worker) -> ledger.addWork(worker, soloNanos * round.fraction(shard)));
+    for (int shard = 1; shard < round.shardCount(); shard++) {
+      String worker = plannedWorkers.get(shard).worker();
+      double helperFraction = round.fraction(shard) / (1 - round.fraction(0));
+      ledger.addSaving(worker, helperFraction * (undisturbedSoloNanos - times.nanos()));
+      roster
+          .find(worker)
+          .ifPresent(helper -> helper.addSaving(helperFraction * (soloNanos - times.nanos())));
     }
-    statistics.add(times, learners, job.hyperparameters().batchSize()).ifPresent(listener);
-    own = null;
+    throughput.add(times, workerByShard, job.hyperparameters().batchSize()).ifPresent(listener);
+    ownerShard = null;
   }
 
   @Override
-  public void trainingEnded(FloatArray kept, int epochs) {
+  public void trainingEnded(FloatArray finalParameters, int epochs) {
     List<WorkerTiming> helpers =
         roster.all().stream()
             .filter(RecruitedHelper::hadShard)
             .map(RecruitedHelper::timing)
             .toList();
-    answers.request(ownPace(0), helpers, kept, epochs);
+    predictions.request(ownerTiming(0), helpers, finalParameters, epochs);
     roster.dismissAll();
   }
 

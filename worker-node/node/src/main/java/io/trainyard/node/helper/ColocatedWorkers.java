@@ -23,16 +23,17 @@ public final class ColocatedWorkers implements AutoCloseable {
 
   private final Path folder;
   private final String clusterId;
-  private final Path own;
+  private final Path ownMarker;
   private final FileChannel lock;
 
   private ColocatedWorkers(Path folder, String clusterId, String workerId) throws IOException {
     this.folder = Files.createDirectories(folder);
     this.clusterId = clusterId;
-    this.own = note(workerId);
-    this.lock = FileChannel.open(own, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    this.ownMarker = markerOf(workerId);
+    this.lock = FileChannel.open(ownMarker, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     if (lock.tryLock() == null) {
-      LOG.info("{} is locked; a second worker of this computer may help with the same run", own);
+      LOG.info(
+          "{} is locked; a second worker of this computer may help with the same run", ownMarker);
     }
   }
 
@@ -55,8 +56,10 @@ public final class ColocatedWorkers implements AutoCloseable {
     if (contains(owner)) {
       return true;
     }
-    try (Stream<Path> notes = Files.list(folder)) {
-      return notes.filter(note -> note.compareTo(own) < 0).anyMatch(ColocatedWorkers::isLocked);
+    try (Stream<Path> markers = Files.list(folder)) {
+      return markers
+          .filter(marker -> marker.compareTo(ownMarker) < 0)
+          .anyMatch(ColocatedWorkers::isLocked);
     } catch (IOException | UncheckedIOException e) {
       LOG.debug("the other workers of this computer are unknown", e);
       return false;
@@ -64,11 +67,11 @@ public final class ColocatedWorkers implements AutoCloseable {
   }
 
   boolean contains(String workerId) {
-    return Files.exists(note(workerId));
+    return Files.exists(markerOf(workerId));
   }
 
-  private static boolean isLocked(Path note) {
-    try (FileChannel channel = FileChannel.open(note)) {
+  private static boolean isLocked(Path marker) {
+    try (FileChannel channel = FileChannel.open(marker)) {
       return channel.tryLock(0, Long.MAX_VALUE, true) == null;
     } catch (OverlappingFileLockException inThisProcess) {
       return true;
@@ -77,7 +80,7 @@ public final class ColocatedWorkers implements AutoCloseable {
     }
   }
 
-  private Path note(String workerId) {
+  private Path markerOf(String workerId) {
     return folder.resolve(URLEncoder.encode(workerId + "@" + clusterId, UTF_8));
   }
 

@@ -14,12 +14,12 @@ public final class ComputerNames {
   private static final Logger LOG = LoggerFactory.getLogger(ComputerNames.class);
 
   /** Values of the exchange expire after a minute. */
-  private static final long INTERVAL_NANOS = Duration.ofSeconds(20).toNanos();
+  private static final long ANNOUNCE_INTERVAL_NANOS = Duration.ofSeconds(20).toNanos();
 
   private final WorkerExchange exchange;
   private final String worker;
   private final String computer;
-  private @Nullable Long announced;
+  private @Nullable Long announcedAt;
 
   public ComputerNames(WorkerExchange exchange, String worker, String computer) {
     this.exchange = exchange;
@@ -29,9 +29,9 @@ public final class ComputerNames {
 
   /** For a helper, which may call it as often as it likes. */
   public void announce(long nanoTime) {
-    if (announced == null || nanoTime - announced > INTERVAL_NANOS) {
+    if (announcedAt == null || nanoTime - announcedAt > ANNOUNCE_INTERVAL_NANOS) {
       exchange.put(ExchangeKeys.computerOf(worker), computer.getBytes(StandardCharsets.UTF_8));
-      announced = nanoTime;
+      announcedAt = nanoTime;
     }
   }
 
@@ -46,15 +46,15 @@ public final class ComputerNames {
           : exchange
               .get(ExchangeKeys.computerOf(workerId))
               .map(name -> new String(name, StandardCharsets.UTF_8))
-              .orElseGet(() -> guess(workerId));
+              .orElseGet(() -> guessComputer(workerId));
     } catch (ExchangeException e) {
       LOG.debug("the computer of {} stays unknown", workerId, e);
-      return guess(workerId);
+      return guessComputer(workerId);
     }
   }
 
   /** The owner of another run can do a job, too. The ids of one computer differ in their number. */
-  private String guess(String workerId) {
+  private String guessComputer(String workerId) {
     return workerId.replaceFirst("\\d+$", "").equals(worker.replaceFirst("\\d+$", ""))
         ? computer
         : workerId;

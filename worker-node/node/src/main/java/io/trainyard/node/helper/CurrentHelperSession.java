@@ -11,23 +11,25 @@ import org.jspecify.annotations.Nullable;
 /** The help that a free worker gives, to one attempt at a time. */
 public final class CurrentHelperSession {
   /** Help that failed or was not needed is offered again after this time. */
-  private static final Duration RETRY = Duration.ofMinutes(1);
+  private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
   /** After an outage of the network, clients find the services again one by one. */
-  private static final Duration RETRY_AFTER_OUTAGE = Duration.ofSeconds(5);
+  private static final Duration RETRY_DELAY_AFTER_OUTAGE = Duration.ofSeconds(5);
 
-  private final Function<RunToHelp, HelperSession> sessions;
+  private final Function<RunToHelp, HelperSession> sessionFactory;
   private final Executor trainingThread;
   private final LongSupplier nanoTime;
   private volatile @Nullable HelperSession session;
-  private volatile long started;
+  private volatile long startedAt;
 
   /**
    * @param trainingThread also trains this worker's own runs, one after another
    */
   public CurrentHelperSession(
-      Function<RunToHelp, HelperSession> sessions, Executor trainingThread, LongSupplier nanoTime) {
-    this.sessions = sessions;
+      Function<RunToHelp, HelperSession> sessionFactory,
+      Executor trainingThread,
+      LongSupplier nanoTime) {
+    this.sessionFactory = sessionFactory;
     this.trainingThread = trainingThread;
     this.nanoTime = nanoTime;
   }
@@ -39,24 +41,24 @@ public final class CurrentHelperSession {
    */
   public void choose(UnaryOperator<Optional<RunToHelp>> choice) {
     HelperSession current = session;
-    Optional<RunToHelp> now = Optional.ofNullable(current).map(HelperSession::runToHelp);
-    Optional<RunToHelp> next = choice.apply(now);
-    if (next.equals(now) && !(current != null && isDueAgain(current))) {
+    Optional<RunToHelp> currentRun = Optional.ofNullable(current).map(HelperSession::runToHelp);
+    Optional<RunToHelp> next = choice.apply(currentRun);
+    if (next.equals(currentRun) && !(current != null && isRetryDue(current))) {
       return;
     }
     stop();
     next.ifPresent(this::start);
   }
 
-  private boolean isDueAgain(HelperSession last) {
+  private boolean isRetryDue(HelperSession last) {
     return last.isStopped()
-        && nanoTime.getAsLong() - started
-            > (last.endedByOutage() ? RETRY_AFTER_OUTAGE : RETRY).toNanos();
+        && nanoTime.getAsLong() - startedAt
+            > (last.endedByOutage() ? RETRY_DELAY_AFTER_OUTAGE : RETRY_DELAY).toNanos();
   }
 
   private void start(RunToHelp run) {
-    HelperSession next = sessions.apply(run);
-    started = nanoTime.getAsLong();
+    HelperSession next = sessionFactory.apply(run);
+    startedAt = nanoTime.getAsLong();
     session = next;
     trainingThread.execute(next);
   }

@@ -25,34 +25,34 @@ record ExchangeArray(String prefix, int length) {
    * 260 kB. Such pieces stay in the processor's cache, and Netty and Redis reuse their buffers for
    * them, whereas each large piece costs fresh memory.
    */
-  private static final int SMALL_PIECE = 65_000;
+  private static final int SMALL_PIECE_FLOATS = 65_000;
 
   /** 4 MB. */
-  private static final int LARGE_PIECE = 1_000_000;
+  private static final int LARGE_PIECE_FLOATS = 1_000_000;
 
   /** Redis evicts the oldest of a few random keys, and many small ones would hide the old. */
   private static final int MAX_SMALL_PIECES = 32;
 
-  private static final int FLOATS_IN_FLIGHT = 4 * LARGE_PIECE;
+  private static final int MAX_FLOATS_IN_FLIGHT = 4 * LARGE_PIECE_FLOATS;
 
   Stream<String> keys() {
-    return IntStream.range(0, pieces()).mapToObj(this::key);
+    return IntStream.range(0, pieceCount()).mapToObj(this::key);
   }
 
   /** The keys that an array of any length up to this one's can have. */
   Stream<String> possibleKeys() {
-    return IntStream.range(0, Math.max(pieces(), MAX_SMALL_PIECES)).mapToObj(this::key);
+    return IntStream.range(0, Math.max(pieceCount(), MAX_SMALL_PIECES)).mapToObj(this::key);
   }
 
   /** Copies floats from a position on to the start of an array. */
   @FunctionalInterface
   interface Source {
-    void get(int from, float[] into, int length);
+    void get(int from, float[] destination, int length);
   }
 
   void store(WorkerExchange exchange, Source values) {
     float[] block = new float[BLOCK];
-    for (int piece = 0; piece < pieces(); piece++) {
+    for (int piece = 0; piece < pieceCount(); piece++) {
       byte[] bytes = new byte[bytesOf(piece)];
       for (FloatBuffer floats = floats(bytes); floats.hasRemaining(); ) {
         int count = Math.min(BLOCK, floats.remaining());
@@ -60,7 +60,7 @@ record ExchangeArray(String prefix, int length) {
         floats.put(block, 0, count);
       }
       exchange.put(key(piece), bytes);
-      if ((piece + 1) % (FLOATS_IN_FLIGHT / pieceLength()) == 0) {
+      if ((piece + 1) % (MAX_FLOATS_IN_FLIGHT / pieceLength()) == 0) {
         // Answered after the pieces have been stored, which would otherwise pile up in memory.
         var unused = exchange.get(prefix);
       }
@@ -68,18 +68,18 @@ record ExchangeArray(String prefix, int length) {
   }
 
   /** Passes the floats on in order; returns false as soon as a piece is missing. */
-  boolean fetch(WorkerExchange exchange, ParameterSink into) {
+  boolean fetch(WorkerExchange exchange, ParameterSink destination) {
     float[] block = new float[BLOCK];
-    for (int piece = 0; piece < pieces(); piece++) {
+    for (int piece = 0; piece < pieceCount(); piece++) {
       Optional<byte[]> bytes = exchange.get(key(piece));
       if (bytes.isEmpty() || bytes.get().length != bytesOf(piece)) {
         return false;
       }
       for (FloatBuffer floats = floats(bytes.get()); floats.hasRemaining(); ) {
-        int first = piece * pieceLength() + floats.position();
+        int offset = piece * pieceLength() + floats.position();
         int count = Math.min(BLOCK, floats.remaining());
         floats.get(block, 0, count);
-        into.accept(first, block, count);
+        destination.accept(offset, block, count);
       }
     }
     return true;
@@ -90,10 +90,12 @@ record ExchangeArray(String prefix, int length) {
   }
 
   private int pieceLength() {
-    return length <= MAX_SMALL_PIECES * SMALL_PIECE ? SMALL_PIECE : LARGE_PIECE;
+    return length <= MAX_SMALL_PIECES * SMALL_PIECE_FLOATS
+        ? SMALL_PIECE_FLOATS
+        : LARGE_PIECE_FLOATS;
   }
 
-  private int pieces() {
+  private int pieceCount() {
     return (length + pieceLength() - 1) / pieceLength();
   }
 

@@ -11,13 +11,13 @@ import org.slf4j.LoggerFactory;
 /** Leaves out requests while Redis fails, and tries again after growing pauses. Not thread-safe. */
 final class ExchangeBackoff {
   private static final Logger LOG = LoggerFactory.getLogger(ExchangeBackoff.class);
-  private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
+  private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
   private static final int MAX_DOUBLINGS = 5;
 
   private final String runId;
   private final LongSupplier nanoTime;
   private long retryAt;
-  private int failures;
+  private int consecutiveFailures;
 
   ExchangeBackoff(String runId, LongSupplier nanoTime) {
     this.runId = runId;
@@ -36,11 +36,11 @@ final class ExchangeBackoff {
       return Optional.empty();
     }
     try {
-      T answer = request.get();
-      failures = 0;
-      return Optional.of(answer);
+      T response = request.get();
+      consecutiveFailures = 0;
+      return Optional.of(response);
     } catch (ExchangeException e) {
-      pause(e);
+      backOff(e);
       return Optional.empty();
     }
   }
@@ -51,16 +51,18 @@ final class ExchangeBackoff {
       try {
         request.run();
       } catch (ExchangeException e) {
-        pause(e);
+        backOff(e);
       }
     }
   }
 
-  private void pause(ExchangeException failure) {
+  private void backOff(ExchangeException failure) {
     LOG.atWarn()
         .addKeyValue("runId", runId)
         .log("no exchange with other workers, because Redis fails: {}", failure.getMessage());
-    retryAt = nanoTime.getAsLong() + (FIRST_PAUSE.toNanos() << Math.min(failures, MAX_DOUBLINGS));
-    failures++;
+    retryAt =
+        nanoTime.getAsLong()
+            + (INITIAL_BACKOFF.toNanos() << Math.min(consecutiveFailures, MAX_DOUBLINGS));
+    consecutiveFailures++;
   }
 }

@@ -14,18 +14,18 @@ public record ExchangeKeys(String runId, int attempt) {
   private static final String PREFIX = "trainyard:helpers:" + FORMAT + ":";
 
   /** The parameters from which a round starts. */
-  ExchangeArray parameters(long round, int length) {
-    return new ExchangeArray(prefix() + round + ":parameters:", length);
+  ExchangeArray parameters(long roundNumber, int length) {
+    return new ExchangeArray(prefix() + roundNumber + ":parameters:", length);
   }
 
   /** The optimizer's moments from which a round starts. */
-  ExchangeArray moments(long round, int length) {
-    return new ExchangeArray(prefix() + round + ":moments:", length);
+  ExchangeArray moments(long roundNumber, int length) {
+    return new ExchangeArray(prefix() + roundNumber + ":moments:", length);
   }
 
   /** What a helper has learned. */
-  ExchangeArray result(long round, int share, int length) {
-    return new ExchangeArray(prefix() + round + ":result:" + share + ":", length);
+  ExchangeArray result(long roundNumber, int shard, int length) {
+    return new ExchangeArray(prefix() + roundNumber + ":result:" + shard + ":", length);
   }
 
   /** The list of messages to the attempt's owner. */
@@ -74,8 +74,8 @@ public record ExchangeKeys(String runId, int attempt) {
   }
 
   /** The helper that has one of the places of a run with a fixed number of workers. */
-  String helperSlot(int number) {
-    return prefix() + "place:" + number;
+  String helperSlot(int slot) {
+    return prefix() + "place:" + slot;
   }
 
   /** The worker that does a job. All runs share this key, so that they do the job only once. */

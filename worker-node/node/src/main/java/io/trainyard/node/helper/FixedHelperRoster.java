@@ -15,33 +15,33 @@ final class FixedHelperRoster {
   static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(5);
 
   /** A late helper gets no work for so long; twice as long after each further time. */
-  private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
+  private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(5);
 
   private static final int MAX_DOUBLINGS = 5;
 
   /** A helper that was late so often in a row does not count as one. */
   private static final int MAX_LATE_ROUNDS = 3;
 
-  private final int wanted;
+  private final int maxHelpers;
   private final Map<String, Helper> helpers = new HashMap<>();
 
-  private record Helper(boolean ready, long seen, int late, long pausedUntil) {
+  private record Helper(boolean ready, long lastSeenAt, int lateRounds, long pausedUntil) {
     boolean isPresent(long now) {
-      return now - seen < SILENCE_TIMEOUT.toNanos() && late < MAX_LATE_ROUNDS;
+      return now - lastSeenAt < SILENCE_TIMEOUT.toNanos() && lateRounds < MAX_LATE_ROUNDS;
     }
 
-    boolean canLearn(long now) {
-      return ready && now - seen < SILENCE_TIMEOUT.toNanos() && now >= pausedUntil;
+    boolean canTrain(long now) {
+      return ready && now - lastSeenAt < SILENCE_TIMEOUT.toNanos() && now >= pausedUntil;
     }
   }
 
   /**
    * Creates an empty roster.
    *
-   * @param wanted the largest number of helpers that the run can use
+   * @param maxHelpers the largest number of helpers that the run can use
    */
-  FixedHelperRoster(int wanted) {
-    this.wanted = wanted;
+  FixedHelperRoster(int maxHelpers) {
+    this.maxHelpers = maxHelpers;
   }
 
   /** Whether the run can use this helper, which has offered its help, beside the earlier ones. */
@@ -53,7 +53,7 @@ final class FixedHelperRoster {
                 Comparator.comparing((Map.Entry<String, Helper> entry) -> !entry.getValue().ready())
                     .thenComparing(Map.Entry::getKey))
             .map(Map.Entry::getKey)
-            .limit(wanted)
+            .limit(maxHelpers)
             .toList();
     return present.contains(worker);
   }
@@ -61,7 +61,7 @@ final class FixedHelperRoster {
   /** A message has arrived from a helper. */
   void markSeen(String worker, boolean ready, long now) {
     Helper known = helpers.getOrDefault(worker, new Helper(false, now, 0, now));
-    helpers.put(worker, new Helper(ready, now, known.late(), known.pausedUntil()));
+    helpers.put(worker, new Helper(ready, now, known.lateRounds(), known.pausedUntil()));
   }
 
   /** A helper has delivered a share in time. */
@@ -74,8 +74,10 @@ final class FixedHelperRoster {
     helpers.computeIfPresent(
         worker,
         (id, known) -> {
-          long pause = FIRST_PAUSE.toNanos() << Math.min(known.late(), MAX_DOUBLINGS);
-          return new Helper(known.ready(), known.seen(), known.late() + 1, now + pause);
+          long backoffNanos =
+              INITIAL_BACKOFF.toNanos() << Math.min(known.lateRounds(), MAX_DOUBLINGS);
+          return new Helper(
+              known.ready(), known.lastSeenAt(), known.lateRounds() + 1, now + backoffNanos);
         });
   }
 
@@ -87,9 +89,9 @@ final class FixedHelperRoster {
   /** The helpers that can learn a share now, the most reliable first. */
   List<String> readyHelpers(long now) {
     return helpers.entrySet().stream()
-        .filter(entry -> entry.getValue().canLearn(now))
+        .filter(entry -> entry.getValue().canTrain(now))
         .sorted(
-            Comparator.comparing((Map.Entry<String, Helper> entry) -> entry.getValue().late())
+            Comparator.comparing((Map.Entry<String, Helper> entry) -> entry.getValue().lateRounds())
                 .thenComparing(Map.Entry::getKey))
         .map(Map.Entry::getKey)
         .toList();

@@ -26,23 +26,23 @@ import org.slf4j.LoggerFactory;
 public final class FixedHelpers implements HelperWorkers, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FixedHelpers.class);
 
-  private static final long CHECK_INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
+  private static final long READ_INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
 
   /** How long it waits for a message before it asks whether the training was stopped. */
-  private static final long LONGEST_WAIT_NANOS = Duration.ofMillis(500).toNanos();
+  private static final long STOP_CHECK_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 
   private final HelpersConnection connection;
-  private final int workers;
+  private final int workerCount;
   private final WorkLedger ledger;
-  private final BatchingConfig data;
+  private final BatchingConfig batching;
   private final Consumer<RunWorkers> listener;
   private final LongSupplier nanoTime;
   private final FixedHelperRoster roster;
-  private final RoundThroughput statistics = new RoundThroughput();
-  private final Map<Integer, String> learners = new HashMap<>();
-  private final Map<Integer, ShardMetrics> answers = new HashMap<>();
-  private long round;
-  private long nextCheck;
+  private final RoundThroughput throughput = new RoundThroughput();
+  private final Map<Integer, String> workerByShard = new HashMap<>();
+  private final Map<Integer, ShardMetrics> metricsByShard = new HashMap<>();
+  private long roundNumber;
+  private long nextReadAt;
 
   /**
    * Creates the helpers of an attempt that starts now.
@@ -52,77 +52,80 @@ public final class FixedHelpers implements HelperWorkers, AutoCloseable {
   public FixedHelpers(
       WorkerExchange exchange,
       ExchangeKeys keys,
-      int workers,
+      int workerCount,
       WorkLedger ledger,
-      BatchingConfig data,
+      BatchingConfig batching,
       Consumer<RunWorkers> listener,
       LongSupplier nanoTime) {
     this.connection = new HelpersConnection(exchange, keys, nanoTime);
-    this.workers = workers;
+    this.workerCount = workerCount;
     this.ledger = ledger;
-    this.data = data;
+    this.batching = batching;
     this.listener = listener;
     this.nanoTime = nanoTime;
-    this.nextCheck = nanoTime.getAsLong();
-    this.roster = new FixedHelperRoster(workers - 1);
+    this.nextReadAt = nanoTime.getAsLong();
+    this.roster = new FixedHelperRoster(workerCount - 1);
   }
 
   @Override
-  public int shardCountOfNextRound(int current) {
-    if (workers == 1) {
+  public int shardCountOfNextRound(int previousCount) {
+    if (workerCount == 1) {
       return 1;
     }
     long now = nanoTime.getAsLong();
-    if (now >= nextCheck) {
+    if (now >= nextReadAt) {
       readMessages();
-      nextCheck = now + CHECK_INTERVAL_NANOS;
+      nextReadAt = now + READ_INTERVAL_NANOS;
     }
-    return workers;
+    return workerCount;
   }
 
   @Override
-  public int startRound(Round next, NetworkState network) {
-    round++;
-    answers.clear();
-    learners.clear();
-    for (int share = 0; share < next.shardCount(); share++) {
-      learners.put(share, ledger.owner());
+  public int startRound(Round round, NetworkState network) {
+    roundNumber++;
+    metricsByShard.clear();
+    workerByShard.clear();
+    for (int shard = 0; shard < round.shardCount(); shard++) {
+      workerByShard.put(shard, ledger.owner());
     }
     List<String> ready = roster.readyHelpers(nanoTime.getAsLong());
-    int taken = Math.min(ready.size(), next.shardCount() - 1);
-    if (taken == 0 || connection.isPaused()) {
+    int helperCount = Math.min(ready.size(), round.shardCount() - 1);
+    if (helperCount == 0 || connection.isPaused()) {
       return 0;
     }
-    connection.publish(round, network, taken);
-    for (int share = 1; share <= taken; share++) {
-      String helper = ready.get(share - 1);
+    connection.publish(roundNumber, network, helperCount);
+    for (int shard = 1; shard <= helperCount; shard++) {
+      String helper = ready.get(shard - 1);
       connection.send(
-          helper, new HelperMessage.TrainFixedShard(round, next, share, network.iteration()));
-      learners.put(share, helper);
+          helper,
+          new HelperMessage.TrainFixedShard(roundNumber, round, shard, network.iteration()));
+      workerByShard.put(shard, helper);
     }
-    return taken;
+    return helperCount;
   }
 
   @Override
   public Optional<ShardMetrics> awaitResult(
-      int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
-    String helper = learners.getOrDefault(share, ledger.owner());
-    if (awaitAnswer(share, patience, stopped) && connection.fetchResult(round, share, parameters)) {
+      int shard, Duration timeout, BooleanSupplier stopped, ParameterSink sink) {
+    String helper = workerByShard.getOrDefault(shard, ledger.owner());
+    if (waitForHelper(shard, timeout, stopped)
+        && connection.fetchResult(roundNumber, shard, sink)) {
       roster.markOnTime(helper, nanoTime.getAsLong());
-      return Optional.ofNullable(answers.get(share));
+      return Optional.ofNullable(metricsByShard.get(shard));
     }
     LOG.info("{} is late with its share of a run", helper);
     roster.markLate(helper, nanoTime.getAsLong());
-    learners.put(share, ledger.owner());
+    workerByShard.put(shard, ledger.owner());
     return Optional.empty();
   }
 
-  private boolean awaitAnswer(int share, Duration patience, BooleanSupplier stopped) {
-    long deadline = nanoTime.getAsLong() + patience.toNanos();
-    while (!answers.containsKey(share)) {
+  private boolean waitForHelper(int shard, Duration timeout, BooleanSupplier stopped) {
+    long deadline = nanoTime.getAsLong() + timeout.toNanos();
+    while (!metricsByShard.containsKey(shard)) {
       long left = deadline - nanoTime.getAsLong();
       Optional<MessageEnvelope> message =
-          connection.receive(Duration.ofNanos(Math.max(0, Math.min(left, LONGEST_WAIT_NANOS))));
+          connection.receive(
+              Duration.ofNanos(Math.max(0, Math.min(left, STOP_CHECK_INTERVAL_NANOS))));
       message.ifPresent(this::handle);
       if (message.isEmpty() && (left <= 0 || connection.isPaused() || stopped.getAsBoolean())) {
         return false;
@@ -139,35 +142,36 @@ public final class FixedHelpers implements HelperWorkers, AutoCloseable {
     } while (message.isPresent());
   }
 
-  private void handle(MessageEnvelope parcel) {
-    HelperMessage message = parcel.message();
+  private void handle(MessageEnvelope envelope) {
+    HelperMessage message = envelope.message();
     long now = nanoTime.getAsLong();
     if (message instanceof HelperMessage.Available available) {
       roster.markSeen(available.worker(), available.ready(), now);
       if (!available.ready() && roster.needs(available.worker(), now)) {
-        connection.send(available.worker(), new HelperMessage.LoadDataset(data.shuffleWindow()));
+        connection.send(
+            available.worker(), new HelperMessage.LoadDataset(batching.shuffleWindow()));
       }
     } else if (message instanceof HelperMessage.Left left) {
       roster.remove(left.worker());
-    } else if (message instanceof HelperMessage.FixedShardResult learned) {
-      roster.markSeen(learned.worker(), /* ready= */ true, now);
-      if (learned.roundNumber() == round) {
-        answers.putIfAbsent(learned.shard(), learned.metrics());
+    } else if (message instanceof HelperMessage.FixedShardResult result) {
+      roster.markSeen(result.worker(), /* ready= */ true, now);
+      if (result.roundNumber() == roundNumber) {
+        metricsByShard.putIfAbsent(result.shard(), result.metrics());
       } else {
-        connection.discardResult(learned.roundNumber(), learned.shard());
+        connection.discardResult(result.roundNumber(), result.shard());
       }
     }
   }
 
   @Override
   public void roundDone(RoundTimes times) {
-    learners.values().forEach(worker -> ledger.addWork(worker, (double) times.nanos()));
-    statistics.add(times, learners, data.batchSize()).ifPresent(listener);
+    workerByShard.values().forEach(worker -> ledger.addWork(worker, (double) times.nanos()));
+    throughput.add(times, workerByShard, batching.batchSize()).ifPresent(listener);
   }
 
   @Override
   public void close() {
-    if (workers > 1) {
+    if (workerCount > 1) {
       connection.clear();
     }
   }

@@ -24,16 +24,16 @@ import org.jspecify.annotations.Nullable;
 record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
   private static final String START = ":start:";
   private static final String END = ":end:";
-  private static final int ARRAYS = 4;
+  private static final int ARRAY_COUNT = 4;
 
   /** A state without its arrays. */
-  record Shape(FoldProgress progress, List<Integer> lengths) {}
+  record StateHeader(FoldProgress progress, List<Integer> lengths) {}
 
   /** {@code stretch} is the key in the JSON that other workers read. */
-  record JobHead(
-      int fold, @JsonProperty("stretch") FoldJob.Segment segment, @Nullable Shape start) {}
+  record JobHeader(
+      int fold, @JsonProperty("stretch") FoldJob.Segment segment, @Nullable StateHeader start) {}
 
-  record ResultHead(FoldResult.Report report, @Nullable Shape end) {}
+  record ResultHeader(FoldResult.Report report, @Nullable StateHeader end) {}
 
   /** The name under which the job is posted and claimed. */
   String nameOf(FoldJob job) {
@@ -42,36 +42,38 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
 
   void putJob(FoldJob job) {
     String key = nameOf(job) + START;
-    exchange.put(key, Json.bytes(new JobHead(job.fold(), job.segment(), put(key, job.start()))));
+    exchange.put(
+        key, Json.bytes(new JobHeader(job.fold(), job.segment(), putState(key, job.start()))));
   }
 
   /** Empty if it has expired, or Redis has evicted a part of it. */
   Optional<FoldJob> job(String name) {
-    return head(name + START, JobHead.class)
+    return header(name + START, JobHeader.class)
         .flatMap(
-            head ->
-                head.start() == null
-                    ? Optional.of(new FoldJob(head.fold(), head.segment(), null))
-                    : state(name + START, head.start())
-                        .map(start -> new FoldJob(head.fold(), head.segment(), start)));
+            header ->
+                header.start() == null
+                    ? Optional.of(new FoldJob(header.fold(), header.segment(), null))
+                    : readState(name + START, header.start())
+                        .map(start -> new FoldJob(header.fold(), header.segment(), start)));
   }
 
   void putResult(String name, FoldResult result) {
     String key = name + END;
-    exchange.put(key, Json.bytes(new ResultHead(result.report(), put(key, result.end()))));
+    exchange.put(key, Json.bytes(new ResultHeader(result.report(), putState(key, result.end()))));
   }
 
   Optional<FoldResult> result(String name) {
-    return head(name + END, ResultHead.class)
+    return header(name + END, ResultHeader.class)
         .flatMap(
-            head ->
-                head.end() == null
-                    ? Optional.of(new FoldResult(head.report(), null))
-                    : state(name + END, head.end()).map(end -> new FoldResult(head.report(), end)));
+            header ->
+                header.end() == null
+                    ? Optional.of(new FoldResult(header.report(), null))
+                    : readState(name + END, header.end())
+                        .map(end -> new FoldResult(header.report(), end)));
   }
 
   Optional<String> workerOf(String name) {
-    return head(name + END, ResultHead.class).map(head -> head.report().worker());
+    return header(name + END, ResultHeader.class).map(header -> header.report().worker());
   }
 
   /** Deletes a job and its result, which would push the chunks of datasets out of Redis. */
@@ -81,15 +83,15 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
   }
 
   private static Stream<String> keysOf(String key) {
-    int longest = (int) FoldTrainer.MAX_PARAMETERS;
+    int maxLength = (int) FoldTrainer.MAX_PARAMETERS;
     Stream<String> pieces =
-        IntStream.range(0, ARRAYS)
+        IntStream.range(0, ARRAY_COUNT)
             .boxed()
-            .flatMap(index -> array(key, index, longest).possibleKeys());
+            .flatMap(index -> array(key, index, maxLength).possibleKeys());
     return Stream.concat(Stream.of(key), pieces);
   }
 
-  private @Nullable Shape put(String key, @Nullable FoldState state) {
+  private @Nullable StateHeader putState(String key, @Nullable FoldState state) {
     if (state == null) {
       return null;
     }
@@ -99,29 +101,29 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
             state.optimizerState(),
             state.bestParameters(),
             state.predictions());
-    for (int i = 0; i < ARRAYS; i++) {
+    for (int i = 0; i < ARRAY_COUNT; i++) {
       array(key, i, arrays.get(i).length()).store(exchange, arrays.get(i)::get);
     }
-    return new Shape(state.progress(), arrays.stream().map(FloatArray::length).toList());
+    return new StateHeader(state.progress(), arrays.stream().map(FloatArray::length).toList());
   }
 
-  private Optional<FoldState> state(String key, Shape shape) {
-    List<FloatArray> arrays = shape.lengths().stream().map(FloatArray::allocate).toList();
-    for (int i = 0; i < ARRAYS; i++) {
+  private Optional<FoldState> readState(String key, StateHeader stateHeader) {
+    List<FloatArray> arrays = stateHeader.lengths().stream().map(FloatArray::allocate).toList();
+    for (int i = 0; i < ARRAY_COUNT; i++) {
       if (!array(key, i, arrays.get(i).length()).fetch(exchange, arrays.get(i)::put)) {
         return Optional.empty();
       }
     }
     return Optional.of(
         new FoldState(
-            shape.progress(), arrays.get(0), arrays.get(1), arrays.get(2), arrays.get(3)));
+            stateHeader.progress(), arrays.get(0), arrays.get(1), arrays.get(2), arrays.get(3)));
   }
 
   private static ExchangeArray array(String key, int index, int length) {
     return new ExchangeArray(key + index + ":", length);
   }
 
-  private <T> Optional<T> head(String key, Class<T> type) {
+  private <T> Optional<T> header(String key, Class<T> type) {
     Optional<byte[]> json = exchange.get(key);
     try {
       return json.isEmpty() ? Optional.empty() : Optional.of(Json.read(json.get(), type));

@@ -25,6 +25,6 @@ public record HelperDataset(
   /** Loads the data for a run; throws a {@link HelpStoppedException} if stopped meanwhile. */
   @FunctionalInterface
   public interface Loader {
-    HelperDataset load(RunToHelp run, int window, BooleanSupplier stopped);
+    HelperDataset load(RunToHelp run, int shuffleWindow, BooleanSupplier stopped);
   }
 }

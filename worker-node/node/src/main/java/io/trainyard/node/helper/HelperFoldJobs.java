@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 /** The jobs of another worker's folds. It keeps the dataset for as long as any are posted. */
 public final class HelperFoldJobs implements SharedJobs {
   /** An iteration can take less time than the request to Redis that a step makes. */
-  private static final long STEP_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long KEEP_ALIVE_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
 
   private final FoldStore store;
   private final Function<Runnable, FoldTrainer> loader;
   private final LongSupplier nanoTime;
-  private final Map<String, FoldJob> fetched = new ConcurrentHashMap<>();
-  private @Nullable FoldTrainer learner;
+  private final Map<String, FoldJob> prefetched = new ConcurrentHashMap<>();
+  private @Nullable FoldTrainer trainer;
 
   /** The loader loads the dataset, and meanwhile calls the step that it is given. */
   public HelperFoldJobs(
@@ -50,34 +50,34 @@ public final class HelperFoldJobs implements SharedJobs {
   }
 
   @Override
-  public void prepare(Runnable step) {
-    if (learner == null) {
-      learner = loader.apply(step);
+  public void prepare(Runnable keepAlive) {
+    if (trainer == null) {
+      trainer = loader.apply(keepAlive);
     }
   }
 
   @Override
   public int parallelism() {
-    return Objects.requireNonNull(learner).jobsAtOnce();
+    return Objects.requireNonNull(trainer).jobsAtOnce();
   }
 
   @Override
   public void prefetch(List<String> names) {
-    names.forEach(name -> store.job(name).ifPresent(job -> fetched.put(name, job)));
+    names.forEach(name -> store.job(name).ifPresent(job -> prefetched.put(name, job)));
   }
 
   /** A job whose start is gone is left to the owner, who has it. */
   @Override
-  public void run(List<String> names, Runnable step) {
+  public void run(List<String> names, Runnable keepAlive) {
     Map<String, FoldJob> jobs = new LinkedHashMap<>();
     names.forEach(
-        name -> Optional.ofNullable(fetched.remove(name)).ifPresent(job -> jobs.put(name, job)));
+        name -> Optional.ofNullable(prefetched.remove(name)).ifPresent(job -> jobs.put(name, job)));
     Iterator<FoldResult> results =
         train(
-                Objects.requireNonNull(learner),
+                Objects.requireNonNull(trainer),
                 List.copyOf(jobs.values()),
                 () -> false,
-                step,
+                keepAlive,
                 nanoTime)
             .orElseThrow(HelpStoppedException::new)
             .iterator();
@@ -86,13 +86,13 @@ public final class HelperFoldJobs implements SharedJobs {
 
   /** Does jobs, and calls the step a few times a second. Returns empty if stopped. */
   static Optional<List<FoldResult>> train(
-      FoldTrainer learner,
+      FoldTrainer trainer,
       List<FoldJob> jobs,
       BooleanSupplier stopped,
-      Runnable step,
+      Runnable keepAlive,
       LongSupplier nanoTime) {
     try {
-      return learner.train(jobs, withKeepAlive(stopped, step, nanoTime));
+      return trainer.train(jobs, withKeepAlive(stopped, keepAlive, nanoTime));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -100,12 +100,12 @@ public final class HelperFoldJobs implements SharedJobs {
 
   /** Answers whether to stop, and calls the step a few times a second when it is asked. */
   static BooleanSupplier withKeepAlive(
-      BooleanSupplier stopped, Runnable step, LongSupplier nanoTime) {
-    AtomicLong lastStep = new AtomicLong(nanoTime.getAsLong());
+      BooleanSupplier stopped, Runnable keepAlive, LongSupplier nanoTime) {
+    AtomicLong lastKeepAlive = new AtomicLong(nanoTime.getAsLong());
     return () -> {
-      if (nanoTime.getAsLong() - lastStep.get() >= STEP_NANOS) {
-        step.run();
-        lastStep.set(nanoTime.getAsLong());
+      if (nanoTime.getAsLong() - lastKeepAlive.get() >= KEEP_ALIVE_INTERVAL_NANOS) {
+        keepAlive.run();
+        lastKeepAlive.set(nanoTime.getAsLong());
       }
       return stopped.getAsBoolean();
     };
@@ -113,6 +113,6 @@ public final class HelperFoldJobs implements SharedJobs {
 
   @Override
   public void close() {
-    learner = null;
+    trainer = null;
   }
 }

@@ -24,30 +24,30 @@ import java.util.stream.IntStream;
 public final class HelperPredictions implements TrainingPredictions, AutoCloseable {
 
   /** 8 MB. */
-  private static final int MAX_NUMBERS = 2_000_000;
+  private static final int MAX_FLOATS = 2_000_000;
 
   /** An owner that is far from Redis would lose more by asking than it gains. */
-  private static final long BETWEEN_READS = Duration.ofMillis(100).toNanos();
+  private static final long READ_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
 
   private final WorkerExchange exchange;
   private final ExchangeKeys keys;
   private final TrainingJob job;
-  private final ExchangeBackoff redis;
+  private final ExchangeBackoff backoff;
   private final LongSupplier nanoTime;
   private final Wanted wanted;
-  private final int outputs;
+  private final int outputSize;
 
   /** NaN where an answer is missing. */
-  private float[] answers = new float[0];
+  private float[] predictions = new float[0];
 
-  private long lastRead;
+  private long lastReadAt;
   private int parameterCount;
 
   /**
    * What the helpers' {@link HelperTraining.Predictor} is asked for.
    *
    * @param items how many, after so many epochs
-   * @param outputs the numbers of one answer
+   * @param outputSize the numbers of one answer
    * @param piece the items of one message
    */
   public record Wanted(IntUnaryOperator itemCount, int outputSize, int itemsPerMessage) {
@@ -69,98 +69,108 @@ public final class HelperPredictions implements TrainingPredictions, AutoCloseab
     this.exchange = exchange;
     this.keys = keys;
     this.job = job;
-    this.redis = new ExchangeBackoff(keys.runId(), nanoTime);
+    this.backoff = new ExchangeBackoff(keys.runId(), nanoTime);
     this.nanoTime = nanoTime;
     this.wanted = wanted;
-    this.outputs = wanted.outputSize();
+    this.outputSize = wanted.outputSize();
   }
 
   /** Asks those helpers whose link carries the network and the answers in time. */
   void request(WorkerTiming owner, List<WorkerTiming> helpers, FloatArray parameters, int epochs) {
     parameterCount = parameters.length();
-    int items = Math.min(wanted.itemCount().applyAsInt(epochs), MAX_NUMBERS / outputs);
-    List<WorkerTiming> asked =
-        helpers.stream().filter(helper -> pays(owner, helper, items)).toList();
-    if (asked.isEmpty()) {
+    int items = Math.min(wanted.itemCount().applyAsInt(epochs), MAX_FLOATS / outputSize);
+    List<WorkerTiming> chosen =
+        helpers.stream().filter(helper -> isWorthAsking(owner, helper, items)).toList();
+    if (chosen.isEmpty()) {
       return;
     }
-    answers = new float[items * outputs];
-    Arrays.fill(answers, Float.NaN);
-    lastRead = nanoTime.getAsLong() - BETWEEN_READS;
-    redis.run(() -> kept().store(exchange, parameters::get));
-    for (int turn = 0; turn < asked.size(); turn++) {
-      String list = keys.helperInbox(asked.get(turn).worker());
-      byte[] message = new HelperMessage.Predict(pieces(items, turn, asked.size())).encode();
-      redis.run(() -> exchange.push(list, message));
+    predictions = new float[items * outputSize];
+    Arrays.fill(predictions, Float.NaN);
+    lastReadAt = nanoTime.getAsLong() - READ_INTERVAL_NANOS;
+    backoff.run(() -> finalParameters().store(exchange, parameters::get));
+    for (int helperIndex = 0; helperIndex < chosen.size(); helperIndex++) {
+      String inbox = keys.helperInbox(chosen.get(helperIndex).worker());
+      byte[] message =
+          new HelperMessage.Predict(rangesFor(items, helperIndex, chosen.size())).encode();
+      backoff.run(() -> exchange.push(inbox, message));
     }
   }
 
   /** Answering a batch takes at least a third of the time of learning it. */
-  private boolean pays(WorkerTiming owner, WorkerTiming helper, int items) {
+  private boolean isWorthAsking(WorkerTiming owner, WorkerTiming helper, int items) {
 
-    double bytes = Float.BYTES * (parameterCount + (double) items * outputs);
-    double transfer = helper.delayNanos() * bytes / (2.0 * QuantizedDelta.bytesFor(parameterCount));
-    return transfer < owner.stepNanos() / 3 * items / job.hyperparameters().batchSize();
+    double bytes = Float.BYTES * (parameterCount + (double) items * outputSize);
+    double transferNanos =
+        helper.delayNanos() * bytes / (2.0 * QuantizedDelta.bytesFor(parameterCount));
+    return transferNanos < owner.stepNanos() / 3 * items / job.hyperparameters().batchSize();
   }
 
-  private List<HelperMessage.ItemRange> pieces(int items, int turn, int helpers) {
+  private List<HelperMessage.ItemRange> rangesFor(int items, int helperIndex, int helpers) {
     int size = wanted.itemsPerMessage();
-    return IntStream.iterate((items - 1) / size - turn, at -> at >= 0, at -> at - helpers)
-        .mapToObj(at -> new HelperMessage.ItemRange(at * size, Math.min(size, items - at * size)))
+    return IntStream.iterate(
+            (items - 1) / size - helperIndex, range -> range >= 0, range -> range - helpers)
+        .mapToObj(
+            range ->
+                new HelperMessage.ItemRange(range * size, Math.min(size, items - range * size)))
         .toList();
   }
 
   @Override
   public Optional<List<float[]>> of(long first, int count) {
-    if ((first + count) * outputs > answers.length) {
+    if ((first + count) * outputSize > predictions.length) {
       return Optional.empty();
     }
     readIfDue();
-    int from = (int) first * outputs;
+    int from = (int) first * outputSize;
     boolean complete =
-        IntStream.range(from, from + count * outputs).allMatch(at -> Float.isFinite(answers[at]));
+        IntStream.range(from, from + count * outputSize)
+            .allMatch(range -> Float.isFinite(predictions[range]));
     return complete ? Optional.of(rows(from, count)) : Optional.empty();
   }
 
   private List<float[]> rows(int from, int count) {
     return IntStream.range(0, count)
-        .mapToObj(i -> Arrays.copyOfRange(answers, from + i * outputs, from + (i + 1) * outputs))
+        .mapToObj(
+            i ->
+                Arrays.copyOfRange(predictions, from + i * outputSize, from + (i + 1) * outputSize))
         .toList();
   }
 
   /** To be called during long work, because the exchange forgets. */
   public void readIfDue() {
-    if (answers.length > 0 && nanoTime.getAsLong() - lastRead >= BETWEEN_READS) {
-      for (Optional<MessageEnvelope> parcel = next(); parcel.isPresent(); parcel = next()) {
-        keep(parcel.get());
+    if (predictions.length > 0 && nanoTime.getAsLong() - lastReadAt >= READ_INTERVAL_NANOS) {
+      for (Optional<MessageEnvelope> envelope = receive();
+          envelope.isPresent();
+          envelope = receive()) {
+        keep(envelope.get());
       }
-      lastRead = nanoTime.getAsLong();
+      lastReadAt = nanoTime.getAsLong();
     }
   }
 
-  private Optional<MessageEnvelope> next() {
-    return redis
+  private Optional<MessageEnvelope> receive() {
+    return backoff
         .query(() -> MessageEnvelope.receive(exchange, keys.predictions(), Duration.ZERO))
-        .flatMap(p -> p);
+        .flatMap(received -> received);
   }
 
-  private void keep(MessageEnvelope parcel) {
-    FloatBuffer numbers = ByteBuffer.wrap(parcel.payload()).asFloatBuffer();
-    if (parcel.message() instanceof HelperMessage.Predictions answered
-        && numbers.remaining() == answered.range().count() * outputs
-        && answered.range().first() * outputs + numbers.remaining() <= answers.length) {
-      numbers.get(answers, answered.range().first() * outputs, numbers.remaining());
+  private void keep(MessageEnvelope envelope) {
+    FloatBuffer floats = ByteBuffer.wrap(envelope.payload()).asFloatBuffer();
+    if (envelope.message() instanceof HelperMessage.Predictions message
+        && floats.remaining() == message.range().count() * outputSize
+        && message.range().first() * outputSize + floats.remaining() <= predictions.length) {
+      floats.get(predictions, message.range().first() * outputSize, floats.remaining());
     }
   }
 
-  private ExchangeArray kept() {
+  private ExchangeArray finalParameters() {
     return keys.finalParameters(parameterCount);
   }
 
   @Override
   public void close() {
-    if (answers.length > 0) {
-      redis.run(() -> exchange.delete(kept().keys().toArray(String[]::new)));
+    if (predictions.length > 0) {
+      backoff.run(() -> exchange.delete(finalParameters().keys().toArray(String[]::new)));
     }
   }
 }

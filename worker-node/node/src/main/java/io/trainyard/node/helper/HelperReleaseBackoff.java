@@ -11,27 +11,31 @@ import org.jspecify.annotations.Nullable;
  * @param until in monotonic nanoseconds
  */
 record HelperReleaseBackoff(HelperReleaseReason reason, long until, long nanos) {
-  private static final long AFTER_FAILURE = Duration.ofSeconds(1).toNanos();
+  private static final long INITIAL_AFTER_FAILURE = Duration.ofSeconds(1).toNanos();
 
   /** Longer, because the helper frees the dataset, and must load it again. */
-  private static final long WITHOUT_GAIN = Duration.ofSeconds(8).toNanos();
+  private static final long INITIAL_WITHOUT_GAIN = Duration.ofSeconds(8).toNanos();
 
-  private static final long LONGEST = Duration.ofMinutes(2).toNanos();
+  private static final long MAX_BACKOFF = Duration.ofMinutes(2).toNanos();
 
   /** However often its link has failed, a helper must be back soon after the link is. */
-  private static final long LONGEST_IF_LATE = Duration.ofSeconds(8).toNanos();
+  private static final long MAX_BACKOFF_IF_LATE = Duration.ofSeconds(8).toNanos();
 
   /** Leaves a helper on a slow link time to load the dataset and be measured. */
-  private static final long SOON = Duration.ofMinutes(2).toNanos();
+  private static final long REPEAT_WINDOW = Duration.ofMinutes(2).toNanos();
 
   static HelperReleaseBackoff after(
-      @Nullable HelperReleaseBackoff last, HelperReleaseReason why, long now) {
-    long length = why.isFailure() ? AFTER_FAILURE : WITHOUT_GAIN;
-    if (last != null && isSameKind(last.reason, why) && now - last.until < SOON) {
-      length =
-          Math.min(2 * last.nanos, why == HelperReleaseReason.LATE ? LONGEST_IF_LATE : LONGEST);
+      @Nullable HelperReleaseBackoff previous, HelperReleaseReason reason, long now) {
+    long nanos = reason.isFailure() ? INITIAL_AFTER_FAILURE : INITIAL_WITHOUT_GAIN;
+    if (previous != null
+        && isSameKind(previous.reason, reason)
+        && now - previous.until < REPEAT_WINDOW) {
+      nanos =
+          Math.min(
+              2 * previous.nanos,
+              reason == HelperReleaseReason.LATE ? MAX_BACKOFF_IF_LATE : MAX_BACKOFF);
     }
-    return new HelperReleaseBackoff(why, now + length, length);
+    return new HelperReleaseBackoff(reason, now + nanos, nanos);
   }
 
   /** The kinds are late results, wrong results, and no gain. */

@@ -22,48 +22,48 @@ public final class HelperSession implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(HelperSession.class);
 
   /** Short, because a run that this worker gets has to wait for it. */
-  private static final Duration JOB_WAIT = Duration.ofMillis(100);
+  private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
 
   private static final long OFFER_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
-  private static final long ANSWER_TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
+  private static final long OFFER_TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
 
   /** Bridges the pauses between the jobs of a run. */
-  private static final long WORK_PAUSE_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long MAX_JOB_GAP_NANOS = Duration.ofSeconds(3).toNanos();
 
   /** Bridges the owner's other work between two shares, such as a checkpoint. */
-  private static final long SHARE_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long MAX_SHARD_GAP_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final RunToHelp run;
   private final String workerId;
   private final WorkerExchange exchange;
-  private final HelperTraining.Loader trainings;
-  private final PostedJobRunner jobs;
+  private final HelperTraining.Loader trainingLoader;
+  private final PostedJobRunner jobRunner;
   private final LongSupplier nanoTime;
   private final ExchangeKeys keys;
   private long waitingSince;
   private volatile boolean stopped;
-  private volatile boolean cutOff;
-  private volatile @Nullable Long lastWork;
-  private long lastOffer;
-  private volatile @Nullable ShardHelper training;
+  private volatile boolean endedByOutage;
+  private volatile @Nullable Long lastWorkAt;
+  private long lastOfferAt;
+  private volatile @Nullable ShardHelper shardHelper;
 
   public HelperSession(
       RunToHelp run,
       String workerId,
       WorkerExchange exchange,
-      HelperTraining.Loader trainings,
-      PostedJobRunner jobs,
+      HelperTraining.Loader trainingLoader,
+      PostedJobRunner jobRunner,
       LongSupplier nanoTime) {
     this.run = run;
     this.workerId = workerId;
     this.exchange = exchange;
-    this.trainings = trainings;
-    this.jobs = jobs;
+    this.trainingLoader = trainingLoader;
+    this.jobRunner = jobRunner;
     this.nanoTime = nanoTime;
     this.keys = new ExchangeKeys(run.runId(), run.attempt());
     this.waitingSince = nanoTime.getAsLong();
-    this.lastOffer = waitingSince - OFFER_INTERVAL_NANOS;
+    this.lastOfferAt = waitingSince - OFFER_INTERVAL_NANOS;
   }
 
   public RunToHelp runToHelp() {
@@ -79,35 +79,36 @@ public final class HelperSession implements Runnable {
   public void run() {
     try {
       while (!stopped && isNeeded()) {
-        if (training == null && jobs.runPostedJobs(this::workStep)) {
+        if (shardHelper == null && jobRunner.runPostedJobs(this::noteWorkAndCheckStop)) {
           waitingSince = nanoTime.getAsLong();
         }
         offerHelp();
-        Optional<MessageEnvelope> job =
-            MessageEnvelope.receive(exchange, keys.helperInbox(workerId), JOB_WAIT);
-        if (job.isPresent()) {
-          handle(job.get());
+        Optional<MessageEnvelope> message =
+            MessageEnvelope.receive(exchange, keys.helperInbox(workerId), POLL_TIMEOUT);
+        if (message.isPresent()) {
+          handle(message.get());
         }
       }
       leave();
     } catch (HelpStoppedException e) {
       leave();
     } catch (ExchangeException e) {
-      cutOff = true;
+      endedByOutage = true;
       LOG.debug("Redis fails; this worker offers its help again later", e);
     } catch (IOException | RuntimeException e) {
       // Help is optional, so no fault may end the thread on which this worker's own runs train.
-      failed(e);
+      handleFailure(e);
       leave();
     } finally {
       stopped = true;
-      release();
+      unloadDataset();
     }
   }
 
-  private void failed(Exception e) {
-    cutOff = e instanceof TrainyardException known && known.code().type() == ErrorType.EXTERNAL;
-    if (cutOff) {
+  private void handleFailure(Exception e) {
+    endedByOutage =
+        e instanceof TrainyardException known && known.code().type() == ErrorType.EXTERNAL;
+    if (endedByOutage) {
       LOG.atInfo().log("{} cannot help yet: {}", workerId, e.getMessage());
     } else {
       LOG.atWarn()
@@ -119,7 +120,7 @@ public final class HelperSession implements Runnable {
 
   /** Whether it has ended because a service did not answer. */
   boolean endedByOutage() {
-    return cutOff;
+    return endedByOutage;
   }
 
   private void leave() {
@@ -137,49 +138,54 @@ public final class HelperSession implements Runnable {
 
   /** An owner that can use this helper answers its first offer. */
   private boolean isNeeded() {
-    return training != null || nanoTime.getAsLong() - waitingSince < ANSWER_TIMEOUT_NANOS;
+    return shardHelper != null || nanoTime.getAsLong() - waitingSince < OFFER_TIMEOUT_NANOS;
   }
 
   private void offerHelp() {
     long now = nanoTime.getAsLong();
-    if (now - lastOffer >= OFFER_INTERVAL_NANOS) {
-      lastOffer = now;
-      send(new HelperMessage.Available(workerId, training != null));
+    if (now - lastOfferAt >= OFFER_INTERVAL_NANOS) {
+      lastOfferAt = now;
+      send(new HelperMessage.Available(workerId, shardHelper != null));
     }
   }
 
-  private void handle(MessageEnvelope parcel) throws IOException {
-    HelperMessage job = parcel.message();
-    if (job instanceof HelperMessage.TrainFixedShard learn && training != null) {
-      training.trainFixedShard(learn, this::workStep);
-    } else if (job instanceof HelperMessage.TrainAdaptiveShard learn && training != null) {
-      training.trainAdaptiveShard(learn, new QuantizedDelta(parcel.payload()), this::workStep);
-    } else if (job instanceof HelperMessage.Predict answer && training != null) {
-      training.predict(answer, this::workStep);
-    } else if (job instanceof HelperMessage.UnloadDataset) {
-      release();
+  private void handle(MessageEnvelope envelope) throws IOException {
+    HelperMessage message = envelope.message();
+    if (message instanceof HelperMessage.TrainFixedShard request && shardHelper != null) {
+      shardHelper.trainFixedShard(request, this::noteWorkAndCheckStop);
+    } else if (message instanceof HelperMessage.TrainAdaptiveShard request && shardHelper != null) {
+      shardHelper.trainAdaptiveShard(
+          request, new QuantizedDelta(envelope.payload()), this::noteWorkAndCheckStop);
+    } else if (message instanceof HelperMessage.Predict request && shardHelper != null) {
+      shardHelper.predict(request, this::noteWorkAndCheckStop);
+    } else if (message instanceof HelperMessage.UnloadDataset) {
+      unloadDataset();
       waitingSince = nanoTime.getAsLong();
-    } else if (job instanceof HelperMessage.LoadDataset prepare && training == null) {
-      prepare(prepare.shuffleWindow());
-      send(new HelperMessage.Available(workerId, training != null));
+    } else if (message instanceof HelperMessage.LoadDataset request && shardHelper == null) {
+      loadDataset(request.shuffleWindow());
+      send(new HelperMessage.Available(workerId, shardHelper != null));
     }
   }
 
-  private void prepare(int window) {
-    training =
+  private void loadDataset(int shuffleWindow) {
+    shardHelper =
         new ShardHelper(
-            trainings.load(run, window, this::workStep), workerId, exchange, keys, nanoTime);
+            trainingLoader.load(run, shuffleWindow, this::noteWorkAndCheckStop),
+            workerId,
+            exchange,
+            keys,
+            nanoTime);
   }
 
   /** Notes that this worker does something for the run, and returns whether it should stop. */
-  private boolean workStep() {
-    if (lastWork == null) {
+  private boolean noteWorkAndCheckStop() {
+    if (lastWorkAt == null) {
       LOG.atInfo()
           .addKeyValue("runId", run.runId())
           .addKeyValue("attempt", run.attempt())
           .log("{} helps with this run", workerId);
     }
-    lastWork = nanoTime.getAsLong();
+    lastWorkAt = nanoTime.getAsLong();
     return stopped;
   }
 
@@ -188,19 +194,19 @@ public final class HelperSession implements Runnable {
    * because the owner may give it no share. Any thread may call.
    */
   boolean isWorking() {
-    Long last = lastWork;
-    long pause = training == null ? WORK_PAUSE_NANOS : SHARE_PAUSE_NANOS;
-    return !stopped && last != null && nanoTime.getAsLong() - last < pause;
+    Long last = lastWorkAt;
+    long maxGap = shardHelper == null ? MAX_JOB_GAP_NANOS : MAX_SHARD_GAP_NANOS;
+    return !stopped && last != null && nanoTime.getAsLong() - last < maxGap;
   }
 
   private void send(HelperMessage message) {
     exchange.push(keys.ownerInbox(), message.encode());
   }
 
-  private void release() {
-    if (training != null) {
-      training.close();
-      training = null;
+  private void unloadDataset() {
+    if (shardHelper != null) {
+      shardHelper.close();
+      shardHelper = null;
     }
   }
 }

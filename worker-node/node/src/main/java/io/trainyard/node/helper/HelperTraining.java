@@ -27,29 +27,29 @@ public record HelperTraining(
   /** Prepares the help for a run; throws a {@link HelpStoppedException} if stopped meanwhile. */
   @FunctionalInterface
   public interface Loader {
-    HelperTraining load(RunToHelp run, int window, BooleanSupplier stopped);
+    HelperTraining load(RunToHelp run, int shuffleWindow, BooleanSupplier stopped);
   }
 
   /** Learns with the engine. */
   public static Loader inEngine(HelperDataset.Loader data, LongSupplier nanoTime) {
-    return (run, window, stopped) -> {
-      Hyperparameters settings = run.spec().hyperparameters();
-      settings.requireKnown();
-      return of(data.load(run, window, stopped), settings, nanoTime);
+    return (run, shuffleWindow, stopped) -> {
+      Hyperparameters hyperparameters = run.spec().hyperparameters();
+      hyperparameters.requireKnown();
+      return of(data.load(run, shuffleWindow, stopped), hyperparameters, nanoTime);
     };
   }
 
   private static HelperTraining of(
-      HelperDataset data, Hyperparameters settings, LongSupplier nanoTime) {
-    Network network = data.networks().create(data.layout(), settings);
-    BatchTrainer learner =
-        new BatchTrainer(network, data.training(), settings, new PhaseTimer(nanoTime));
+      HelperDataset data, Hyperparameters hyperparameters, LongSupplier nanoTime) {
+    Network network = data.networks().create(data.layout(), hyperparameters);
+    BatchTrainer trainer =
+        new BatchTrainer(network, data.training(), hyperparameters, new PhaseTimer(nanoTime));
     return new HelperTraining(
         network,
-        learner,
-        data.predictor().map(own -> own.apply(network)).orElse(learner::predict),
+        trainer,
+        data.predictor().map(factory -> factory.apply(network)).orElse(trainer::predict),
         () -> {
-          learner.close();
+          trainer.close();
           network.release();
           data.close().run();
         });

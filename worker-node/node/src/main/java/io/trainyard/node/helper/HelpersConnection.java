@@ -18,79 +18,79 @@ import java.util.function.LongSupplier;
 final class HelpersConnection {
   private final WorkerExchange exchange;
   private final ExchangeKeys keys;
-  private final ExchangeBackoff redis;
-  private final List<ExchangeArray> stored = new ArrayList<>();
+  private final ExchangeBackoff backoff;
+  private final List<ExchangeArray> arraysToDelete = new ArrayList<>();
   private int resultLength;
 
   HelpersConnection(WorkerExchange exchange, ExchangeKeys keys, LongSupplier nanoTime) {
     this.exchange = exchange;
     this.keys = keys;
-    this.redis = new ExchangeBackoff(keys.runId(), nanoTime);
+    this.backoff = new ExchangeBackoff(keys.runId(), nanoTime);
   }
 
   /**
    * Stores the network from which the helpers start a round, instead of the previous round's.
    *
-   * @param results the number of helpers that will store one
+   * @param helperCount the number of helpers that will store one
    */
-  void publish(long round, NetworkState network, int results) {
+  void publish(long roundNumber, NetworkState network, int helperCount) {
     deleteArrays();
     resultLength = new AveragedState(network).length();
-    store(keys.parameters(round, network.parameters().length()), network.parameters());
-    store(keys.moments(round, network.optimizerState().length()), network.optimizerState());
-    for (int share = 1; share <= results; share++) {
-      stored.add(keys.result(round, share, resultLength));
+    store(keys.parameters(roundNumber, network.parameters().length()), network.parameters());
+    store(keys.moments(roundNumber, network.optimizerState().length()), network.optimizerState());
+    for (int shard = 1; shard <= helperCount; shard++) {
+      arraysToDelete.add(keys.result(roundNumber, shard, resultLength));
     }
   }
 
   private void store(ExchangeArray array, FloatArray values) {
-    stored.add(array);
-    redis.run(() -> array.store(exchange, values::get));
+    arraysToDelete.add(array);
+    backoff.run(() -> array.store(exchange, values::get));
   }
 
   /** Passes on the parameters that a helper has stored; returns whether they were complete. */
-  boolean fetchResult(long round, int share, ParameterSink into) {
-    return redis
-        .query(() -> keys.result(round, share, resultLength).fetch(exchange, into))
+  boolean fetchResult(long roundNumber, int shard, ParameterSink sink) {
+    return backoff
+        .query(() -> keys.result(roundNumber, shard, resultLength).fetch(exchange, sink))
         .orElse(false);
   }
 
   /** A late result would take the room of the next rounds until it expires. */
-  void discardResult(long round, int share) {
-    stored.add(keys.result(round, share, resultLength));
+  void discardResult(long roundNumber, int shard) {
+    arraysToDelete.add(keys.result(roundNumber, shard, resultLength));
   }
 
   void send(String worker, HelperMessage message) {
     byte[] packet = message.encode();
-    redis.run(() -> exchange.push(keys.helperInbox(worker), packet));
+    backoff.run(() -> exchange.push(keys.helperInbox(worker), packet));
   }
 
-  void send(String worker, MessageEnvelope parcel) {
-    redis.run(() -> parcel.send(exchange, keys.helperInbox(worker)));
+  void send(String worker, MessageEnvelope envelope) {
+    backoff.run(() -> envelope.send(exchange, keys.helperInbox(worker)));
   }
 
   /** The next message; empty if none arrives in time or Redis fails. */
-  Optional<MessageEnvelope> receive(Duration patience) {
-    return redis
-        .query(() -> MessageEnvelope.receive(exchange, keys.ownerInbox(), patience))
-        .flatMap(parcel -> parcel);
+  Optional<MessageEnvelope> receive(Duration timeout) {
+    return backoff
+        .query(() -> MessageEnvelope.receive(exchange, keys.ownerInbox(), timeout))
+        .flatMap(envelope -> envelope);
   }
 
   /** Whether Redis has failed and is not tried yet. */
   boolean isPaused() {
-    return redis.isPaused();
+    return backoff.isPaused();
   }
 
   /** Deletes what is left in Redis. */
   void clear() {
     deleteArrays();
-    redis.run(() -> exchange.delete(keys.ownerInbox()));
+    backoff.run(() -> exchange.delete(keys.ownerInbox()));
   }
 
   private void deleteArrays() {
-    if (!stored.isEmpty()) {
-      redis.run(() -> ExchangeArray.delete(exchange, stored.stream()));
-      stored.clear();
+    if (!arraysToDelete.isEmpty()) {
+      backoff.run(() -> ExchangeArray.delete(exchange, arraysToDelete.stream()));
+      arraysToDelete.clear();
     }
   }
 }

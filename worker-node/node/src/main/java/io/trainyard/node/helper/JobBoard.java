@@ -21,11 +21,11 @@ public final class JobBoard {
   static final int MAX_POSTED_JOBS = 256;
 
   /** Short, because a run that the helper gets has to wait for it. */
-  private static final Duration HELPER_WAIT = Duration.ofMillis(100);
+  private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
 
   private final WorkerExchange exchange;
   private final ExchangeKeys keys;
-  private final String list;
+  private final String boardKey;
   private final String worker;
   private final Duration claimTime;
 
@@ -34,8 +34,12 @@ public final class JobBoard {
   }
 
   private JobBoard(
-      WorkerExchange exchange, ExchangeKeys keys, String list, String worker, Duration claimTime) {
-    this.list = list;
+      WorkerExchange exchange,
+      ExchangeKeys keys,
+      String boardKey,
+      String worker,
+      Duration claimTime) {
+    this.boardKey = boardKey;
     this.exchange = exchange;
     this.keys = keys;
     this.worker = worker;
@@ -76,23 +80,23 @@ public final class JobBoard {
 
   /** Replaces the posted jobs. */
   void post(List<String> jobs) {
-    exchange.put(list, String.join("\n", jobs).getBytes(StandardCharsets.UTF_8));
+    exchange.put(boardKey, String.join("\n", jobs).getBytes(StandardCharsets.UTF_8));
   }
 
   List<String> posted() {
     return exchange
-        .get(list)
+        .get(boardKey)
         .map(text -> new String(text, StandardCharsets.UTF_8).lines().toList())
         .orElse(List.of());
   }
 
   /** Lets a helper without a free job wait a moment, or until the board is cleared. */
   void awaitChange() {
-    exchange.pop(keys.jobsEnded(), HELPER_WAIT);
+    exchange.pop(keys.jobsEnded(), POLL_TIMEOUT);
   }
 
   void clear() {
-    exchange.delete(list);
+    exchange.delete(boardKey);
     exchange.push(keys.jobsEnded(), new byte[0]);
   }
 
@@ -114,8 +118,8 @@ public final class JobBoard {
   }
 
   /** Takes or renews one of a limited number of places for helpers; false if all are taken. */
-  boolean claimHelperSlot(int places) {
-    return IntStream.range(0, places)
-        .anyMatch(place -> exchange.claim(keys.helperSlot(place), worker, claimTime));
+  boolean claimHelperSlot(int slotCount) {
+    return IntStream.range(0, slotCount)
+        .anyMatch(slot -> exchange.claim(keys.helperSlot(slot), worker, claimTime));
   }
 }

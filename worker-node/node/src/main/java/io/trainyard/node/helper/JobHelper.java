@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class JobHelper implements PostedJobRunner {
 
   private final JobBoard board;
-  private final @Nullable Integer workers;
+  private final @Nullable Integer maxWorkers;
   private final Supplier<SharedJobs> loader;
   private final LongSupplier nanoTime;
 
@@ -35,31 +35,31 @@ public final class JobHelper implements PostedJobRunner {
   private final Set<String> claimed = ConcurrentHashMap.newKeySet();
 
   /** The names are empty if no job is free. The time went into claiming and fetching them. */
-  private record Taken(List<String> names, long nanos) {}
+  private record ClaimedJobs(List<String> names, long nanos) {}
 
   /**
-   * @param workers how many workers the run may use; null for all
+   * @param maxWorkers how many workers the run may use; null for all
    * @param loader called only when there is something to do
    */
   public JobHelper(
       JobBoard board,
-      @Nullable Integer workers,
+      @Nullable Integer maxWorkers,
       Supplier<SharedJobs> loader,
       LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.board = board;
-    this.workers = workers;
+    this.maxWorkers = maxWorkers;
     this.loader = loader;
   }
 
   @Override
   public boolean runPostedJobs(BooleanSupplier stopped) {
-    if (finished.containsAll(board.posted()) || !hasPlace()) {
+    if (finished.containsAll(board.posted()) || !hasHelperSlot()) {
       return false;
     }
     try (SharedJobs jobs = loader.get();
-        Shift shift = new Shift(jobs, stopped)) {
-      shift.work();
+        WorkLoop loop = new WorkLoop(jobs, stopped)) {
+      loop.work();
     } catch (ExchangeException e) {
       // A release would wait for Redis once more.
       throw e;
@@ -72,71 +72,72 @@ public final class JobHelper implements PostedJobRunner {
     return true;
   }
 
-  private boolean hasPlace() {
-    return workers == null || board.claimHelperSlot(workers - 1);
+  private boolean hasHelperSlot() {
+    return maxWorkers == null || board.claimHelperSlot(maxWorkers - 1);
   }
 
   /** The work until the board is empty. */
-  private final class Shift implements AutoCloseable {
+  private final class WorkLoop implements AutoCloseable {
     private final SharedJobs jobs;
     private final BooleanSupplier stopped;
-    private final ExecutorService link =
+    private final ExecutorService fetcher =
         Executors.newFixedThreadPool(2, task -> NamedThreads.daemon("job-fetch", task));
     private Future<?> renewal = CompletableFuture.completedFuture(null);
-    private long renewed = nanoTime.getAsLong();
+    private long renewedAt = nanoTime.getAsLong();
 
-    Shift(SharedJobs jobs, BooleanSupplier stopped) {
+    WorkLoop(SharedJobs jobs, BooleanSupplier stopped) {
       this.jobs = jobs;
       this.stopped = stopped;
     }
 
     void work() {
-      jobs.prepare(this::step);
+      jobs.prepare(this::keepAlive);
       long runNanos = Long.MAX_VALUE;
-      long slowTake = 0;
-      Optional<Taken> taken = await(takeLater());
-      while (taken.isPresent()) {
-        step();
-        List<String> names = taken.get().names();
+      long fetchNanos = 0;
+      Optional<ClaimedJobs> fetched = await(claimInBackground());
+      while (fetched.isPresent()) {
+        keepAlive();
+        List<String> names = fetched.get().names();
         // Only some jobs need a new chunk, so a quick fetch says little about the next one.
-        slowTake = Math.max(taken.get().nanos(), slowTake * 3 / 4);
+        fetchNanos = Math.max(fetched.get().nanos(), fetchNanos * 3 / 4);
         // A job that is claimed ahead is lost to idle workers, so the link must make it worth that.
-        Future<Optional<Taken>> ahead = slowTake > runNanos / 10 ? takeLater() : null;
+        Future<Optional<ClaimedJobs>> prefetch =
+            fetchNanos > runNanos / 10 ? claimInBackground() : null;
         if (!names.isEmpty()) {
           runNanos = run(names);
         }
-        taken = await(ahead == null ? takeLater() : ahead);
+        fetched = await(prefetch == null ? claimInBackground() : prefetch);
       }
     }
 
     private long run(List<String> names) {
-      long from = nanoTime.getAsLong();
-      jobs.run(names, this::step);
+      long startNanos = nanoTime.getAsLong();
+      jobs.run(names, this::keepAlive);
       finished.addAll(names);
       names.forEach(claimed::remove);
-      return nanoTime.getAsLong() - from;
+      return nanoTime.getAsLong() - startNanos;
     }
 
-    private Future<Optional<Taken>> takeLater() {
-      int most = jobs.parallelism();
-      return link.submit(() -> take(most));
+    private Future<Optional<ClaimedJobs>> claimInBackground() {
+      int maxJobs = jobs.parallelism();
+      return fetcher.submit(() -> claimAndPrefetch(maxJobs));
     }
 
     /** Empty if nothing is posted any more. */
-    private Optional<Taken> take(int most) {
-      long from = nanoTime.getAsLong();
+    private Optional<ClaimedJobs> claimAndPrefetch(int maxJobs) {
+      long startNanos = nanoTime.getAsLong();
       List<String> posted = board.posted();
       if (posted.isEmpty()) {
         return Optional.empty();
       }
       List<String> names =
-          hasPlace() ? posted.stream().filter(this::claim).limit(most).toList() : List.of();
+          hasHelperSlot() ? posted.stream().filter(this::claim).limit(maxJobs).toList() : List.of();
       if (names.isEmpty()) {
         board.awaitChange();
       } else {
         jobs.prefetch(names);
       }
-      return Optional.of(new Taken(names, nanoTime.getAsLong() - from));
+      return Optional.of(new ClaimedJobs(names, nanoTime.getAsLong() - startNanos));
     }
 
     private boolean claim(String job) {
@@ -151,18 +152,18 @@ public final class JobHelper implements PostedJobRunner {
       return open;
     }
 
-    private void step() {
+    private void keepAlive() {
       if (stopped.getAsBoolean()) {
         throw new HelpStoppedException();
       }
-      if (renewal.isDone() && nanoTime.getAsLong() - renewed >= board.renewalNanos()) {
-        renewed = nanoTime.getAsLong();
+      if (renewal.isDone() && nanoTime.getAsLong() - renewedAt >= board.renewalNanos()) {
+        renewedAt = nanoTime.getAsLong();
         var unused = await(renewal);
         renewal =
-            link.submit(
+            fetcher.submit(
                 () -> {
                   claimed.forEach(board::claim);
-                  return hasPlace();
+                  return hasHelperSlot();
                 });
       }
     }
@@ -172,7 +173,7 @@ public final class JobHelper implements PostedJobRunner {
         try {
           return request.get(100, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-          step();
+          keepAlive();
         } catch (ExecutionException e) {
           throw e.getCause() instanceof RuntimeException cause
               ? cause
@@ -186,7 +187,7 @@ public final class JobHelper implements PostedJobRunner {
 
     @Override
     public void close() {
-      link.shutdownNow();
+      fetcher.shutdownNow();
     }
   }
 }

@@ -25,12 +25,12 @@ public final class JobOwner {
   private final JobBoard board;
   private final SharedJobs jobs;
   private final Listener listener;
-  private final ExchangeBackoff redis;
+  private final ExchangeBackoff backoff;
   private final Set<String> open = new LinkedHashSet<>();
   private final JobTally tally;
   private final LongSupplier nanoTime;
-  private long began;
-  private long renewed;
+  private long startedAt;
+  private long renewedAt;
 
   /** Ends jobs whose result another worker has delivered first. */
   private static final class OvertakenException extends RuntimeException {
@@ -56,11 +56,11 @@ public final class JobOwner {
       LongSupplier nanoTime) {
     this.tally = new JobTally(ledger);
     this.nanoTime = nanoTime;
-    this.began = nanoTime.getAsLong();
+    this.startedAt = nanoTime.getAsLong();
     this.board = board;
     this.jobs = jobs;
     this.listener = listener;
-    this.redis = new ExchangeBackoff(board.runId(), nanoTime);
+    this.backoff = new ExchangeBackoff(board.runId(), nanoTime);
   }
 
   /**
@@ -74,14 +74,14 @@ public final class JobOwner {
     }
     open.addAll(missing);
     // Jobs are claimed in their order, and each question crosses the link.
-    for (String job : next()) {
-      if (noteResults(List.of(job)) > 0) {
+    for (String job : jobsToPost()) {
+      if (collectResults(List.of(job)) > 0) {
         break;
       }
     }
     post();
-    tally.addTimeAhead(nanoTime.getAsLong() - began);
-    began = nanoTime.getAsLong();
+    tally.addTimeAhead(nanoTime.getAsLong() - startedAt);
+    startedAt = nanoTime.getAsLong();
   }
 
   /** Returns when the results of these jobs are stored. */
@@ -92,12 +92,12 @@ public final class JobOwner {
       post();
       jobs.prepare(this::step);
       listener.prepared();
-      began = nanoTime.getAsLong();
+      startedAt = nanoTime.getAsLong();
       while (!open.isEmpty()) {
         step();
-        if (!doNext() && !open.isEmpty()) {
-          List<String> raced = last();
-          race(raced, () -> noteResults(raced) == 0);
+        if (!runUnclaimedJobs() && !open.isEmpty()) {
+          List<String> stragglers = lastPostedJobs();
+          runSpeculatively(stragglers, () -> collectResults(stragglers) == 0);
         }
       }
     } finally {
@@ -115,20 +115,22 @@ public final class JobOwner {
     while (open.size() == wanted.size()) {
       step();
       // A result makes further jobs possible, which helpers can do while this worker is busy.
-      if (noteResults(next()) == wanted.size() && !doNext() && open.size() == wanted.size()) {
-        race(last(), () -> noteResults(next()) < wanted.size());
+      if (collectResults(jobsToPost()) == wanted.size()
+          && !runUnclaimedJobs()
+          && open.size() == wanted.size()) {
+        runSpeculatively(lastPostedJobs(), () -> collectResults(jobsToPost()) < wanted.size());
       }
     }
   }
 
   void clear() {
-    redis.run(board::clear);
-    tally.writeToLedger(nanoTime.getAsLong() - began);
+    backoff.run(board::clear);
+    tally.writeToLedger(nanoTime.getAsLong() - startedAt);
   }
 
   /** For other requests of the attempt, which are to pause together with those of this owner. */
-  ExchangeBackoff redis() {
-    return redis;
+  ExchangeBackoff backoff() {
+    return backoff;
   }
 
   private void step() {
@@ -137,19 +139,20 @@ public final class JobOwner {
   }
 
   private void post() {
-    redis.run(() -> board.post(next()));
+    backoff.run(() -> board.post(jobsToPost()));
   }
 
-  private List<String> next() {
+  private List<String> jobsToPost() {
     return open.stream().limit(JobBoard.MAX_POSTED_JOBS).toList();
   }
 
   /** Notes what others have done, and does the first free jobs. Returns whether there was one. */
-  private boolean doNext() {
+  private boolean runUnclaimedJobs() {
     List<String> claimed = new ArrayList<>();
     int wanted = jobs.parallelism();
-    for (Iterator<String> next = next().iterator(); next.hasNext() && claimed.size() < wanted; ) {
-      String job = next.next();
+    for (Iterator<String> candidates = jobsToPost().iterator();
+        candidates.hasNext() && claimed.size() < wanted; ) {
+      String job = candidates.next();
       Optional<String> worker = jobs.doneBy(job);
       if (worker.isPresent()) {
         done(job, worker.get());
@@ -164,17 +167,17 @@ public final class JobOwner {
   }
 
   private boolean claim(String job) {
-    return redis.query(() -> board.claim(job)).orElse(true);
+    return backoff.query(() -> board.claim(job)).orElse(true);
   }
 
   /** Those that the others have begun last. */
-  private List<String> last() {
-    List<String> posted = next();
+  private List<String> lastPostedJobs() {
+    List<String> posted = jobsToPost();
     return posted.subList(Math.max(0, posted.size() - jobs.parallelism()), posted.size());
   }
 
   /** Returns how many of these jobs are still open. */
-  private long noteResults(List<String> names) {
+  private long collectResults(List<String> names) {
     for (String job : names) {
       if (open.contains(job)) {
         jobs.doneBy(job).ifPresent(worker -> done(job, worker));
@@ -183,7 +186,7 @@ public final class JobOwner {
     return names.stream().filter(open::contains).count();
   }
 
-  private void race(List<String> names, BooleanSupplier overtaken) {
+  private void runSpeculatively(List<String> names, BooleanSupplier overtaken) {
     try {
       run(
           names,
@@ -198,18 +201,18 @@ public final class JobOwner {
     }
   }
 
-  private void run(List<String> names, Runnable step) {
-    long from = nanoTime.getAsLong();
-    jobs.run(names, step);
-    double each = (double) (nanoTime.getAsLong() - from) / names.size();
-    names.forEach(job -> tally.addOwnerTime(jobs.kindOf(job), each));
+  private void run(List<String> names, Runnable keepAlive) {
+    long startNanos = nanoTime.getAsLong();
+    jobs.run(names, keepAlive);
+    double nanosPerJob = (double) (nanoTime.getAsLong() - startNanos) / names.size();
+    names.forEach(job -> tally.addOwnerTime(jobs.kindOf(job), nanosPerJob));
     names.stream().filter(open::contains).toList().forEach(job -> done(job, board.worker()));
   }
 
   private void renew(List<String> claimed) {
     listener.step();
-    if (nanoTime.getAsLong() - renewed >= board.renewalNanos()) {
-      renewed = nanoTime.getAsLong();
+    if (nanoTime.getAsLong() - renewedAt >= board.renewalNanos()) {
+      renewedAt = nanoTime.getAsLong();
       post();
       claimed.forEach(this::claim);
     }
@@ -217,10 +220,10 @@ public final class JobOwner {
 
   private void runClaimed(List<String> claimed) {
     try {
-      renewed = nanoTime.getAsLong();
+      renewedAt = nanoTime.getAsLong();
       run(claimed, () -> renew(claimed));
     } catch (RuntimeException e) {
-      redis.run(() -> claimed.forEach(board::unclaim));
+      backoff.run(() -> claimed.forEach(board::unclaim));
       throw e;
     }
   }

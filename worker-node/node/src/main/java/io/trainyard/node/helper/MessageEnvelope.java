@@ -16,43 +16,48 @@ import java.util.UUID;
 @SuppressWarnings("ArrayRecordComponent")
 record MessageEnvelope(HelperMessage message, byte[] payload) {
   /** Takes 2 s at 2 Mbit/s, which is within the timeout of a request. */
-  private static final int PIECE = 500_000;
+  private static final int PIECE_BYTES = 500_000;
 
   void send(WorkerExchange exchange, String list) {
     long id = UUID.randomUUID().getLeastSignificantBits();
-    for (int from = PIECE; from < payload.length; from += PIECE) {
+    for (int from = PIECE_BYTES; from < payload.length; from += PIECE_BYTES) {
       exchange.put(
           key(list, id, from),
-          Arrays.copyOfRange(payload, from, Math.min(payload.length, from + PIECE)));
+          Arrays.copyOfRange(payload, from, Math.min(payload.length, from + PIECE_BYTES)));
       // Answered after the piece has been stored. Queued pieces would time out.
       var unused = exchange.get(key(list, id, 0));
     }
     byte[] json = message.encode();
-    int first = Math.min(PIECE, payload.length);
-    ByteBuffer packet = ByteBuffer.allocate(json.length + 1 + Long.BYTES + Integer.BYTES + first);
-    packet.put(json).put((byte) 0).putLong(id).putInt(payload.length).put(payload, 0, first);
+    int firstPieceBytes = Math.min(PIECE_BYTES, payload.length);
+    ByteBuffer packet =
+        ByteBuffer.allocate(json.length + 1 + Long.BYTES + Integer.BYTES + firstPieceBytes);
+    packet
+        .put(json)
+        .put((byte) 0)
+        .putLong(id)
+        .putInt(payload.length)
+        .put(payload, 0, firstPieceBytes);
     exchange.push(list, packet.array());
   }
 
   /** Also reads a message alone. The payload is empty if Redis has evicted a piece. */
-  static Optional<MessageEnvelope> receive(
-      WorkerExchange exchange, String list, Duration patience) {
-    return exchange.pop(list, patience).map(packet -> read(exchange, list, packet));
+  static Optional<MessageEnvelope> receive(WorkerExchange exchange, String list, Duration timeout) {
+    return exchange.pop(list, timeout).map(packet -> read(exchange, list, packet));
   }
 
   private static MessageEnvelope read(WorkerExchange exchange, String list, byte[] packet) {
-    int end = 0;
-    while (end < packet.length && packet[end] != 0) {
-      end++;
+    int jsonEnd = 0;
+    while (jsonEnd < packet.length && packet[jsonEnd] != 0) {
+      jsonEnd++;
     }
     return new MessageEnvelope(
-        HelperMessage.decode(Arrays.copyOf(packet, end)),
-        end == packet.length
+        HelperMessage.decode(Arrays.copyOf(packet, jsonEnd)),
+        jsonEnd == packet.length
             ? new byte[0]
-            : fetch(exchange, list, ByteBuffer.wrap(packet).position(end + 1)));
+            : fetchPayload(exchange, list, ByteBuffer.wrap(packet).position(jsonEnd + 1)));
   }
 
-  private static byte[] fetch(WorkerExchange exchange, String list, ByteBuffer start) {
+  private static byte[] fetchPayload(WorkerExchange exchange, String list, ByteBuffer start) {
     long id = start.getLong();
     ByteBuffer payload = ByteBuffer.allocate(start.getInt()).put(start);
     List<String> keys = new ArrayList<>();

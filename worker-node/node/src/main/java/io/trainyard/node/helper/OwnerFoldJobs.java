@@ -21,9 +21,9 @@ import java.util.function.LongSupplier;
 /** Shares the jobs of an attempt's folds with free workers. For the training thread. */
 public final class OwnerFoldJobs implements FoldWorkers {
   private final FoldStore store;
-  private final FoldTrainer learner;
+  private final FoldTrainer trainer;
   private final JobOwner owner;
-  private final FoldThroughput contributions;
+  private final FoldThroughput throughput;
   private final Consumer<RunWorkers> onMeasured;
   private final LongSupplier nanoTime;
   private final Map<String, FoldJob> open = new LinkedHashMap<>();
@@ -37,15 +37,15 @@ public final class OwnerFoldJobs implements FoldWorkers {
    */
   public OwnerFoldJobs(
       JobBoard board,
-      FoldTrainer learner,
+      FoldTrainer trainer,
       WorkLedger ledger,
       Consumer<RunWorkers> onMeasured,
       LongSupplier nanoTime) {
     Jobs jobs = new Jobs();
     this.store = board.foldStore();
-    this.learner = learner;
+    this.trainer = trainer;
     this.owner = new JobOwner(board, jobs, jobs, ledger, nanoTime);
-    this.contributions = new FoldThroughput(nanoTime);
+    this.throughput = new FoldThroughput(nanoTime);
     this.onMeasured = onMeasured;
     this.nanoTime = nanoTime;
   }
@@ -57,26 +57,25 @@ public final class OwnerFoldJobs implements FoldWorkers {
     wanted.forEach(job -> open.put(store.nameOf(job), job));
     results.clear();
     try {
-      long from = nanoTime.getAsLong();
+      long startNanos = nanoTime.getAsLong();
       updateStore();
-      contributions.addExchangeSince(from);
+      throughput.addExchangeSince(startNanos);
       owner.finishAny(List.copyOf(open.keySet()));
     } catch (HelpStoppedException e) {
       return Optional.empty();
     }
-    onMeasured.accept(
-        contributions.add(results.values().stream().map(FoldResult::report).toList()));
+    onMeasured.accept(throughput.add(results.values().stream().map(FoldResult::report).toList()));
     return Optional.of(List.copyOf(results.values()));
   }
 
   private void updateStore() {
     List<String> obsolete = stored.stream().filter(name -> !open.containsKey(name)).toList();
-    obsolete.forEach(name -> owner.redis().run(() -> store.delete(name)));
+    obsolete.forEach(name -> owner.backoff().run(() -> store.delete(name)));
     obsolete.forEach(stored::remove);
     open.forEach(
         (name, job) -> {
-          if (!owner.redis().isPaused() && stored.add(name)) {
-            owner.redis().run(() -> store.putJob(job));
+          if (!owner.backoff().isPaused() && stored.add(name)) {
+            owner.backoff().run(() -> store.putJob(job));
           }
         });
   }
@@ -97,30 +96,30 @@ public final class OwnerFoldJobs implements FoldWorkers {
 
     @Override
     public Optional<String> doneBy(String job) {
-      long from = nanoTime.getAsLong();
+      long startNanos = nanoTime.getAsLong();
       Optional<FoldResult> result =
-          owner.redis().query(() -> store.result(job)).orElse(Optional.empty());
-      contributions.addExchangeSince(from);
+          owner.backoff().query(() -> store.result(job)).orElse(Optional.empty());
+      throughput.addExchangeSince(startNanos);
       result.ifPresent(found -> results.put(job, found));
       return result.map(found -> found.report().worker());
     }
 
     @Override
-    public void prepare(Runnable step) {
+    public void prepare(Runnable keepAlive) {
       // The owner has loaded the dataset.
     }
 
     @Override
     public int parallelism() {
-      return learner.jobsAtOnce();
+      return trainer.jobsAtOnce();
     }
 
     @Override
-    public void run(List<String> names, Runnable step) {
+    public void run(List<String> names, Runnable keepAlive) {
       List<FoldJob> jobs =
           names.stream().map(name -> Objects.requireNonNull(open.get(name))).toList();
       List<FoldResult> done =
-          HelperFoldJobs.train(learner, jobs, stopped, step, nanoTime)
+          HelperFoldJobs.train(trainer, jobs, stopped, keepAlive, nanoTime)
               .orElseThrow(HelpStoppedException::new);
       for (int i = 0; i < names.size(); i++) {
         results.put(names.get(i), done.get(i));

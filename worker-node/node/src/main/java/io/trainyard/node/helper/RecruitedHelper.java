@@ -16,27 +16,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecruitedHelper {
   /** The first fills its moments and compiles its code; each makes its parameters more exact. */
-  private static final int FIRST_TRIALS = 2;
+  private static final int INITIAL_TRIALS = 2;
 
-  private static final long BETWEEN_TRIALS = Duration.ofMillis(500).toNanos();
-  private static final long LONGEST_TRIAL = Duration.ofMinutes(1).toNanos();
-  private static final long GRACE = Duration.ofSeconds(1).toNanos();
+  private static final long MIN_TRIAL_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
+  private static final long INITIAL_TRIAL_TIMEOUT_NANOS = Duration.ofMinutes(1).toNanos();
+  private static final long TIMEOUT_MARGIN_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** A new process needs about so long to reach its speed. */
-  private static final long PROBATION = Duration.ofSeconds(6).toNanos();
+  private static final long PROBATION_NANOS = Duration.ofSeconds(6).toNanos();
 
   private final String worker;
   private @Nullable FloatArray replica;
-  private StepTimeAverage step = new StepTimeAverage();
-  private double link;
-  private int answers;
-  private long lastAnswer;
-  private long lastUseful;
-  private double recentGain;
+  private StepTimeAverage stepTime = new StepTimeAverage();
+  private double linkNanos;
+  private int resultCount;
+  private long lastResultAt;
+  private long lastUsefulAt;
+  private double recentSavingNanos;
   private boolean hadShard;
   private @Nullable Task task;
   private double obsoleteSteps;
-  private long number;
+  private long sequence;
   private @Nullable HelperResult result;
 
   /**
@@ -50,7 +50,7 @@ final class RecruitedHelper {
   RecruitedHelper(String worker, long now) {
     this.worker = worker;
     // Late answers to an earlier object for this worker must not match.
-    this.number = now;
+    this.sequence = now;
   }
 
   String worker() {
@@ -59,48 +59,54 @@ final class RecruitedHelper {
 
   /** Returns the message for a task. What its rounding loses is a part of the next one. */
   MessageEnvelope assign(Task next, FloatArray parameters) {
-    boolean fresh = replica == null;
+    boolean reset = replica == null;
     if (replica == null) {
       replica = FloatArray.outsideHeap(parameters.length());
       replica.clear();
     }
-    QuantizedDelta change = QuantizedDelta.between(replica, parameters);
-    change.addTo(replica);
+    QuantizedDelta delta = QuantizedDelta.between(replica, parameters);
+    delta.addTo(replica);
     // After steering, the helper first ends the share that it had begun ahead.
     obsoleteSteps = task == null ? 0 : task.steps();
     task = next;
     result = null;
     hadShard |= !next.trial();
     return new MessageEnvelope(
-        new HelperMessage.TrainAdaptiveShard(++number, fresh, next.round(), next.shard()),
-        change.bytes());
+        new HelperMessage.TrainAdaptiveShard(++sequence, reset, next.round(), next.shard()),
+        delta.bytes());
   }
 
   /**
    * The answer has arrived between two times, because the owner does not listen while it computes.
    */
   void acceptResult(
-      HelperMessage.AdaptiveShardResult answer, byte[] change, long earliest, long latest) {
+      HelperMessage.AdaptiveShardResult message,
+      byte[] delta,
+      long earliestArrival,
+      long latestArrival) {
     Task done = task;
-    if (done == null || answer.sequence() != number) {
+    if (done == null || message.sequence() != sequence) {
       return;
     }
-    double least = (double) Math.max(0, earliest - done.sentAt() - answer.trainingNanos());
-    double most = (double) Math.max(0, latest - done.sentAt() - answer.trainingNanos());
+    double minLinkNanos =
+        (double) Math.max(0, earliestArrival - done.sentAt() - message.trainingNanos());
+    double maxLinkNanos =
+        (double) Math.max(0, latestArrival - done.sentAt() - message.trainingNanos());
     if (done.trial()) {
-      step = new StepTimeAverage();
-      link = least + (most - least) / 4;
+      stepTime = new StepTimeAverage();
+      linkNanos = minLinkNanos + (maxLinkNanos - minLinkNanos) / 4;
     } else {
       // The estimate falls until the owner has to wait, and thereby learns the exact time.
-      link += 0.3 * (Math.max(least, Math.min(most, 0.9 * link)) - link);
+      linkNanos +=
+          0.3 * (Math.max(minLinkNanos, Math.min(maxLinkNanos, 0.9 * linkNanos)) - linkNanos);
       double relativeSize = done.round().fraction(done.shard()) / done.round().fraction(0);
-      result = new HelperResult(answer.metrics(), new QuantizedDelta(change), relativeSize);
+      result = new HelperResult(message.metrics(), new QuantizedDelta(delta), relativeSize);
     }
-    step.add(done.steps(), answer.trainingNanos());
+    stepTime.add(done.steps(), message.trainingNanos());
     task = null;
-    lastAnswer = latest;
-    if (++answers <= FIRST_TRIALS) {
-      lastUseful = latest;
+    lastResultAt = latestArrival;
+    if (++resultCount <= INITIAL_TRIALS) {
+      lastUsefulAt = latestArrival;
     }
   }
 
@@ -118,19 +124,22 @@ final class RecruitedHelper {
   long deadline() {
     Task open = task().orElseThrow();
     return open.sentAt()
-        + Math.round(1.5 * (link + (obsoleteSteps + open.steps()) * step.nanos()))
-        + GRACE;
+        + Math.round(1.5 * (linkNanos + (obsoleteSteps + open.steps()) * stepTime.nanos()))
+        + TIMEOUT_MARGIN_NANOS;
   }
 
   /** Whether its trial is long overdue. Nothing is known about the time of the first ones. */
   boolean hasTrialTimedOut(long now) {
     return task != null
         && task.trial()
-        && now > (isMeasured() ? deadline() + PROBATION : task.sentAt() + LONGEST_TRIAL);
+        && now
+            > (isMeasured()
+                ? deadline() + PROBATION_NANOS
+                : task.sentAt() + INITIAL_TRIAL_TIMEOUT_NANOS);
   }
 
   boolean isMeasured() {
-    return answers >= FIRST_TRIALS;
+    return resultCount >= INITIAL_TRIALS;
   }
 
   boolean hadShard() {
@@ -139,35 +148,36 @@ final class RecruitedHelper {
 
   /** The exact time of an answer matters only on a link that is quick enough for shares. */
   boolean expectsResultSoon() {
-    return task != null && link < GRACE;
+    return task != null && linkNanos < TIMEOUT_MARGIN_NANOS;
   }
 
   /** Trials leave a slow link time for other messages. One that met an outage says little. */
   boolean needsTrial(long now) {
-    long pause = Math.max(BETWEEN_TRIALS, Math.min(Math.round(link), PROBATION));
-    return task == null && (!isMeasured() || now - lastAnswer > pause);
+    long interval =
+        Math.max(MIN_TRIAL_INTERVAL_NANOS, Math.min(Math.round(linkNanos), PROBATION_NANOS));
+    return task == null && (!isMeasured() || now - lastResultAt > interval);
   }
 
   WorkerTiming timing() {
-    return new WorkerTiming(worker, step.nanos(), link);
+    return new WorkerTiming(worker, stepTime.nanos(), linkNanos);
   }
 
   double bandwidthMegabits() {
     int bytes = 2 * QuantizedDelta.bytesFor(Objects.requireNonNull(replica).length());
-    return bytes * 8e3 / Math.max(1e6, link);
+    return bytes * 8e3 / Math.max(1e6, linkNanos);
   }
 
   /** Rounds can gain less than planned, above all on a link that stalls. */
   void addSaving(double nanos) {
-    recentGain = 0.8 * recentGain + nanos;
+    recentSavingNanos = 0.8 * recentSavingNanos + nanos;
   }
 
   /** Returns false once it has not been worth its share for a while. */
-  boolean reviewUsefulness(boolean planned, long now) {
-    if (planned && recentGain >= 0) {
-      lastUseful = now;
+  boolean reviewUsefulness(boolean inPlan, long now) {
+    if (inPlan && recentSavingNanos >= 0) {
+      lastUsefulAt = now;
     }
-    return lastAnswer - lastUseful < PROBATION;
+    return lastResultAt - lastUsefulAt < PROBATION_NANOS;
   }
 
   void freeReplica() {

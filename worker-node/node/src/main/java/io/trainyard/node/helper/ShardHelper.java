@@ -26,7 +26,7 @@ final class ShardHelper {
   /** The sum of the owner's changes, which is close to its parameters. */
   private @Nullable FloatArray replica;
 
-  private long lastNumber;
+  private long lastSequence;
 
   ShardHelper(
       HelperTraining training,
@@ -41,76 +41,77 @@ final class ShardHelper {
     this.nanoTime = nanoTime;
   }
 
-  void trainFixedShard(HelperMessage.TrainFixedShard job, BooleanSupplier stopped)
+  void trainFixedShard(HelperMessage.TrainFixedShard request, BooleanSupplier stopped)
       throws IOException {
-    if (!fetchStart(job, training.network())) {
+    if (!fetchStart(request, training.network())) {
       return;
     }
-    Optional<ShardMetrics> metrics = training.trainer().train(job.round(), job.shard(), stopped);
+    Optional<ShardMetrics> metrics =
+        training.trainer().train(request.round(), request.shard(), stopped);
     if (metrics.isPresent()) {
-      storeResult(job, training.network().liveState());
+      storeResult(request, training.network().liveState());
       exchange.push(
           keys.ownerInbox(),
           new HelperMessage.FixedShardResult(
-                  workerId, job.roundNumber(), job.shard(), metrics.get())
+                  workerId, request.roundNumber(), request.shard(), metrics.get())
               .encode());
     }
   }
 
   /** Does not answer after a lost or incomplete message, so that the owner starts afresh. */
   void trainAdaptiveShard(
-      HelperMessage.TrainAdaptiveShard job, QuantizedDelta ofOwner, BooleanSupplier stopped)
+      HelperMessage.TrainAdaptiveShard request, QuantizedDelta ownerDelta, BooleanSupplier stopped)
       throws IOException {
-    if (job.reset()) {
-      startAfresh(job.sequence());
+    if (request.reset()) {
+      reset(request.sequence());
     }
     FloatArray start = replica;
     if (start == null
-        || job.sequence() != lastNumber + 1
-        || ofOwner.bytes().length != QuantizedDelta.bytesFor(start.length())) {
+        || request.sequence() != lastSequence + 1
+        || ownerDelta.bytes().length != QuantizedDelta.bytesFor(start.length())) {
       return;
     }
-    lastNumber++;
+    lastSequence++;
     NetworkState live = training.network().liveState();
-    ofOwner.addTo(start);
-    ofOwner.addTo(live.parameters());
+    ownerDelta.addTo(start);
+    ownerDelta.addTo(live.parameters());
     training.network().restore(live);
-    long from = nanoTime.getAsLong();
+    long startNanos = nanoTime.getAsLong();
     training
         .trainer()
-        .train(job.round(), job.shard(), stopped)
-        .ifPresent(metrics -> sendChange(start, metrics, nanoTime.getAsLong() - from));
+        .train(request.round(), request.shard(), stopped)
+        .ifPresent(metrics -> sendDelta(start, metrics, nanoTime.getAsLong() - startNanos));
   }
 
   /** Replaces the parameters, so no share can follow. */
-  void predict(HelperMessage.Predict job, BooleanSupplier stopped) throws IOException {
+  void predict(HelperMessage.Predict request, BooleanSupplier stopped) throws IOException {
     NetworkState live = training.network().liveState();
     if (!keys.finalParameters(live.parameters().length()).fetch(exchange, live.parameters()::put)) {
       return;
     }
     training.network().restore(live);
-    for (int i = 0; i < job.ranges().size() && !stopped.getAsBoolean(); i++) {
-      HelperMessage.ItemRange piece = job.ranges().get(i);
-      float[] outputs = training.predictor().predict(piece.first(), piece.count());
+    for (int i = 0; i < request.ranges().size() && !stopped.getAsBoolean(); i++) {
+      HelperMessage.ItemRange range = request.ranges().get(i);
+      float[] outputs = training.predictor().predict(range.first(), range.count());
       ByteBuffer bytes = ByteBuffer.allocate(outputs.length * Float.BYTES);
       bytes.asFloatBuffer().put(outputs);
-      new MessageEnvelope(new HelperMessage.Predictions(piece), bytes.array())
+      new MessageEnvelope(new HelperMessage.Predictions(range), bytes.array())
           .send(exchange, keys.predictions());
     }
   }
 
-  private void sendChange(FloatArray start, ShardMetrics metrics, long nanos) {
-    FloatArray learned = training.network().liveState().parameters();
-    QuantizedDelta change = QuantizedDelta.between(start, learned);
+  private void sendDelta(FloatArray start, ShardMetrics metrics, long nanos) {
+    FloatArray trained = training.network().liveState().parameters();
+    QuantizedDelta delta = QuantizedDelta.between(start, trained);
     new MessageEnvelope(
-            new HelperMessage.AdaptiveShardResult(workerId, lastNumber, metrics, nanos),
-            change.bytes())
+            new HelperMessage.AdaptiveShardResult(workerId, lastSequence, metrics, nanos),
+            delta.bytes())
         .send(exchange, keys.ownerInbox());
     // What the rounding has lost stays in the network, and so goes out with the next change.
-    change.subtractFrom(learned);
+    delta.subtractFrom(trained);
   }
 
-  private void startAfresh(long number) {
+  private void reset(long sequence) {
     NetworkState live = training.network().liveState();
     live.parameters().clear();
     live.optimizerState().clear();
@@ -120,40 +121,42 @@ final class ShardHelper {
       replica = FloatArray.allocate(live.parameters().length());
     }
     replica.clear();
-    lastNumber = number - 1;
+    lastSequence = sequence - 1;
   }
 
   /**
    * Returns false if the round is over, or Redis has evicted a part of its network. The network is
    * then a mixture until the next round replaces it.
    */
-  private boolean fetchStart(HelperMessage.TrainFixedShard job, TrainableNetwork network) {
+  private boolean fetchStart(HelperMessage.TrainFixedShard request, TrainableNetwork network) {
     NetworkState live = network.liveState();
     FloatArray parameters = live.parameters();
     FloatArray moments = live.optimizerState();
     boolean complete =
-        keys.parameters(job.roundNumber(), parameters.length()).fetch(exchange, parameters::put)
-            && keys.moments(job.roundNumber(), moments.length()).fetch(exchange, moments::put);
+        keys.parameters(request.roundNumber(), parameters.length()).fetch(exchange, parameters::put)
+            && keys.moments(request.roundNumber(), moments.length()).fetch(exchange, moments::put);
     if (complete) {
       network.restore(
-          new NetworkState(parameters, moments, job.iteration(), job.round().epoch() - 1));
+          new NetworkState(parameters, moments, request.iteration(), request.round().epoch() - 1));
     }
     return complete;
   }
 
-  private void storeResult(HelperMessage.TrainFixedShard job, NetworkState learned) {
-    int parameters = learned.parameters().length();
-    int moments = learned.optimizerState().length();
-    AveragedState result = new AveragedState(learned);
-    if ((long) result.length() * job.round().shardCount() + moments > ExchangeArray.MAX_FLOATS) {
+  private void storeResult(HelperMessage.TrainFixedShard request, NetworkState trained) {
+    int parameters = trained.parameters().length();
+    int moments = trained.optimizerState().length();
+    AveragedState result = new AveragedState(trained);
+    if ((long) result.length() * request.round().shardCount() + moments
+        > ExchangeArray.MAX_FLOATS) {
       // Redis has no room for both. A helper that has not read the start by now is late anyway.
       ExchangeArray.delete(
           exchange,
           Stream.of(
-              keys.parameters(job.roundNumber(), parameters),
-              keys.moments(job.roundNumber(), moments)));
+              keys.parameters(request.roundNumber(), parameters),
+              keys.moments(request.roundNumber(), moments)));
     }
-    keys.result(job.roundNumber(), job.shard(), result.length()).store(exchange, result::get);
+    keys.result(request.roundNumber(), request.shard(), result.length())
+        .store(exchange, result::get);
   }
 
   void close() {

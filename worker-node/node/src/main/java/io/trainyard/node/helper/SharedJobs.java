@@ -18,9 +18,9 @@ public interface SharedJobs extends AutoCloseable {
   /**
    * Loads what the jobs need, unless it is loaded.
    *
-   * @param step called several times a second; throws to stop
+   * @param keepAlive called several times a second; throws to stop
    */
-  void prepare(Runnable step);
+  void prepare(Runnable keepAlive);
 
   /**
    * Gets what these jobs will read, so that {@link #run} does not wait for the network. A helper
@@ -41,9 +41,9 @@ public interface SharedJobs extends AutoCloseable {
   /**
    * Does jobs and stores their results.
    *
-   * @param step called about every second; throws to stop
+   * @param keepAlive called about every second; throws to stop
    */
-  void run(List<String> jobs, Runnable step);
+  void run(List<String> jobs, Runnable keepAlive);
 
   /** Frees what {@link #prepare} has loaded. */
   @Override

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Grows the trees of an attempt. A helper stores them in Redis; the owner keeps its own. */
 public final class TreeJobs implements SharedJobs {
-  private static final String WORKER = ":worker";
+  private static final String WORKER_SUFFIX = ":worker";
 
   private final JobBoard board;
   private final Function<Runnable, TreeTrainer> loader;
   private final LongSupplier nanoTime;
   private final Map<String, TreeTrainer.Job> jobs = new LinkedHashMap<>();
   private final Map<TreeTrainer.Job, TreeEnsemble> grown = new HashMap<>();
-  private @Nullable TreeTrainer learner;
+  private @Nullable TreeTrainer trainer;
   private @Nullable JobOwner owner;
 
   /** The loader loads the dataset, and meanwhile calls the step that it is given. */
@@ -70,7 +70,9 @@ public final class TreeJobs implements SharedJobs {
 
   @Override
   public Optional<String> doneBy(String job) {
-    return owner == null ? worker(job) : owner.redis().query(() -> prefetch(job)).flatMap(by -> by);
+    return owner == null
+        ? storedWorker(job)
+        : owner.backoff().query(() -> prefetch(job)).flatMap(workerId -> workerId);
   }
 
   @Override
@@ -78,39 +80,44 @@ public final class TreeJobs implements SharedJobs {
     return Objects.requireNonNull(jobs.get(job)).kind().key();
   }
 
-  private Optional<String> worker(String job) {
-    return board.exchange().get(job + WORKER).map(name -> new String(name, StandardCharsets.UTF_8));
+  private Optional<String> storedWorker(String job) {
+    return board
+        .exchange()
+        .get(job + WORKER_SUFFIX)
+        .map(name -> new String(name, StandardCharsets.UTF_8));
   }
 
   private Optional<String> prefetch(String job) {
-    Optional<String> worker = worker(job);
+    Optional<String> worker = storedWorker(job);
     Optional<TreeEnsemble> trees =
-        worker.flatMap(by -> board.exchange().get(job)).map(Objects.requireNonNull(learner)::read);
+        worker
+            .flatMap(workerId -> board.exchange().get(job))
+            .map(Objects.requireNonNull(trainer)::read);
     trees.ifPresent(found -> grown.put(jobs.get(job), found));
-    return worker.filter(by -> trees.isPresent());
+    return worker.filter(workerId -> trees.isPresent());
   }
 
   @Override
-  public void prepare(Runnable step) {
-    if (learner == null) {
-      learner = loader.apply(step);
-      learner.jobs().forEach(job -> jobs.put(board.nameOf(job), job));
+  public void prepare(Runnable keepAlive) {
+    if (trainer == null) {
+      trainer = loader.apply(keepAlive);
+      trainer.jobs().forEach(job -> jobs.put(board.nameOf(job), job));
     }
   }
 
   @Override
   public int parallelism() {
-    return Objects.requireNonNull(learner).jobsAtOnce();
+    return Objects.requireNonNull(trainer).jobsAtOnce();
   }
 
   @Override
-  public void run(List<String> names, Runnable step) {
+  public void run(List<String> names, Runnable keepAlive) {
     try {
       List<TreeEnsemble> results =
-          Objects.requireNonNull(learner)
+          Objects.requireNonNull(trainer)
               .train(
                   names.stream().map(jobs::get).toList(),
-                  HelperFoldJobs.withKeepAlive(() -> false, step, nanoTime))
+                  HelperFoldJobs.withKeepAlive(() -> false, keepAlive, nanoTime))
               .orElseThrow(HelpStoppedException::new);
       for (int i = 0; i < names.size(); i++) {
         keep(names.get(i), results.get(i));
@@ -125,7 +132,7 @@ public final class TreeJobs implements SharedJobs {
       grown.put(jobs.get(job), trees);
     } else {
       board.exchange().put(job, trees.bytes());
-      board.exchange().put(job + WORKER, board.worker().getBytes(StandardCharsets.UTF_8));
+      board.exchange().put(job + WORKER_SUFFIX, board.worker().getBytes(StandardCharsets.UTF_8));
     }
   }
 
@@ -134,6 +141,6 @@ public final class TreeJobs implements SharedJobs {
     if (owner != null) {
       owner.clear();
     }
-    learner = null;
+    trainer = null;
   }
 }

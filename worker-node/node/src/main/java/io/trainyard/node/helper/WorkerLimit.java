@@ -14,7 +14,7 @@ public record WorkerLimit(int max, boolean fixed) {
   private static final WorkerLimit ONE = new WorkerLimit(1, false);
 
   /** A round ends with its epoch, so an epoch needs the iterations of one. */
-  private static final int MIN_ITERATIONS = 20;
+  private static final int MIN_ITERATIONS_PER_EPOCH = 20;
 
   /**
    * Parameters times learned items: a table with less work takes only seconds. Its loss is then
@@ -29,25 +29,26 @@ public record WorkerLimit(int max, boolean fixed) {
   /**
    * Returns the limit for a training.
    *
-   * @param wanted the submitted number of workers; null for as many as offer their help
+   * @param requested the submitted number of workers; null for as many as offer their help
    */
-  public static WorkerLimit of(@Nullable Integer wanted, TrainingJob job) {
+  public static WorkerLimit of(@Nullable Integer requested, TrainingJob job) {
     // The results of all helpers are in Redis at the same time: three of the largest network.
-    long room =
+    long maxByRedisMemory =
         1 + ExchangeArray.MAX_FLOATS / AveragedState.maxLength(job.layout().parameterCount());
     int batchSize = job.hyperparameters().batchSize();
-    if (wanted != null) {
+    if (requested != null) {
       // Each worker needs an item of a batch; a share without items would only slow learning down.
-      long largest = Math.min(batchSize, job.training().items());
-      return new WorkerLimit((int) Math.min(wanted, Math.min(largest, room)), true);
+      long maxByItems = Math.min(batchSize, job.training().items());
+      return new WorkerLimit(
+          (int) Math.min(requested, Math.min(maxByItems, maxByRedisMemory)), true);
     }
-    long replicas = MAX_REPLICATED_PARAMETERS / job.layout().parameterCount();
+    long maxReplicas = MAX_REPLICATED_PARAMETERS / job.layout().parameterCount();
     return isShort(job)
         ? ONE
         : new WorkerLimit(
             (int)
                 Math.min(
-                    1 + replicas,
+                    1 + maxReplicas,
                     Math.max(1, batchSize / ShardLimits.of(job, 2).minItemsPerWorker())),
             false);
   }
@@ -57,7 +58,7 @@ public record WorkerLimit(int max, boolean fixed) {
         (double) job.layout().parameterCount()
             * job.training().items()
             * job.hyperparameters().epochs();
-    return job.iterationsPerEpoch() < MIN_ITERATIONS
+    return job.iterationsPerEpoch() < MIN_ITERATIONS_PER_EPOCH
         || (job.layout().itemShape().rank() == 1
             && !job.hyperparameters().fineTunes()
             && work < MIN_WORK_OF_TABLE);

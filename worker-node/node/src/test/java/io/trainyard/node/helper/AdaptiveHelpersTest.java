@@ -52,7 +52,7 @@ class AdaptiveHelpersTest {
   private SimulatedLaptop laptop = new SimulatedLaptop(job(training));
   private final List<String> log = new ArrayList<>();
   private final WorkLedger ledger = new WorkLedger("desk", worker -> worker, log::add);
-  private HelperPredictions answers = answersOfLaptop();
+  private HelperPredictions predictions = predictionsOfLaptop();
   private long ownSteps;
   private long ownItems;
 
@@ -147,8 +147,8 @@ class AdaptiveHelpersTest {
     "cut, its result arrived incomplete",
     "loss, its training loss was far above"
   })
-  void theOwnerLearnsEachItemOfAWrongResultItself(String fault, String why) throws IOException {
-    laptop.damage = parcel -> damaged(parcel, fault);
+  void theOwnerTrainsOnEachItemOfAWrongResultItself(String fault, String why) throws IOException {
+    laptop.damage = envelope -> damaged(envelope, fault);
 
     train(epoch -> {});
 
@@ -159,7 +159,7 @@ class AdaptiveHelpersTest {
 
   @Tag("long")
   @Test
-  void aHelperAnswersTheItemsOfTheAssessmentAsTheOwnerWould() throws IOException {
+  void aHelperPredictsTheItemsOfTheAssessmentAsTheOwnerWould() throws IOException {
     Network network = train(epoch -> {}).network();
 
     Batch all = network.newBatch(ITEMS);
@@ -167,18 +167,18 @@ class AdaptiveHelpersTest {
       items.next(all);
     }
     FloatBuffer ofHelper = FloatBuffer.allocate(3 * ITEMS);
-    answers.of(0, ITEMS).orElseThrow().forEach(ofHelper::put);
+    predictions.of(0, ITEMS).orElseThrow().forEach(ofHelper::put);
     assertThat(ofHelper.array()).containsExactly(network.predict(all), within(1e-5f));
-    assertThat(answers.of(ITEMS - 1, 2)).isEmpty();
+    assertThat(predictions.of(ITEMS - 1, 2)).isEmpty();
   }
 
   @Tag("long")
   @Test
-  void theOwnerDoesNotWaitForTheAnswersOfALostHelper() throws IOException {
+  void theOwnerDoesNotWaitForThePredictionsOfALostHelper() throws IOException {
     train(epoch -> laptop.away = epoch == EPOCHS);
     double before = seconds();
 
-    assertThat(answers.of(ITEMS - 1, 1)).isEmpty();
+    assertThat(predictions.of(ITEMS - 1, 1)).isEmpty();
     assertThat(seconds()).isEqualTo(before);
   }
 
@@ -198,9 +198,9 @@ class AdaptiveHelpersTest {
 
   @Tag("long")
   @Test
-  void theOwnerLearnsEachItemOfALostMergedShare() throws IOException {
+  void theOwnerTrainsOnEachItemOfALostMergedShard() throws IOException {
     use(ItemShape.of(3, 4), 0.005);
-    laptop.damage = parcel -> damaged(parcel, "NaN");
+    laptop.damage = envelope -> damaged(envelope, "NaN");
 
     long iterations = train(epoch -> {}).iteration();
 
@@ -217,27 +217,27 @@ class AdaptiveHelpersTest {
     shape = itemShape;
     settings = SETTINGS.withLearningRate(learningRate);
     laptop = new SimulatedLaptop(job(training));
-    answers = answersOfLaptop();
+    predictions = predictionsOfLaptop();
   }
 
-  private HelperPredictions answersOfLaptop() {
+  private HelperPredictions predictionsOfLaptop() {
     TrainingJob job = job(training);
     return new HelperPredictions(
         laptop, SimulatedLaptop.KEYS, job, HelperPredictions.Wanted.of(job), laptop.clock::get);
   }
 
-  private static MessageEnvelope damaged(MessageEnvelope parcel, String fault) {
+  private static MessageEnvelope damaged(MessageEnvelope envelope, String fault) {
     switch (fault) {
-      case "NaN" -> ByteBuffer.wrap(parcel.payload()).putFloat(Float.NaN);
-      case "huge" -> ByteBuffer.wrap(parcel.payload()).putFloat(100);
+      case "NaN" -> ByteBuffer.wrap(envelope.payload()).putFloat(Float.NaN);
+      case "huge" -> ByteBuffer.wrap(envelope.payload()).putFloat(100);
       case "loss" ->
           Arrays.fill(
-              ((HelperMessage.AdaptiveShardResult) parcel.message()).metrics().losses(), 50);
+              ((HelperMessage.AdaptiveShardResult) envelope.message()).metrics().losses(), 50);
       default -> {
-        return new MessageEnvelope(parcel.message(), Arrays.copyOf(parcel.payload(), 36));
+        return new MessageEnvelope(envelope.message(), Arrays.copyOf(envelope.payload(), 36));
       }
     }
-    return parcel;
+    return envelope;
   }
 
   private TrainingOutcome.Finished train(IntConsumer afterEpoch) throws IOException {
@@ -263,7 +263,7 @@ class AdaptiveHelpersTest {
             SimulatedLaptop.KEYS,
             job,
             4,
-            answers,
+            predictions,
             ledger,
             workers -> {},
             laptop.clock::get)) {

@@ -49,7 +49,7 @@ class CurrentHelperSessionTest {
   }
 
   @Test
-  void aWorkerThatHasTheDatasetButGetsNoShareDoesNotCountAsHelping() {
+  void aWorkerThatHasTheDatasetButGetsNoShardDoesNotCountAsHelping() {
     InMemoryExchange redis = new InMemoryExchange();
     redis.push(
         SimulatedLaptop.KEYS.helperInbox("worker-2"), new HelperMessage.LoadDataset(0).encode());
@@ -83,9 +83,9 @@ class CurrentHelperSessionTest {
     Network network =
         Network.initialise(
             NetworkLayout.of(ModelType.MLP, ItemShape.of(12), 3, settings), settings);
-    BatchTrainer learner =
+    BatchTrainer trainer =
         new BatchTrainer(network, HelperIT.items(8, 1), settings, new PhaseTimer(clock::get));
-    return new HelperTraining(network, learner, learner::predict, network::release);
+    return new HelperTraining(network, trainer, trainer::predict, network::release);
   }
 
   private HelperSession failing(ErrorCode failure) {

@@ -15,7 +15,7 @@ class FixedHelperRosterTest {
   }
 
   @Test
-  void aLateHelperPausesLongerEachTime() {
+  void theBackoffOfALateHelperGrowsEachTime() {
     Duration first = Duration.ofSeconds(5);
     roster.markSeen("worker-2", true, at(10));
     roster.markLate("worker-2", at(10));
@@ -36,7 +36,7 @@ class FixedHelperRosterTest {
   }
 
   @Test
-  void aHelperThatLoadsIsSilentOrHasLeftGetsNoShare() {
+  void aHelperThatLoadsIsSilentOrHasLeftGetsNoShard() {
     roster.markSeen("loading", false, at(10));
     roster.markSeen("silent", true, at(4));
     roster.markSeen("left", true, at(10));

@@ -26,14 +26,14 @@ class FixedHelpersTest {
     FixedHelpers helpers = helpers(8);
     tell(new HelperMessage.Available("worker-2", true));
 
-    int shares = helpers.shardCountOfNextRound(0);
+    int shards = helpers.shardCountOfNextRound(0);
 
-    assertThat(shares).isEqualTo(8);
-    assertThat(helpers.startRound(round(shares), NETWORK)).isEqualTo(1);
+    assertThat(shards).isEqualTo(8);
+    assertThat(helpers.startRound(round(shards), NETWORK)).isEqualTo(1);
   }
 
   @Test
-  void onlyAnswersToTheCurrentRoundCount() {
+  void onlyResultsOfTheCurrentRoundCount() {
     FixedHelpers helpers = ready(3);
     helpers.startRound(round(3), NETWORK);
     answer(1, 1, 10);
@@ -72,7 +72,7 @@ class FixedHelpersTest {
   }
 
   @Test
-  void theLossesOfADivergedShareArrive() {
+  void theLossesOfADivergedShardArrive() {
     FixedHelpers helpers = ready(2);
     helpers.startRound(round(2), NETWORK);
     double[] losses = {1.5, Double.POSITIVE_INFINITY, Double.NaN};
@@ -99,8 +99,8 @@ class FixedHelpersTest {
         exchange.clock::get);
   }
 
-  private static Round round(int shares) {
-    return new Round(1, 0, shares, Collections.nCopies(10, 0.001));
+  private static Round round(int shards) {
+    return new Round(1, 0, shards, Collections.nCopies(10, 0.001));
   }
 
   private FixedHelpers ready(int workers) {
@@ -113,10 +113,10 @@ class FixedHelpersTest {
   }
 
   /** The first parameter of a share's result. */
-  private static Optional<Float> parameter(FixedHelpers helpers, int share) {
+  private static Optional<Float> parameter(FixedHelpers helpers, int shard) {
     FloatArray result = FloatArray.allocate(3);
     return helpers
-        .awaitResult(share, PATIENCE, () -> false, result::put)
+        .awaitResult(shard, PATIENCE, () -> false, result::put)
         .map(metrics -> result.toArray()[0]);
   }
 
@@ -124,14 +124,14 @@ class FixedHelpersTest {
     exchange.push(KEYS.ownerInbox(), message.encode());
   }
 
-  private void answer(long round, int share, float parameter) {
+  private void answer(long round, int shard, float parameter) {
     AveragedState result =
         new AveragedState(
             new NetworkState(
                 FloatArray.of(new float[] {parameter, 0}), NETWORK.optimizerState(), 0, 0));
-    KEYS.result(round, share, result.length()).store(exchange, result::get);
+    KEYS.result(round, shard, result.length()).store(exchange, result::get);
     tell(
         new HelperMessage.FixedShardResult(
-            "worker-2", round, share, ShardMetrics.ofLosses(new double[10])));
+            "worker-2", round, shard, ShardMetrics.ofLosses(new double[10])));
   }
 }

@@ -42,18 +42,18 @@ class FoldStoreTest {
   @ValueSource(ints = {8, 700})
   void jobsAndResultsArriveAsTheyWereSentAndLeaveNothingBehind(int units) throws IOException {
     TrainingJob training = training(units);
-    FoldTrainer learner = learner(training);
-    List<String> direct = train(training, learner, FoldWorkers.local(learner));
+    FoldTrainer trainer = learner(training);
+    List<String> direct = train(training, trainer, FoldWorkers.local(trainer));
 
     List<String> exchanged =
         train(
             training,
-            learner,
+            trainer,
             (open, stopped) -> {
               String name = store.nameOf(open.get(0));
               store.putJob(open.get(0));
               FoldJob job = store.job(name).orElseThrow();
-              store.putResult(name, learner.train(List.of(job), stopped).orElseThrow().get(0));
+              store.putResult(name, trainer.train(List.of(job), stopped).orElseThrow().get(0));
               assertThat(job).isEqualTo(open.get(0));
               assertThat(store.workerOf(name)).contains("helper");
               Optional<FoldResult> result = store.result(name);
@@ -86,7 +86,7 @@ class FoldStoreTest {
     return new FoldTrainer(training, "helper", System::nanoTime);
   }
 
-  private static List<String> train(TrainingJob training, FoldTrainer learner, FoldWorkers workers)
+  private static List<String> train(TrainingJob training, FoldTrainer trainer, FoldWorkers workers)
       throws IOException {
     TrainingOutcome outcome =
         new Trainer(System::nanoTime)
@@ -95,7 +95,7 @@ class FoldStoreTest {
                 new TrainingListener() {},
                 () -> false,
                 SteeringSource.none(),
-                learner,
+                trainer,
                 workers);
     return ((TrainingOutcome.Finished) outcome).networks().stream().map(ParameterHash::of).toList();
   }

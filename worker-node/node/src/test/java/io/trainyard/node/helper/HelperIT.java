@@ -71,7 +71,7 @@ class HelperIT {
   }
 
   @Test
-  void aHelperLearnsASharesWithTheSameResult(RealServices services) throws IOException {
+  void aHelperTrainsAShardWithTheSameResult(RealServices services) throws IOException {
     RedisSettings redis = services.redisSettings(Duration.ofSeconds(5));
     String alone = train("alone", redis, epoch -> {});
 

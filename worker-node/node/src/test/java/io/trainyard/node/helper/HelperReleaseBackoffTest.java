@@ -16,7 +16,7 @@ class HelperReleaseBackoffTest {
     "NOT_FINITE, '[1, 2, 4, 8, 16, 32, 64, 120, 120]'",
     "NO_GAIN, '[8, 16, 32, 64, 120, 120, 120, 120, 120]'"
   })
-  void aLastingFaultDoublesThePause(HelperReleaseReason why, String seconds) {
+  void aLastingFaultDoublesTheBackoff(HelperReleaseReason why, String seconds) {
     Stream<HelperReleaseBackoff> pauses =
         Stream.iterate(
             HelperReleaseBackoff.after(null, why, 0),

@@ -28,21 +28,21 @@ class HelperResultTest {
     "a loss that is no number,       2,     0.5,   2,   NaN,   1,   NOT_FINITE",
     "a change that is no number,     2,     0.5,   NaN, 0.5,   1,   NOT_FINITE"
   })
-  void onlyUnhealthyResultsAreRefused(
+  void onlyUnhealthyResultsAreRejected(
       String name,
       double ownDistance,
       double ownLoss,
       float distance,
       double loss,
       double relativeSize,
-      @Nullable HelperReleaseReason refusal) {
-    QuantizedDelta change =
+      @Nullable HelperReleaseReason rejection) {
+    QuantizedDelta delta =
         QuantizedDelta.between(START, FloatArray.of(new float[] {30 + distance, 40}));
     HelperResult result =
-        new HelperResult(ShardMetrics.ofLosses(new double[] {loss}), change, relativeSize);
+        new HelperResult(ShardMetrics.ofLosses(new double[] {loss}), delta, relativeSize);
 
     assertThat(
             result.rejectionReason(new OwnerShard(START, ownDistance, ownLoss, 1, 1)).orElse(null))
-        .isEqualTo(refusal);
+        .isEqualTo(rejection);
   }
 }

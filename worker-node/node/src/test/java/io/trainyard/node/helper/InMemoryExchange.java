@@ -31,10 +31,10 @@ final class InMemoryExchange implements WorkerExchange {
   }
 
   @Override
-  public Optional<byte[]> pop(String list, Duration patience) {
+  public Optional<byte[]> pop(String list, Duration timeout) {
     Deque<byte[]> waiting = lists.getOrDefault(list, new ArrayDeque<>());
     if (waiting.isEmpty()) {
-      clock.addAndGet(patience.toNanos());
+      clock.addAndGet(timeout.toNanos());
     }
     return Optional.ofNullable(waiting.poll());
   }

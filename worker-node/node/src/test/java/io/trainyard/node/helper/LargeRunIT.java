@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(RealServicesExtension.class)
 class LargeRunIT {
   @Test
-  void aHelperLearnsTheLargestNetworkOnAStreamedDatasetWithTheSameResult(
+  void aHelperTrainsTheLargestNetworkOnAStreamedDatasetWithTheSameResult(
       RealServices services, @TempDir Path folder) throws Exception {
     String redis = services.redisSettings(Duration.ofSeconds(5)).uri().toString();
     List<String> alone = train("alone", redis, folder);

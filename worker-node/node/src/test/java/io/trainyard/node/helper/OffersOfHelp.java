@@ -47,8 +47,8 @@ final class OffersOfHelp implements WorkerExchange {
   }
 
   @Override
-  public Optional<byte[]> pop(String list, Duration patience) {
-    return exchange.pop(list, patience);
+  public Optional<byte[]> pop(String list, Duration timeout) {
+    return exchange.pop(list, timeout);
   }
 
   @Override

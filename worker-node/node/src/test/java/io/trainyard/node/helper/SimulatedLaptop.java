@@ -30,7 +30,7 @@ final class SimulatedLaptop implements WorkerExchange {
   double slowness = 1;
   Duration eachWay = Duration.ZERO;
   boolean away;
-  UnaryOperator<MessageEnvelope> damage = parcel -> parcel;
+  UnaryOperator<MessageEnvelope> damage = envelope -> envelope;
 
   private final InMemoryExchange local = new InMemoryExchange();
   private final TreeMap<Long, byte[]> arrivals = new TreeMap<>();
@@ -43,11 +43,11 @@ final class SimulatedLaptop implements WorkerExchange {
         new Timed(
             job.training(), count -> local.clock.addAndGet((long) (count * slowness * ITEM_NANOS)));
     Network network = Network.initialise(job.layout(), job.hyperparameters());
-    BatchTrainer learner =
+    BatchTrainer trainer =
         new BatchTrainer(network, items, job.hyperparameters(), new PhaseTimer(local.clock::get));
     help =
         new ShardHelper(
-            new HelperTraining(network, learner, learner::predict, () -> {}),
+            new HelperTraining(network, trainer, trainer::predict, () -> {}),
             "laptop",
             local,
             KEYS,
@@ -57,11 +57,11 @@ final class SimulatedLaptop implements WorkerExchange {
   @Override
   public void push(String list, byte[] value) {
     local.push(list, value);
-    MessageEnvelope parcel = MessageEnvelope.receive(local, list, Duration.ZERO).orElseThrow();
-    loaded = !(parcel.message() instanceof HelperMessage.UnloadDataset);
-    if (!away && parcel.message() instanceof HelperMessage.TrainAdaptiveShard share) {
-      answer(share, new QuantizedDelta(parcel.payload()));
-    } else if (!away && parcel.message() instanceof HelperMessage.Predict items) {
+    MessageEnvelope envelope = MessageEnvelope.receive(local, list, Duration.ZERO).orElseThrow();
+    loaded = !(envelope.message() instanceof HelperMessage.UnloadDataset);
+    if (!away && envelope.message() instanceof HelperMessage.TrainAdaptiveShard shard) {
+      answer(shard, new QuantizedDelta(envelope.payload()));
+    } else if (!away && envelope.message() instanceof HelperMessage.Predict items) {
       answer(items);
     }
   }
@@ -74,10 +74,10 @@ final class SimulatedLaptop implements WorkerExchange {
     }
   }
 
-  private void answer(HelperMessage.TrainAdaptiveShard share, QuantizedDelta change) {
+  private void answer(HelperMessage.TrainAdaptiveShard shard, QuantizedDelta delta) {
     local.clock.accumulateAndGet(clock.get() + eachWay.toNanos(), Math::max);
     try {
-      help.trainAdaptiveShard(share, change, () -> false);
+      help.trainAdaptiveShard(shard, delta, () -> false);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -89,7 +89,7 @@ final class SimulatedLaptop implements WorkerExchange {
   }
 
   @Override
-  public Optional<byte[]> pop(String list, Duration patience) {
+  public Optional<byte[]> pop(String list, Duration timeout) {
     if (list.equals(KEYS.predictions())) {
       return local.pop(list, Duration.ZERO);
     }
@@ -97,7 +97,7 @@ final class SimulatedLaptop implements WorkerExchange {
       nextOffer = clock.get() + 1_000_000_000;
       return Optional.of(new HelperMessage.Available("laptop", loaded).encode());
     }
-    long deadline = clock.get() + patience.toNanos();
+    long deadline = clock.get() + timeout.toNanos();
     if (arrivals.isEmpty() || arrivals.firstKey() > deadline) {
       clock.set(deadline);
       return Optional.empty();

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("long")
 class TreeJobsIT {
   private final ExchangeKeys keys = new ExchangeKeys(UUID.randomUUID().toString(), 1);
-  private final TreeTrainer learner = new TreeTrainer(job());
+  private final TreeTrainer trainer = new TreeTrainer(job());
   private final List<String> workers = new ArrayList<>();
 
   /** Each reading is a second later, so each tree is followed by a step. */
@@ -62,7 +62,7 @@ class TreeJobsIT {
 
   @Test
   void theOwnerTakesTheTreesOfAHelperAndGrowsTheRest() throws IOException {
-    TreeTrainer.Job first = learner.jobs().get(0);
+    TreeTrainer.Job first = trainer.jobs().get(0);
     TreeJobs helper = jobs("worker-2", System::nanoTime);
     helper.prepare(() -> {});
     helper.run(List.of(board("worker-2").nameOf(first)), () -> {});
@@ -71,10 +71,10 @@ class TreeJobsIT {
         jobs("worker-1", System::nanoTime).finish(listener(() -> {}), ledger);
 
     assertThat(workers).containsExactlyInAnyOrder("worker-2", "worker-1", "worker-1", "worker-1");
-    assertThat(grown).containsOnlyKeys(learner.jobs());
+    assertThat(grown).containsOnlyKeys(trainer.jobs());
     assertThat(board("worker-2").posted()).isEmpty();
     assertThat(Objects.requireNonNull(grown.get(first)).bytes())
-        .isEqualTo(learner.train(List.of(first), () -> false).orElseThrow().get(0).bytes());
+        .isEqualTo(trainer.train(List.of(first), () -> false).orElseThrow().get(0).bytes());
   }
 
   @Test
@@ -90,7 +90,7 @@ class TreeJobsIT {
     assertThat(board("worker-2").posted()).containsExactly(posted.get(3));
     exchange.delete(posted.toArray(String[]::new));
 
-    assertThat(owner.finish(listener(() -> {}), ledger)).containsOnlyKeys(learner.jobs());
+    assertThat(owner.finish(listener(() -> {}), ledger)).containsOnlyKeys(trainer.jobs());
     assertThat(workers).containsExactly("worker-2", "worker-2", "worker-2", "worker-1");
   }
 
@@ -111,7 +111,7 @@ class TreeJobsIT {
 
     JobBoard other = board("worker-2");
     assertThat(workers).isEmpty();
-    assertThat(learner.jobs()).allMatch(job -> other.claim(other.nameOf(job)));
+    assertThat(trainer.jobs()).allMatch(job -> other.claim(other.nameOf(job)));
   }
 
   private JobOwner.Listener listener(Runnable onStep) {
@@ -129,7 +129,7 @@ class TreeJobsIT {
   }
 
   private TreeJobs jobs(String worker, LongSupplier nanoTime) {
-    return new TreeJobs(board(worker), step -> learner, nanoTime);
+    return new TreeJobs(board(worker), step -> trainer, nanoTime);
   }
 
   private JobBoard board(String worker) {

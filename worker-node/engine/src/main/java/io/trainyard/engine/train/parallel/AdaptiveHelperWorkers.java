@@ -16,7 +16,7 @@ public interface AdaptiveHelperWorkers extends HelperWorkers {
   void batchTrainedAlone(long nanos, long typicalStepNanos);
 
   /** Called in a round with helpers, before the first {@link #awaitResult}. */
-  void ownerShardTrained(OwnerShard own);
+  void ownerShardTrained(OwnerShard ownerShard);
 
   /** Whether the owner should learn a further batch, instead of waiting for results. */
   boolean hasTimeForExtraBatch();
@@ -24,9 +24,9 @@ public interface AdaptiveHelperWorkers extends HelperWorkers {
   /**
    * No round follows, so the helpers are free for the run's other jobs.
    *
-   * @param kept the parameters of the model; valid during the call
+   * @param finalParameters the parameters of the model; valid during the call
    */
-  void trainingEnded(FloatArray kept, int epochs);
+  void trainingEnded(FloatArray finalParameters, int epochs);
 
   /**
    * Where the next round starts.

@@ -10,27 +10,30 @@ import io.trainyard.engine.model.NetworkState;
  */
 public record AveragedState(NetworkState state) {
   public int length() {
-    int parameters = state.parameters().length();
-    return (int) Math.min(maxLength(parameters), parameters + state.optimizerState().length());
+    int parameterCount = state.parameters().length();
+    return (int)
+        Math.min(maxLength(parameterCount), parameterCount + state.optimizerState().length());
   }
 
   /** How many a network with these parameters has at most. */
-  public static long maxLength(long parameters) {
-    return parameters <= RoundLength.LARGE_NETWORK_PARAMETERS ? 2 * parameters : parameters;
+  public static long maxLength(long parameterCount) {
+    return parameterCount <= RoundLength.LARGE_NETWORK_PARAMETERS
+        ? 2 * parameterCount
+        : parameterCount;
   }
 
   /** Copies numbers from a position on to the start of an array. */
-  public void get(int from, float[] into, int length) {
-    int parameters = state.parameters().length();
-    if (from >= parameters) {
-      state.optimizerState().get(from - parameters, into, length);
-    } else if (from + length <= parameters) {
-      state.parameters().get(from, into, length);
+  public void get(int from, float[] destination, int length) {
+    int parameterCount = state.parameters().length();
+    if (from >= parameterCount) {
+      state.optimizerState().get(from - parameterCount, destination, length);
+    } else if (from + length <= parameterCount) {
+      state.parameters().get(from, destination, length);
     } else {
-      int first = parameters - from;
-      state.optimizerState().get(0, into, length - first);
-      System.arraycopy(into, 0, into, first, length - first);
-      state.parameters().get(from, into, first);
+      int fromParameters = parameterCount - from;
+      state.optimizerState().get(0, destination, length - fromParameters);
+      System.arraycopy(destination, 0, destination, fromParameters, length - fromParameters);
+      state.parameters().get(from, destination, fromParameters);
     }
   }
 }

@@ -14,7 +14,7 @@ public interface HelperWorkers {
   HelperWorkers NONE =
       new HelperWorkers() {
         @Override
-        public int shardCountOfNextRound(int current) {
+        public int shardCountOfNextRound(int previousCount) {
           return 1;
         }
 
@@ -25,7 +25,7 @@ public interface HelperWorkers {
 
         @Override
         public Optional<ShardMetrics> awaitResult(
-            int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
+            int shard, Duration timeout, BooleanSupplier stopped, ParameterSink sink) {
           return Optional.empty();
         }
       };
@@ -33,10 +33,10 @@ public interface HelperWorkers {
   /**
    * Called before each round.
    *
-   * @param current the number of shares of the last round, also if that was in an earlier attempt;
-   *     0 before the first
+   * @param previousCount the number of shares of the last round, also if that was in an earlier
+   *     attempt; 0 before the first
    */
-  int shardCountOfNextRound(int current);
+  int shardCountOfNextRound(int previousCount);
 
   /**
    * Offers the shares from 1 on to the helpers; results of earlier rounds are dropped from now on.
@@ -50,12 +50,12 @@ public interface HelperWorkers {
    * Waits for the result of a share of the current round.
    *
    * @param stopped asked at least once a second; if true, the waiting ends
-   * @param parameters receives those after the share's last iteration, in order
+   * @param sink receives those after the share's last iteration, in order
    * @return empty if the result is late or incomplete, in which case the first parameters may have
    *     been passed on
    */
   Optional<ShardMetrics> awaitResult(
-      int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters);
+      int shard, Duration timeout, BooleanSupplier stopped, ParameterSink sink);
 
   /** Called after each round with several shares. */
   default void roundDone(RoundTimes times) {}
@@ -66,10 +66,10 @@ public interface HelperWorkers {
     /**
      * Takes the next block.
      *
-     * @param first the position of the block among all parameters
+     * @param offset the position of the block among all parameters
      * @param length of the block, at most {@link io.trainyard.engine.archive.FloatArray#BLOCK}
      */
-    void accept(int first, float[] block, int length);
+    void accept(int offset, float[] block, int length);
   }
 
   /**

@@ -16,9 +16,9 @@ import java.util.function.LongSupplier;
 /** The owner's work in one round with several shares, after the helpers have got theirs. */
 final class LocalSgdRound {
   /** A helper may take twice as long as the owner needed to send and learn a share, plus this. */
-  private static final Duration GRACE = Duration.ofMillis(500);
+  private static final Duration TIMEOUT_MARGIN = Duration.ofMillis(500);
 
-  private static final int NONE = -1;
+  private static final int NO_SHARD = -1;
 
   private final Round round;
   private final Owner owner;
@@ -26,16 +26,19 @@ final class LocalSgdRound {
   private final BooleanSupplier stopped;
   private final LongSupplier ticker;
   private final ShardMetrics[] metrics;
-  private final List<BatchMetrics> further = new ArrayList<>();
-  private long furtherNanos;
-  private int learnedLast = NONE;
-  private long learningNanos;
-  private long longestShareNanos;
+  private final List<BatchMetrics> extraBatches = new ArrayList<>();
+  private long extraBatchNanos;
+  private int shardInNetwork = NO_SHARD;
+  private long trainingNanos;
+  private long slowestShardNanos;
   private long suspendedNanos;
 
   /** The start is a copy of the network before the round. */
   record Owner(
-      TrainableNetwork network, ShardTrainer learner, NetworkState start, ParameterAverager mean) {}
+      TrainableNetwork network,
+      ShardTrainer trainer,
+      NetworkState start,
+      ParameterAverager averager) {}
 
   LocalSgdRound(
       Round round,
@@ -54,24 +57,24 @@ final class LocalSgdRound {
   /**
    * Leaves the mean of all shares in the network; returns false if stopped.
    *
-   * @param taken the last share that a helper learns
+   * @param helperCount the last share that a helper learns
    */
-  boolean train(int taken, long sendingNanos, Iterator<Round> following) throws IOException {
-    owner.mean().reset();
+  boolean train(int helperCount, long sendingNanos, Iterator<Round> following) throws IOException {
+    owner.averager().reset();
     boolean complete =
         helpers instanceof AdaptiveHelperWorkers adaptive
-            ? addOwnFirst(adaptive)
-                && addFurtherBatches(adaptive, following)
-                && collect(taken, sendingNanos)
-            : addInFixedOrder(taken, sendingNanos);
+            ? trainOwnerShard(adaptive)
+                && trainExtraBatches(adaptive, following)
+                && collectHelperResults(helperCount, sendingNanos)
+            : averageInFixedOrder(helperCount, sendingNanos);
     if (complete) {
-      NetworkState own = owner.network().liveState();
-      owner.mean().writeTo(own);
-      int iteration = owner.start().iteration() + round.iterations() + further.size();
+      NetworkState live = owner.network().liveState();
+      owner.averager().writeTo(live);
+      int iteration = owner.start().iteration() + round.iterations() + extraBatches.size();
       owner
           .network()
           .restore(
-              new NetworkState(own.parameters(), own.optimizerState(), iteration, own.epoch()));
+              new NetworkState(live.parameters(), live.optimizerState(), iteration, live.epoch()));
     }
     return complete;
   }
@@ -81,17 +84,17 @@ final class LocalSgdRound {
   }
 
   List<BatchMetrics> extraBatches() {
-    return further;
+    return extraBatches;
   }
 
   /** Without the further batches. */
-  RoundTimes timesSince(long started) {
-    long nanos = ticker.getAsLong() - started - suspendedNanos - furtherNanos;
-    return new RoundTimes(round, nanos, Math.max(0, nanos - learningNanos));
+  RoundTimes timesSince(long startNanos) {
+    long nanos = ticker.getAsLong() - startNanos - suspendedNanos - extraBatchNanos;
+    return new RoundTimes(round, nanos, Math.max(0, nanos - trainingNanos));
   }
 
-  private boolean addOwnFirst(AdaptiveHelperWorkers adaptive) throws IOException {
-    if (!addHere(0)) {
+  private boolean trainOwnerShard(AdaptiveHelperWorkers adaptive) throws IOException {
+    if (!addLocally(0)) {
       return false;
     }
     FloatArray start = owner.start().parameters();
@@ -100,40 +103,40 @@ final class LocalSgdRound {
             start,
             start.distanceTo(owner.network().liveState().parameters()),
             metrics[0].meanLoss(),
-            learningNanos,
-            owner.learner().typicalStepNanos()));
+            trainingNanos,
+            owner.trainer().typicalStepNanos()));
     return true;
   }
 
   /** Nobody else learns these batches, so their change counts in full. */
-  private boolean addFurtherBatches(AdaptiveHelperWorkers adaptive, Iterator<Round> following)
+  private boolean trainExtraBatches(AdaptiveHelperWorkers adaptive, Iterator<Round> following)
       throws IOException {
     while (following.hasNext() && adaptive.hasTimeForExtraBatch()) {
-      if (further.isEmpty()) {
-        addNetwork(-1);
+      if (extraBatches.isEmpty()) {
+        addNetworkToAverage(-1);
       }
-      if (isStopped() || !learnFurther(adaptive, following.next())) {
+      if (isStopped() || !trainExtraBatch(adaptive, following.next())) {
         return false;
       }
     }
-    if (!further.isEmpty()) {
-      addNetwork(1);
+    if (!extraBatches.isEmpty()) {
+      addNetworkToAverage(1);
     }
     return true;
   }
 
-  private boolean learnFurther(AdaptiveHelperWorkers adaptive, Round batch) throws IOException {
-    long from = ticker.getAsLong() - suspendedNanos;
-    Optional<ShardMetrics> learned = owner.learner().train(batch, 0, this::isStopped);
-    if (learned.isPresent()) {
-      long nanos = ticker.getAsLong() - suspendedNanos - from;
-      furtherNanos += nanos;
-      further.add(
+  private boolean trainExtraBatch(AdaptiveHelperWorkers adaptive, Round batch) throws IOException {
+    long startNanos = ticker.getAsLong() - suspendedNanos;
+    Optional<ShardMetrics> trained = owner.trainer().train(batch, 0, this::isStopped);
+    if (trained.isPresent()) {
+      long nanos = ticker.getAsLong() - suspendedNanos - startNanos;
+      extraBatchNanos += nanos;
+      extraBatches.add(
           BatchMetrics.ofShards(
-              batch, 0, owner.learner().batchSizeOf(batch, 0), List.of(learned.get())));
-      adaptive.batchTrainedAlone(nanos, owner.learner().typicalStepNanos());
+              batch, 0, owner.trainer().batchSizeOf(batch, 0), List.of(trained.get())));
+      adaptive.batchTrainedAlone(nanos, owner.trainer().typicalStepNanos());
     }
-    return learned.isPresent();
+    return trained.isPresent();
   }
 
   /**
@@ -141,64 +144,65 @@ final class LocalSgdRound {
    * the network, with those of its moments that are not averaged. After a late helper's share it is
    * learned again, because setting it aside would take 12 bytes a parameter.
    */
-  private boolean addInFixedOrder(int taken, long sendingNanos) throws IOException {
-    for (int share = round.shardCount() - 1; share > taken; share--) {
-      if (!addHere(share)) {
+  private boolean averageInFixedOrder(int helperCount, long sendingNanos) throws IOException {
+    for (int shard = round.shardCount() - 1; shard > helperCount; shard--) {
+      if (!addLocally(shard)) {
         return false;
       }
     }
-    return learnHere(0) && collect(taken, sendingNanos) && addHere(0);
+    return trainLocally(0) && collectHelperResults(helperCount, sendingNanos) && addLocally(0);
   }
 
-  private boolean addHere(int share) throws IOException {
-    if (learnedLast != share && !learnHere(share)) {
+  private boolean addLocally(int shard) throws IOException {
+    if (shardInNetwork != shard && !trainLocally(shard)) {
       return false;
     }
-    addNetwork(round.fraction(share));
+    addNetworkToAverage(round.fraction(shard));
     return true;
   }
 
-  private void addNetwork(double weight) {
-    owner.mean().startShard(weight);
-    owner.mean().finishShard(owner.network().liveState());
+  private void addNetworkToAverage(double weight) {
+    owner.averager().startShard(weight);
+    owner.averager().finishShard(owner.network().liveState());
   }
 
-  private boolean collect(int taken, long sendingNanos) throws IOException {
-    long deadline = ticker.getAsLong() + 2 * sendingNanos + longestShareNanos + GRACE.toNanos();
-    for (int share = taken; share > 0; share--) {
-      Duration patience = Duration.ofNanos(Math.max(0, deadline - ticker.getAsLong()));
-      owner.mean().startShard(round.fraction(share));
+  private boolean collectHelperResults(int helperCount, long sendingNanos) throws IOException {
+    long deadline =
+        ticker.getAsLong() + 2 * sendingNanos + slowestShardNanos + TIMEOUT_MARGIN.toNanos();
+    for (int shard = helperCount; shard > 0; shard--) {
+      Duration timeout = Duration.ofNanos(Math.max(0, deadline - ticker.getAsLong()));
+      owner.averager().startShard(round.fraction(shard));
       Optional<ShardMetrics> result =
-          helpers.awaitResult(share, patience, this::isStopped, owner.mean());
+          helpers.awaitResult(shard, timeout, this::isStopped, owner.averager());
       if (result.isPresent()) {
-        metrics[share] = result.get();
-      } else if (isStopped() || !learnHere(share)) {
+        metrics[shard] = result.get();
+      } else if (isStopped() || !trainLocally(shard)) {
         return false;
       }
-      owner.mean().finishShard(owner.network().liveState());
+      owner.averager().finishShard(owner.network().liveState());
     }
     return true;
   }
 
-  private boolean learnHere(int share) throws IOException {
-    if (learnedLast != NONE) {
+  private boolean trainLocally(int shard) throws IOException {
+    if (shardInNetwork != NO_SHARD) {
       owner.network().restore(owner.start());
     }
-    learnedLast = share;
-    long from = ticker.getAsLong() - suspendedNanos;
-    Optional<ShardMetrics> learned = owner.learner().train(round, share, this::isStopped);
-    long nanos = ticker.getAsLong() - suspendedNanos - from;
-    learningNanos += nanos;
-    longestShareNanos = Math.max(longestShareNanos, nanos);
-    learned.ifPresent(result -> metrics[share] = result);
-    return learned.isPresent();
+    shardInNetwork = shard;
+    long startNanos = ticker.getAsLong() - suspendedNanos;
+    Optional<ShardMetrics> trained = owner.trainer().train(round, shard, this::isStopped);
+    long nanos = ticker.getAsLong() - suspendedNanos - startNanos;
+    trainingNanos += nanos;
+    slowestShardNanos = Math.max(slowestShardNanos, nanos);
+    trained.ifPresent(result -> metrics[shard] = result);
+    return trained.isPresent();
   }
 
   /** Passes the question on, and excludes the time for which it suspends the training. */
   private boolean isStopped() {
-    long from = ticker.getAsLong();
+    long startNanos = ticker.getAsLong();
     boolean stop = stopped.getAsBoolean();
-    suspendedNanos += ticker.getAsLong() - from;
+    suspendedNanos += ticker.getAsLong() - startNanos;
     return stop;
   }
 }

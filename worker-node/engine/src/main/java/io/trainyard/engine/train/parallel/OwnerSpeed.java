@@ -11,18 +11,18 @@ import java.util.List;
 public final class OwnerSpeed {
   private static final int PROBE_STEPS = 3;
   private static final int STEPS_BETWEEN_PROBES = 600;
-  private static final double LARGEST_FIXED_PART = 0.9;
+  private static final double MAX_FIXED_COST = 0.9;
 
   /** The time of a larger share differs from that of a whole batch by little more than noise. */
-  private static final double LARGEST_TELLING_SHARE = 0.65;
+  private static final double MAX_INFORMATIVE_FRACTION = 0.65;
 
   private final int batchSize;
   private final ShardLimits limits;
-  private final StepTimeAverage step = new StepTimeAverage();
-  private final Deque<Double> wholeSteps = new ArrayDeque<>();
-  private final Deque<Double> fixedParts = new ArrayDeque<>(List.of(0.05, 0.05, 0.05));
-  private final Deque<Double> overheads = new ArrayDeque<>(List.of(0.0));
-  private int sharedSteps;
+  private final StepTimeAverage stepTime = new StepTimeAverage();
+  private final Deque<Double> wholeBatchNanos = new ArrayDeque<>();
+  private final Deque<Double> fixedCosts = new ArrayDeque<>(List.of(0.05, 0.05, 0.05));
+  private final Deque<Double> helperOverheads = new ArrayDeque<>(List.of(0.0));
+  private int stepsSinceProbe;
 
   public OwnerSpeed(int batchSize, ShardLimits limits) {
     this.batchSize = batchSize;
@@ -30,50 +30,51 @@ public final class OwnerSpeed {
   }
 
   public void recordWholeBatch(long nanos, long typicalStepNanos) {
-    step.add(1, nanos);
-    remember(wholeSteps, (double) typicalStepNanos, PROBE_STEPS);
-    if (wholeSteps.size() == PROBE_STEPS) {
-      sharedSteps = 0;
+    stepTime.add(1, nanos);
+    addSample(wholeBatchNanos, (double) typicalStepNanos, PROBE_STEPS);
+    if (wholeBatchNanos.size() == PROBE_STEPS) {
+      stepsSinceProbe = 0;
     }
   }
 
-  public void recordShard(Round round, AdaptiveHelperWorkers.OwnerShard own) {
+  public void recordShard(Round round, AdaptiveHelperWorkers.OwnerShard ownerShard) {
     double fraction = round.fraction(0);
-    if (wholeSteps.size() == PROBE_STEPS && fraction <= LARGEST_TELLING_SHARE) {
-      double cost = own.typicalStepNanos() / Math.max(1, median(wholeSteps));
-      remember(fixedParts, (cost - fraction) / (1 - fraction), 15);
+    if (wholeBatchNanos.size() == PROBE_STEPS && fraction <= MAX_INFORMATIVE_FRACTION) {
+      double relativeCost = ownerShard.typicalStepNanos() / Math.max(1, median(wholeBatchNanos));
+      addSample(fixedCosts, (relativeCost - fraction) / (1 - fraction), 15);
     }
-    wholeSteps.clear();
-    sharedSteps += round.iterations();
-    step.add(round.iterations() * planner().relativeCost(fraction), own.nanos());
+    wholeBatchNanos.clear();
+    stepsSinceProbe += round.iterations();
+    stepTime.add(round.iterations() * planner().relativeCost(fraction), ownerShard.nanos());
   }
 
   /** Takes the time that went into one helper's round, without the waiting. */
   public void recordHelperOverhead(double nanos) {
-    remember(overheads, nanos, 5);
+    addSample(helperOverheads, nanos, 5);
   }
 
   /**
    * Whether the owner should learn the next batch alone. It would not while helpers could begin
    * ahead.
    */
-  public boolean needsProbe(boolean busy) {
-    return Double.isNaN(step.nanos()) || (!busy && sharedSteps >= STEPS_BETWEEN_PROBES);
+  public boolean needsProbe(boolean helpersCanStartAhead) {
+    return Double.isNaN(stepTime.nanos())
+        || (!helpersCanStartAhead && stepsSinceProbe >= STEPS_BETWEEN_PROBES);
   }
 
   public double stepNanos() {
-    return step.nanos();
+    return stepTime.nanos();
   }
 
   public ShardPlanner planner() {
-    double fixedPart = Math.max(0, Math.min(LARGEST_FIXED_PART, median(fixedParts)));
-    return new ShardPlanner(batchSize, fixedPart, median(overheads), limits);
+    double fixedCost = Math.max(0, Math.min(MAX_FIXED_COST, median(fixedCosts)));
+    return new ShardPlanner(batchSize, fixedCost, median(helperOverheads), limits);
   }
 
-  private static void remember(Deque<Double> latest, double value, int most) {
-    latest.add(value);
-    if (latest.size() > most) {
-      latest.remove();
+  private static void addSample(Deque<Double> samples, double value, int maxSamples) {
+    samples.add(value);
+    if (samples.size() > maxSamples) {
+      samples.remove();
     }
   }
 

@@ -11,10 +11,10 @@ import io.trainyard.engine.model.NetworkState;
  */
 final class ParameterAverager implements HelperWorkers.ParameterSink {
   private final FloatArray sum;
-  private final float[] sums = new float[BLOCK];
-  private final float[] values = new float[BLOCK];
+  private final float[] sumBlock = new float[BLOCK];
+  private final float[] valueBlock = new float[BLOCK];
   private float weight;
-  private int added;
+  private int addedCount;
 
   ParameterAverager(int length) {
     this.sum = FloatArray.allocate(length);
@@ -26,45 +26,45 @@ final class ParameterAverager implements HelperWorkers.ParameterSink {
 
   void startShard(double fraction) {
     weight = (float) fraction;
-    added = 0;
+    addedCount = 0;
   }
 
   @Override
-  public void accept(int first, float[] block, int length) {
-    sum.get(first, sums, length);
+  public void accept(int offset, float[] block, int length) {
+    sum.get(offset, sumBlock, length);
     for (int i = 0; i < length; i++) {
-      sums[i] += weight * block[i];
+      sumBlock[i] += weight * block[i];
     }
-    sum.put(first, sums, length);
-    added = first + length;
+    sum.put(offset, sumBlock, length);
+    addedCount = offset + length;
   }
 
   /**
    * Ends a share.
    *
-   * @param share only those of its numbers are read that have not arrived in blocks
+   * @param shardState only those of its numbers are read that have not arrived in blocks
    */
-  void finishShard(NetworkState share) {
-    AveragedState numbers = new AveragedState(share);
-    while (added < sum.length()) {
-      int length = Math.min(BLOCK, sum.length() - added);
-      numbers.get(added, values, length);
-      accept(added, values, length);
+  void finishShard(NetworkState shardState) {
+    AveragedState averaged = new AveragedState(shardState);
+    while (addedCount < sum.length()) {
+      int length = Math.min(BLOCK, sum.length() - addedCount);
+      averaged.get(addedCount, valueBlock, length);
+      accept(addedCount, valueBlock, length);
     }
   }
 
   /** Replaces the numbers of a network by the mean, once all shares have ended. */
   void writeTo(NetworkState network) {
-    int parameters = network.parameters().length();
-    copy(0, network.parameters(), parameters);
-    copy(parameters, network.optimizerState(), sum.length() - parameters);
+    int parameterCount = network.parameters().length();
+    copy(0, network.parameters(), parameterCount);
+    copy(parameterCount, network.optimizerState(), sum.length() - parameterCount);
   }
 
   private void copy(int from, FloatArray destination, int count) {
     for (int done = 0; done < count; done += BLOCK) {
       int length = Math.min(BLOCK, count - done);
-      sum.get(from + done, values, length);
-      destination.put(done, values, length);
+      sum.get(from + done, valueBlock, length);
+      destination.put(done, valueBlock, length);
     }
   }
 

@@ -12,32 +12,32 @@ import java.util.Arrays;
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record QuantizedDelta(byte[] bytes) {
-  private static final int GROUP = 64;
-  private static final int GROUP_BYTES = Float.BYTES + GROUP / 2;
-  private static final int LEVELS = 7;
+  private static final int GROUP_SIZE = 64;
+  private static final int GROUP_BYTES = Float.BYTES + GROUP_SIZE / 2;
+  private static final int MAX_LEVEL = 7;
 
   /** A difference that is not finite makes the {@link #norm} so, too. */
   public static QuantizedDelta between(FloatArray from, FloatArray to) {
-    QuantizedDelta change = new QuantizedDelta(new byte[bytesFor(from.length())]);
+    QuantizedDelta delta = new QuantizedDelta(new byte[bytesFor(from.length())]);
     float[] before = new float[BLOCK];
     float[] difference = new float[BLOCK];
-    for (int first = 0; first < from.length(); first += BLOCK) {
-      int count = Math.min(BLOCK, from.length() - first);
-      from.get(first, before, count);
-      to.get(first, difference, count);
+    for (int offset = 0; offset < from.length(); offset += BLOCK) {
+      int count = Math.min(BLOCK, from.length() - offset);
+      from.get(offset, before, count);
+      to.get(offset, difference, count);
       for (int i = 0; i < count; i++) {
         difference[i] -= before[i];
       }
       Arrays.fill(difference, count, BLOCK, 0);
-      for (int at = 0; at < count; at += GROUP) {
-        change.writeGroup(bytesFor(first + at), difference, at);
+      for (int groupStart = 0; groupStart < count; groupStart += GROUP_SIZE) {
+        delta.quantizeGroup(bytesFor(offset + groupStart), difference, groupStart);
       }
     }
-    return change;
+    return delta;
   }
 
   public static int bytesFor(int parameters) {
-    return (parameters + GROUP - 1) / GROUP * GROUP_BYTES;
+    return (parameters + GROUP_SIZE - 1) / GROUP_SIZE * GROUP_BYTES;
   }
 
   public void addTo(FloatArray parameters) {
@@ -49,70 +49,71 @@ public record QuantizedDelta(byte[] bytes) {
   }
 
   /** Passes on the changed parameters, and leaves the given ones as they are. */
-  public void streamSum(FloatArray parameters, HelperWorkers.ParameterSink changed) {
-    apply(parameters, 1, changed);
+  public void streamSum(FloatArray parameters, HelperWorkers.ParameterSink sink) {
+    apply(parameters, 1, sink);
   }
 
   /** The Euclidean length. */
   public double norm() {
-    double squares = 0;
-    for (int position = 0; position < bytes.length; position += GROUP_BYTES) {
-      int levels = 0;
-      for (int i = position + Float.BYTES; i < position + GROUP_BYTES; i++) {
-        levels += low(bytes[i]) * low(bytes[i]) + high(bytes[i]) * high(bytes[i]);
+    double sumOfSquares = 0;
+    for (int byteOffset = 0; byteOffset < bytes.length; byteOffset += GROUP_BYTES) {
+      int sumOfSquaredLevels = 0;
+      for (int i = byteOffset + Float.BYTES; i < byteOffset + GROUP_BYTES; i++) {
+        sumOfSquaredLevels +=
+            lowLevel(bytes[i]) * lowLevel(bytes[i]) + highLevel(bytes[i]) * highLevel(bytes[i]);
       }
-      double step = stepAt(position);
-      squares += step * step * levels;
+      double scale = scaleAt(byteOffset);
+      sumOfSquares += scale * scale * sumOfSquaredLevels;
     }
-    return Math.sqrt(squares);
+    return Math.sqrt(sumOfSquares);
   }
 
-  private void apply(FloatArray parameters, int sign, HelperWorkers.ParameterSink changed) {
+  private void apply(FloatArray parameters, int sign, HelperWorkers.ParameterSink sink) {
     float[] block = new float[BLOCK];
-    for (int first = 0; first < parameters.length(); first += BLOCK) {
-      int count = Math.min(BLOCK, parameters.length() - first);
-      parameters.get(first, block, count);
-      for (int at = 0; at < count; at += GROUP) {
-        addGroup(bytesFor(first + at), sign, block, at);
+    for (int offset = 0; offset < parameters.length(); offset += BLOCK) {
+      int count = Math.min(BLOCK, parameters.length() - offset);
+      parameters.get(offset, block, count);
+      for (int groupStart = 0; groupStart < count; groupStart += GROUP_SIZE) {
+        addDequantizedGroup(bytesFor(offset + groupStart), sign, block, groupStart);
       }
-      changed.accept(first, block, count);
+      sink.accept(offset, block, count);
     }
   }
 
-  private void writeGroup(int position, float[] values, int from) {
+  private void quantizeGroup(int byteOffset, float[] values, int from) {
     // The bits of positive floats have their order, with NaN last, and are faster to compare.
-    int largest = 0;
-    for (int i = from; i < from + GROUP; i++) {
-      largest = Math.max(largest, Float.floatToRawIntBits(values[i]) & Integer.MAX_VALUE);
+    int maxAbsBits = 0;
+    for (int i = from; i < from + GROUP_SIZE; i++) {
+      maxAbsBits = Math.max(maxAbsBits, Float.floatToRawIntBits(values[i]) & Integer.MAX_VALUE);
     }
-    float step = Float.intBitsToFloat(largest) / LEVELS;
-    float perStep = step >= Float.MIN_NORMAL ? 1 / step : 0;
-    ByteBuffer.wrap(bytes).putFloat(position, step);
-    for (int i = 0; i < GROUP / 2; i++) {
-      int low = (int) (values[from + 2 * i] * perStep + (LEVELS + 0.5f));
-      int high = (int) (values[from + 2 * i + 1] * perStep + (LEVELS + 0.5f));
-      bytes[position + Float.BYTES + i] = (byte) (low | (high << 4));
-    }
-  }
-
-  private void addGroup(int position, int sign, float[] values, int from) {
-    float step = sign * stepAt(position);
-    for (int i = 0; i < GROUP / 2; i++) {
-      byte pair = bytes[position + Float.BYTES + i];
-      values[from + 2 * i] += step * low(pair);
-      values[from + 2 * i + 1] += step * high(pair);
+    float scale = Float.intBitsToFloat(maxAbsBits) / MAX_LEVEL;
+    float inverseScale = scale >= Float.MIN_NORMAL ? 1 / scale : 0;
+    ByteBuffer.wrap(bytes).putFloat(byteOffset, scale);
+    for (int i = 0; i < GROUP_SIZE / 2; i++) {
+      int low = (int) (values[from + 2 * i] * inverseScale + (MAX_LEVEL + 0.5f));
+      int high = (int) (values[from + 2 * i + 1] * inverseScale + (MAX_LEVEL + 0.5f));
+      bytes[byteOffset + Float.BYTES + i] = (byte) (low | (high << 4));
     }
   }
 
-  private float stepAt(int position) {
-    return ByteBuffer.wrap(bytes).getFloat(position);
+  private void addDequantizedGroup(int byteOffset, int sign, float[] values, int from) {
+    float scale = sign * scaleAt(byteOffset);
+    for (int i = 0; i < GROUP_SIZE / 2; i++) {
+      byte pair = bytes[byteOffset + Float.BYTES + i];
+      values[from + 2 * i] += scale * lowLevel(pair);
+      values[from + 2 * i + 1] += scale * highLevel(pair);
+    }
   }
 
-  private static int low(byte pair) {
-    return (pair & 0xF) - LEVELS;
+  private float scaleAt(int byteOffset) {
+    return ByteBuffer.wrap(bytes).getFloat(byteOffset);
   }
 
-  private static int high(byte pair) {
-    return ((pair >> 4) & 0xF) - LEVELS;
+  private static int lowLevel(byte pair) {
+    return (pair & 0xF) - MAX_LEVEL;
+  }
+
+  private static int highLevel(byte pair) {
+    return ((pair >> 4) & 0xF) - MAX_LEVEL;
   }
 }

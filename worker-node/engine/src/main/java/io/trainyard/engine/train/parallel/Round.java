@@ -23,15 +23,15 @@ public record Round(
     boolean mergesSteps) {
   public Round {
     shardWeights = List.copyOf(shardWeights);
-    int shares = shardWeights.size();
+    int shardCount = shardWeights.size();
     learningRates = List.copyOf(learningRates);
-    if (epoch < 1 || firstIteration < 0 || learningRates.isEmpty() || shares < 1) {
+    if (epoch < 1 || firstIteration < 0 || learningRates.isEmpty() || shardCount < 1) {
       throw new IllegalArgumentException(
           learningRates.size()
               + " iterations from "
               + firstIteration
               + " in "
-              + shares
+              + shardCount
               + " shares");
     }
   }
@@ -51,8 +51,8 @@ public record Round(
   }
 
   /** The part of the items that a share has, above 0 and up to 1. */
-  public double fraction(int share) {
-    return (double) shardWeights.get(share) / weightBefore(shardCount());
+  public double fraction(int shard) {
+    return (double) shardWeights.get(shard) / weightBefore(shardCount());
   }
 
   public int iterations() {
@@ -64,15 +64,15 @@ public record Round(
    *
    * @param items of a batch, or with merged steps of the round
    */
-  int shardStart(int items, int share) {
+  int shardStart(int items, int shard) {
     // Rounded up, so that the first share, whose moments the optimizer keeps, is never empty.
-    long all = weightBefore(shardCount());
-    return Math.toIntExact((items * weightBefore(share) + all - 1) / all);
+    long totalWeight = weightBefore(shardCount());
+    return Math.toIntExact((items * weightBefore(shard) + totalWeight - 1) / totalWeight);
   }
 
-  private long weightBefore(int share) {
+  private long weightBefore(int shard) {
     long sum = 0;
-    for (int i = 0; i < share; i++) {
+    for (int i = 0; i < shard; i++) {
       sum += shardWeights.get(i);
     }
     return sum;

@@ -12,27 +12,31 @@ public final class RoundLength {
   static final long LARGE_NETWORK_PARAMETERS = 3_000_000;
 
   /** The exchange is to take about a tenth of a round. */
-  private static final double COST_OF_ROUND = 3_300;
+  private static final double TARGET_ROUND_COST = 3_300;
 
-  private static final double COST_OF_OPTIMIZER = 10;
+  private static final double OPTIMIZER_COST = 10;
 
   /** Enough where an iteration of a large network takes long beside its exchange. */
-  private static final int SHORTEST = 10;
+  private static final int MIN_ITERATIONS = 10;
 
   /** The workers' networks drift apart, and the curve and requests wait for the end of a round. */
-  private static final int LONGEST = 100;
+  private static final int MAX_ITERATIONS = 100;
 
   private RoundLength() {}
 
-  public static int of(NetworkLayout layout, int batchSize, int shares) {
-    if (shares == 1) {
+  public static int of(NetworkLayout layout, int batchSize, int shardCount) {
+    if (shardCount == 1) {
       return 1;
     }
     if (layout.parameterCount() <= LARGE_NETWORK_PARAMETERS) {
       return layout.architecture().iterationsPerRound();
     }
-    double uses = layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputSize());
-    double iteration = COST_OF_OPTIMIZER + uses / layout.parameterCount() * batchSize / shares;
-    return (int) Math.max(SHORTEST, Math.min(LONGEST, Math.ceil(COST_OF_ROUND / iteration)));
+    double parameterUses =
+        layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputSize());
+    double iterationCost =
+        OPTIMIZER_COST + parameterUses / layout.parameterCount() * batchSize / shardCount;
+    return (int)
+        Math.max(
+            MIN_ITERATIONS, Math.min(MAX_ITERATIONS, Math.ceil(TARGET_ROUND_COST / iterationCost)));
   }
 }

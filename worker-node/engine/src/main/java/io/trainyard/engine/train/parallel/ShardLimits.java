@@ -22,10 +22,10 @@ public record ShardLimits(
   /** One item takes as long as a whole batch of other networks. */
   private static final ShardLimits FINE_TUNING = new ShardLimits(2, 3, 8, 2, 6);
 
-  public static ShardLimits of(TrainingJob job, int shares) {
-    return job.hyperparameters().fineTunes() && shares > 1
+  public static ShardLimits of(TrainingJob job, int shardCount) {
+    return job.hyperparameters().fineTunes() && shardCount > 1
         ? FINE_TUNING
-        : standard(RoundLength.of(job.layout(), job.hyperparameters().batchSize(), shares));
+        : standard(RoundLength.of(job.layout(), job.hyperparameters().batchSize(), shardCount));
   }
 
   static ShardLimits standard(int roundIterations) {

@@ -26,13 +26,13 @@ public record ShardPlanner(
   public static final int MAX_MERGED_ITERATIONS = 500;
 
   /** Of a round; about as much as the speed of a busy computer varies. */
-  private static final double SPARE_PART = 0.2;
+  private static final double SLACK_FRACTION = 0.2;
 
   /** An owner with less of a batch adds little, but holds up all others when it is late. */
-  private static final double SMALL_SHARE = 0.45;
+  private static final double SMALL_OWNER_FRACTION = 0.45;
 
   /** A smaller gain is within the error of the measurements. */
-  private static final double MIN_GAIN = 1.03;
+  private static final double MIN_SPEEDUP = 1.03;
 
   /**
    * A worker as it was measured.
@@ -45,28 +45,32 @@ public record ShardPlanner(
   /** The workers, the owner first, and the time of an iteration with them. */
   public record Plan(List<WorkerTiming> workers, Sharding sharding, double stepNanos) {
     public boolean uses(String worker) {
-      return workers.stream().anyMatch(pace -> pace.worker().equals(worker));
+      return workers.stream().anyMatch(timing -> timing.worker().equals(worker));
     }
   }
 
   /**
    * Takes the fastest helpers first, and each only if it shortens the round.
    *
-   * @param left the iterations that are to be cut into equal rounds
+   * @param iterationsLeft the iterations that are to be cut into equal rounds
    */
-  public Plan plan(WorkerTiming owner, List<WorkerTiming> helpers, long left, int longest) {
+  public Plan plan(
+      WorkerTiming owner, List<WorkerTiming> helpers, long iterationsLeft, int maxIterations) {
     Plan best = new Plan(List.of(owner), Sharding.ALONE, owner.stepNanos());
-    Comparator<WorkerTiming> fastest =
-        Comparator.comparingDouble(pace -> pace.stepNanos() * longest + pace.delayNanos());
-    for (WorkerTiming helper : helpers.stream().sorted(fastest).toList()) {
+    Comparator<WorkerTiming> fastestFirst =
+        Comparator.comparingDouble(
+            timing -> timing.stepNanos() * maxIterations + timing.delayNanos());
+    for (WorkerTiming helper : helpers.stream().sorted(fastestFirst).toList()) {
       List<WorkerTiming> workers =
           Stream.concat(best.workers().stream(), Stream.of(helper)).toList();
       double rounds =
-          Math.max(Math.rint(left / wantedLength(workers)), Math.ceil((double) left / longest));
-      Plan next = divide(workers, (int) Math.ceil(left / rounds));
-      if (Collections.min(next.sharding().shardWeights()) >= limits.minShardItems()
-          && next.stepNanos() * MIN_GAIN < best.stepNanos()) {
-        best = next;
+          Math.max(
+              Math.rint(iterationsLeft / preferredIterations(workers)),
+              Math.ceil((double) iterationsLeft / maxIterations));
+      Plan candidate = planFor(workers, (int) Math.ceil(iterationsLeft / rounds));
+      if (Collections.min(candidate.sharding().shardWeights()) >= limits.minShardItems()
+          && candidate.stepNanos() * MIN_SPEEDUP < best.stepNanos()) {
+        best = candidate;
       }
     }
     return best;
@@ -76,11 +80,13 @@ public record ShardPlanner(
    * The owner can use spare time for the following batches, but a helper cannot. So if there are
    * any, the owner's share ends early. A small share ends earlier still.
    */
-  public Sharding withOwnerSlack(Plan plan, long left) {
+  public Sharding withOwnerSlack(Plan plan, long iterationsLeft) {
     int iterations = plan.sharding().iterations();
-    double share = (double) plan.sharding().shardWeights().get(0) / batchSize;
-    double spare = (iterations < left ? SPARE_PART : 0) + Math.max(0, SMALL_SHARE - share);
-    if (plan.workers().size() == 1 || spare == 0) {
+    double ownerFraction = (double) plan.sharding().shardWeights().get(0) / batchSize;
+    double slack =
+        (iterations < iterationsLeft ? SLACK_FRACTION : 0)
+            + Math.max(0, SMALL_OWNER_FRACTION - ownerFraction);
+    if (plan.workers().size() == 1 || slack == 0) {
       return plan.sharding();
     }
     List<WorkerTiming> workers = new ArrayList<>(plan.workers());
@@ -90,8 +96,8 @@ public record ShardPlanner(
         new WorkerTiming(
             owner.worker(),
             owner.stepNanos(),
-            owner.delayNanos() + spare * iterations * plan.stepNanos()));
-    return new Sharding(iterations, items(workers, iterations));
+            owner.delayNanos() + slack * iterations * plan.stepNanos()));
+    return new Sharding(iterations, shardSizes(workers, iterations));
   }
 
   /** The time for this part of a batch, in relation to that for a whole one. */
@@ -103,57 +109,62 @@ public record ShardPlanner(
    * A helper loses a tenth of a round to its link, the owner half to other work and 2 % to each
    * helper.
    */
-  private double wantedLength(List<WorkerTiming> workers) {
-    double link =
+  private double preferredIterations(List<WorkerTiming> workers) {
+    double slowestLinkNanos =
         workers.stream().skip(1).mapToDouble(WorkerTiming::delayNanos).max().orElseThrow();
-    double ofOwner = Math.max(2 * workers.get(0).delayNanos(), 50 * helperOverheadNanos);
-    double nanos = Math.max(limits.minRoundSeconds() * 1e9, Math.max(10 * link, ofOwner));
-    return Math.max(limits.roundIterations(), nanos * speed(workers) / work(workers));
+    double minNanosForOwner = Math.max(2 * workers.get(0).delayNanos(), 50 * helperOverheadNanos);
+    double nanos =
+        Math.max(limits.minRoundSeconds() * 1e9, Math.max(10 * slowestLinkNanos, minNanosForOwner));
+    return Math.max(
+        limits.roundIterations(), nanos * throughput(workers) / costPerIteration(workers));
   }
 
-  private Plan divide(List<WorkerTiming> workers, int iterations) {
-    List<Integer> items = items(workers, iterations);
-    double end = 0;
+  private Plan planFor(List<WorkerTiming> workers, int iterations) {
+    List<Integer> sizes = shardSizes(workers, iterations);
+    double finishNanos = 0;
     for (int i = 0; i < workers.size(); i++) {
-      WorkerTiming pace = workers.get(i);
-      end =
+      WorkerTiming timing = workers.get(i);
+      finishNanos =
           Math.max(
-              end,
-              pace.delayNanos()
+              finishNanos,
+              timing.delayNanos()
                   + iterations
-                      * pace.stepNanos()
-                      * relativeCost((double) items.get(i) / batchSize));
+                      * timing.stepNanos()
+                      * relativeCost((double) sizes.get(i) / batchSize));
     }
-    double nanos = end - workers.get(0).delayNanos() + helperOverheadNanos * (workers.size() - 1);
-    return new Plan(workers, new Sharding(iterations, items), nanos / iterations);
+    double nanos =
+        finishNanos - workers.get(0).delayNanos() + helperOverheadNanos * (workers.size() - 1);
+    return new Plan(workers, new Sharding(iterations, sizes), nanos / iterations);
   }
 
   /**
    * The items of a batch with which all end together. However slow the owner is, it keeps a few.
    */
-  private List<Integer> items(List<WorkerTiming> workers, int iterations) {
+  private List<Integer> shardSizes(List<WorkerTiming> workers, int iterations) {
     double lostSteps =
-        workers.stream().mapToDouble(pace -> pace.delayNanos() / pace.stepNanos()).sum();
-    double end = (iterations * work(workers) + lostSteps) / speed(workers);
-    double[] wanted =
+        workers.stream().mapToDouble(timing -> timing.delayNanos() / timing.stepNanos()).sum();
+    double finishNanos = (iterations * costPerIteration(workers) + lostSteps) / throughput(workers);
+    double[] idealSizes =
         workers.stream()
             .skip(1)
-            .mapToDouble(pace -> (end - pace.delayNanos()) / (iterations * pace.stepNanos()))
+            .mapToDouble(
+                timing -> (finishNanos - timing.delayNanos()) / (iterations * timing.stepNanos()))
             .map(cost -> Math.max(0, batchSize * (cost - fixedCost) / (1 - fixedCost)))
             .toArray();
-    double factor = Math.min(1, (batchSize - limits.minShardItems()) / Arrays.stream(wanted).sum());
-    int[] items = Arrays.stream(wanted).mapToInt(count -> (int) (count * factor)).toArray();
+    double scale =
+        Math.min(1, (batchSize - limits.minShardItems()) / Arrays.stream(idealSizes).sum());
+    int[] sizes = Arrays.stream(idealSizes).mapToInt(size -> (int) (size * scale)).toArray();
     return IntStream.concat(
-            IntStream.of(batchSize - IntStream.of(items).sum()), IntStream.of(items))
+            IntStream.of(batchSize - IntStream.of(sizes).sum()), IntStream.of(sizes))
         .boxed()
         .toList();
   }
 
-  private double work(List<WorkerTiming> workers) {
+  private double costPerIteration(List<WorkerTiming> workers) {
     return workers.size() * relativeCost(1.0 / workers.size());
   }
 
-  private static double speed(List<WorkerTiming> workers) {
-    return workers.stream().mapToDouble(pace -> 1 / pace.stepNanos()).sum();
+  private static double throughput(List<WorkerTiming> workers) {
+    return workers.stream().mapToDouble(timing -> 1 / timing.stepNanos()).sum();
   }
 }

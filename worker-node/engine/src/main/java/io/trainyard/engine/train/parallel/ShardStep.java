@@ -21,43 +21,45 @@ record ShardStep(
     double stepsPerBatch) {
 
   /** The steps of a share, in their order. */
-  static List<ShardStep> of(Round round, int share, int batchSize, long epochItems) {
+  static List<ShardStep> of(Round round, int shard, int batchSize, long epochItems) {
     return round.mergesSteps() && round.iterations() > 1
-        ? merged(round, share, batchSize, epochItems)
-        : oneForEachBatch(round, share, batchSize, epochItems);
+        ? merged(round, shard, batchSize, epochItems)
+        : oneForEachBatch(round, shard, batchSize, epochItems);
   }
 
   private static List<ShardStep> oneForEachBatch(
-      Round round, int share, int batchSize, long epochItems) {
+      Round round, int shard, int batchSize, long epochItems) {
     List<ShardStep> steps = new ArrayList<>();
     for (int i = 0; i < round.iterations(); i++) {
       long first = (round.firstIteration() + i) * batchSize;
       int size = (int) Math.min(batchSize, epochItems - first);
-      int start = round.shardStart(size, share);
-      int items = round.shardStart(size, share + 1) - start;
-      double rate = round.learningRates().get(i);
-      steps.add(new ShardStep(i, i + 1, first + start, items, rate, 1 / round.fraction(share)));
+      int start = round.shardStart(size, shard);
+      int items = round.shardStart(size, shard + 1) - start;
+      double learningRate = round.learningRates().get(i);
+      steps.add(
+          new ShardStep(i, i + 1, first + start, items, learningRate, 1 / round.fraction(shard)));
     }
     return steps;
   }
 
   /** Consecutive items in equal steps, each of at most one batch and two iterations. */
-  private static List<ShardStep> merged(Round round, int share, int batchSize, long epochItems) {
+  private static List<ShardStep> merged(Round round, int shard, int batchSize, long epochItems) {
     int iterations = round.iterations();
     long first = round.firstIteration() * batchSize;
-    int ofRound = (int) Math.min((long) iterations * batchSize, epochItems - first);
-    long start = round.shardStart(ofRound, share);
-    long items = round.shardStart(ofRound, share + 1) - start;
-    int count = (int) Math.max((items + batchSize - 1) / batchSize, (iterations + 1) / 2);
-    double parts = (double) batchSize * count / items;
+    int roundItems = (int) Math.min((long) iterations * batchSize, epochItems - first);
+    long start = round.shardStart(roundItems, shard);
+    long items = round.shardStart(roundItems, shard + 1) - start;
+    int stepCount = (int) Math.max((items + batchSize - 1) / batchSize, (iterations + 1) / 2);
+    double stepsPerBatch = (double) batchSize * stepCount / items;
     List<ShardStep> steps = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      int from = iterations * i / count;
-      int to = iterations * (i + 1) / count;
-      long before = items * i / count;
-      int size = (int) (items * (i + 1) / count - before);
-      double rate = round.learningRates().get(from) * iterations / count;
-      steps.add(new ShardStep(from, to, first + start + before, size, rate, parts));
+    for (int i = 0; i < stepCount; i++) {
+      int from = iterations * i / stepCount;
+      int to = iterations * (i + 1) / stepCount;
+      long itemsBefore = items * i / stepCount;
+      int size = (int) (items * (i + 1) / stepCount - itemsBefore);
+      double learningRate = round.learningRates().get(from) * iterations / stepCount;
+      steps.add(
+          new ShardStep(from, to, first + start + itemsBefore, size, learningRate, stepsPerBatch));
     }
     return steps;
   }

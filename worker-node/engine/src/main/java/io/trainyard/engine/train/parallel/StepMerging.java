@@ -13,35 +13,37 @@ import io.trainyard.engine.train.TrainingJob;
  * are those within which the accuracy was measured; see docs/decisions/0043-adaptive-shares.md.
  */
 public final class StepMerging {
-  private static final double HIGHEST_RATE = 0.005;
-  private static final int LARGEST_BATCH = 128;
+  private static final double MAX_LEARNING_RATE = 0.005;
+  private static final int MAX_BATCH_SIZE = 128;
 
   /** Adam moves each weight by about the rate, so the sum of a unit moves more with more inputs. */
-  private static final double HIGHEST_RATE_TIMES_INPUTS = 4;
+  private static final double MAX_RATE_TIMES_INPUTS = 4;
 
   /** Adam's first steps make a spike in the loss, which would look like an explosion if doubled. */
-  private static final int FIRST_ITERATION = 50;
+  private static final int WARMUP_ITERATIONS = 50;
 
   private StepMerging() {}
 
   /**
    * Streamed items do not suit, because a share of consecutive ones would lie in a few chunks.
    *
-   * @param settings as they are after steering
-   * @param learned the iterations so far, over all epochs
+   * @param hyperparameters as they are after steering
+   * @param iterationsDone the iterations so far, over all epochs
    */
-  public static boolean isAllowed(TrainingJob job, Hyperparameters settings, long learned) {
+  public static boolean isAllowed(
+      TrainingJob job, Hyperparameters hyperparameters, long iterationsDone) {
     return !(job.training() instanceof StreamedSplitData)
-        && isAllowed(job.layout(), settings, learned);
+        && isAllowed(job.layout(), hyperparameters, iterationsDone);
   }
 
-  static boolean isAllowed(NetworkLayout layout, Hyperparameters settings, long learned) {
+  static boolean isAllowed(
+      NetworkLayout layout, Hyperparameters hyperparameters, long iterationsDone) {
     return layout.model() == ModelType.MLP
         && layout.classifiesPictures()
-        && learned >= FIRST_ITERATION
-        && settings.learningRate() <= HIGHEST_RATE
-        && settings.learningRate() * layout.itemShape().size() <= HIGHEST_RATE_TIMES_INPUTS
-        && settings.batchSize() <= LARGEST_BATCH
-        && !settings.get(HyperparameterCatalog.OPTIMIZER, ModelType.MLP).equals("sgd");
+        && iterationsDone >= WARMUP_ITERATIONS
+        && hyperparameters.learningRate() <= MAX_LEARNING_RATE
+        && hyperparameters.learningRate() * layout.itemShape().size() <= MAX_RATE_TIMES_INPUTS
+        && hyperparameters.batchSize() <= MAX_BATCH_SIZE
+        && !hyperparameters.get(HyperparameterCatalog.OPTIMIZER, ModelType.MLP).equals("sgd");
   }
 }

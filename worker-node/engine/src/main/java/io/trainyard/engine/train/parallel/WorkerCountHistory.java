@@ -10,30 +10,30 @@ public final class WorkerCountHistory {
   private final List<WorkerCountChange> changes;
 
   /**
-   * @param earlier the changes in earlier attempts
+   * @param earlierChanges the changes in earlier attempts
    */
-  public WorkerCountHistory(HelperWorkers helpers, List<WorkerCountChange> earlier) {
+  public WorkerCountHistory(HelperWorkers helpers, List<WorkerCountChange> earlierChanges) {
     this.helpers = helpers;
-    this.changes = new ArrayList<>(earlier);
+    this.changes = new ArrayList<>(earlierChanges);
   }
 
   /**
    * Decides with how many workers the next round is learned.
    *
-   * @param learned iterations learned so far, over all epochs and attempts
+   * @param iterationsDone iterations learned so far, over all epochs and attempts
    */
-  public int chooseForNextRound(long learned) {
-    int next = helpers.shardCountOfNextRound(learned == 0 ? 0 : current());
-    record(learned, next);
-    return next;
+  public int chooseForNextRound(long iterationsDone) {
+    int workerCount = helpers.shardCountOfNextRound(iterationsDone == 0 ? 0 : current());
+    record(iterationsDone, workerCount);
+    return workerCount;
   }
 
   /** Notes how many workers learn the iterations after the learned ones. */
-  public void record(long learned, int next) {
+  public void record(long iterationsDone, int workerCount) {
     // A round that was stopped has learned nothing with its number.
-    changes.removeIf(change -> change.iteration() > learned);
-    if (next != current()) {
-      changes.add(new WorkerCountChange(learned + 1, next));
+    changes.removeIf(change -> change.iteration() > iterationsDone);
+    if (workerCount != current()) {
+      changes.add(new WorkerCountChange(iterationsDone + 1, workerCount));
     }
   }
 

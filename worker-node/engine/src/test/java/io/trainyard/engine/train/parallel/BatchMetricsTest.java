@@ -11,13 +11,13 @@ class BatchMetricsTest {
   private static final Round ROUND = new Round(1, 0, List.of(8, 120), List.of(0.001), false);
 
   @Test
-  void theAccuracyIsThatOfAllSharesByTheirItems() {
+  void theAccuracyIsThatOfAllShardsByTheirItems() {
     assertThat(BatchMetrics.ofShards(ROUND, 0, 128, List.of(share(2, 0.5), share(0, 1))))
         .isEqualTo(new BatchMetrics(128, 0.125, ScoreMetric.ACCURACY.of(124 / 128.0)));
   }
 
   @Test
-  void aShareWithoutAScoreCountsOnlyForTheLoss() {
+  void aShardWithoutAScoreCountsOnlyForTheLoss() {
     ShardMetrics unscored = ShardMetrics.ofLosses(new double[] {0});
 
     assertThat(BatchMetrics.ofShards(ROUND, 0, 128, List.of(share(2, 0.5), unscored)))

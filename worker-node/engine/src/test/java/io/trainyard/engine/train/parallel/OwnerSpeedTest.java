@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OwnerSpeedTest {
   @ParameterizedTest
   @CsvSource({"64, 500, 0", "64, 700, 0.4", "64, 1000, 0.9", "112, 950, 0.05"})
-  void onlySmallSharesTellTheFixedPartOfAStep(int ownItems, long step, double fixedPart) {
+  void onlySmallShardsRevealTheFixedCostOfAStep(int ownItems, long step, double fixedPart) {
     OwnerSpeed speed = new OwnerSpeed(128, ShardLimits.standard(20));
     Round round =
         new Round(1, 0, List.of(ownItems, 128 - ownItems), Collections.nCopies(20, 0.001), false);

@@ -23,11 +23,11 @@ class QuantizedDeltaTest {
 
     for (int message = 0; message < 3; message++) {
       double before = replica.distanceTo(target);
-      QuantizedDelta change = QuantizedDelta.between(replica, target);
-      change.addTo(replica);
+      QuantizedDelta delta = QuantizedDelta.between(replica, target);
+      delta.addTo(replica);
 
-      assertThat(change.bytes()).hasSizeLessThan(length / 7 * 4 + 40);
-      assertThat(change.norm()).isCloseTo(before, within(0.1 * before));
+      assertThat(delta.bytes()).hasSizeLessThan(length / 7 * 4 + 40);
+      assertThat(delta.norm()).isCloseTo(before, within(0.1 * before));
       assertThat(replica.distanceTo(target)).isLessThanOrEqualTo(0.15 * before);
     }
   }

@@ -20,10 +20,10 @@ class RoundLengthTest {
     "CNN, 200, 128, 2, 10"
   })
   void theRoundsOfALargeNetworkAreLongerTheLessAnIterationDoes(
-      ModelType model, int side, int batch, int shares, int iterations) {
+      ModelType model, int side, int batch, int shards, int iterations) {
     NetworkLayout layout =
         NetworkLayout.of(model, ItemShape.of(side, side), 10, Hyperparameters.defaultsOf(model));
 
-    assertThat(RoundLength.of(layout, batch, shares)).isEqualTo(iterations);
+    assertThat(RoundLength.of(layout, batch, shards)).isEqualTo(iterations);
   }
 }

@@ -11,19 +11,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RoundTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 5})
-  void sharesHaveEachItemOnce(int shares) {
-    Round round = new Round(1, 0, shares, List.of(0.001));
+  void shardsHaveEachItemOnce(int shards) {
+    Round round = new Round(1, 0, shards, List.of(0.001));
     for (int size = 1; size <= 9; size++) {
       int items = size;
       int[] starts =
-          IntStream.rangeClosed(0, shares).map(share -> round.shardStart(items, share)).toArray();
+          IntStream.rangeClosed(0, shards).map(shard -> round.shardStart(items, shard)).toArray();
 
       assertThat(starts).isSorted().startsWith(0).endsWith(items);
     }
   }
 
   @Test
-  void sharesFollowTheirWeightsAlsoInASmallLastBatch() {
+  void shardsFollowTheirWeightsAlsoInASmallLastBatch() {
     Round round = new Round(1, 0, List.of(96, 32), List.of(0.001), false);
 
     assertThat(round.fraction(1)).isEqualTo(0.25);

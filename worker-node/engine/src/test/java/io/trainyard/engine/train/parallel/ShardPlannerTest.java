@@ -23,7 +23,7 @@ class ShardPlannerTest {
     "10, 1000, 32, 200",
     "0.1, 0, 120, 200"
   })
-  void sharesAndLengthFollowSpeedAndLink(
+  void shardsAndLengthFollowSpeedAndLink(
       double stepMillis, double linkMillis, int items, int iterations) {
     Plan plan = plan(0, OWNER, new WorkerTiming("laptop", stepMillis * 1e6, linkMillis * 1e6));
 

@@ -36,7 +36,7 @@ class ShardStepTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void theSharesOfAnyRoundHaveEachItemOnce(boolean merges) {
+  void theShardsOfAnyRoundHaveEachItemOnce(boolean merges) {
     Random random = new Random(1);
     for (int trial = 0; trial < 300; trial++) {
       List<Integer> weights = random.ints(random.nextInt(2, 5), 1, 9).boxed().toList();
@@ -45,8 +45,8 @@ class ShardStepTest {
       long end = (round.firstIteration() + rates.size()) * BATCH - random.nextInt(BATCH);
 
       List<Long> items = new ArrayList<>();
-      for (int share = 0; share < round.shardCount(); share++) {
-        List<ShardStep> steps = ShardStep.of(round, share, BATCH, end);
+      for (int shard = 0; shard < round.shardCount(); shard++) {
+        List<ShardStep> steps = ShardStep.of(round, shard, BATCH, end);
         assertStandForEachIteration(steps, rates.size());
         steps.forEach(
             step ->

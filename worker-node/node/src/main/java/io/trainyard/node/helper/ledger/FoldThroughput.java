@@ -13,13 +13,13 @@ import java.util.function.LongSupplier;
 /** Sums up what each worker has contributed to the latest jobs of folds. Not thread-safe. */
 public final class FoldThroughput {
   /** As many as there can be folds, so that each worker has done one of them. */
-  private static final int JOBS = 20;
+  private static final int WINDOW_JOBS = 20;
 
-  private static final double NANOS = 1e9;
+  private static final double NANOS_PER_SECOND = 1e9;
 
   private final LongSupplier nanoTime;
   private final Deque<Job> latest = new ArrayDeque<>();
-  private long lastResult;
+  private long lastResultAt;
   private long exchangeNanos;
 
   /** The durations are those since the result before. */
@@ -27,7 +27,7 @@ public final class FoldThroughput {
 
   public FoldThroughput(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
-    this.lastResult = nanoTime.getAsLong();
+    this.lastResultAt = nanoTime.getAsLong();
   }
 
   /** The owner has exchanged networks from that time until now. */
@@ -39,21 +39,24 @@ public final class FoldThroughput {
   public RunWorkers add(List<FoldResult.Report> reports) {
     long now = nanoTime.getAsLong();
     for (FoldResult.Report report : reports) {
-      latest.add(new Job(report.worker(), report.items(), now - lastResult, exchangeNanos));
-      lastResult = now;
+      latest.add(new Job(report.worker(), report.items(), now - lastResultAt, exchangeNanos));
+      lastResultAt = now;
       exchangeNanos = 0;
     }
-    while (latest.size() > JOBS || (latest.size() > 1 && latest.element().nanos() == 0)) {
+    while (latest.size() > WINDOW_JOBS || (latest.size() > 1 && latest.element().nanos() == 0)) {
       latest.remove();
     }
     double nanos = Math.max(1, latest.stream().mapToLong(Job::nanos).sum());
-    Map<String, Double> speeds = new TreeMap<>();
-    latest.forEach(job -> speeds.merge(job.worker(), job.items() * NANOS / nanos, Double::sum));
+    Map<String, Double> itemsPerSecond = new TreeMap<>();
+    latest.forEach(
+        job ->
+            itemsPerSecond.merge(
+                job.worker(), job.items() * NANOS_PER_SECOND / nanos, Double::sum));
     return new RunWorkers(
-        speeds.size(),
+        itemsPerSecond.size(),
         latest.stream().mapToLong(Job::exchangeNanos).sum() / nanos,
-        speeds.entrySet().stream()
-            .map(each -> new WorkerSpeed(each.getKey(), each.getValue()))
+        itemsPerSecond.entrySet().stream()
+            .map(entry -> new WorkerSpeed(entry.getKey(), entry.getValue()))
             .toList());
   }
 }

@@ -9,12 +9,12 @@ import java.util.Map;
  */
 public final class JobTally {
   private final WorkLedger ledger;
-  private final Map<Done, Integer> counts = new HashMap<>();
-  private final Map<String, Double> ownNanos = new HashMap<>();
+  private final Map<KindAndWorker, Integer> counts = new HashMap<>();
+  private final Map<String, Double> ownerNanosByKind = new HashMap<>();
 
-  private long ahead;
+  private long nanosAhead;
 
-  private record Done(String kind, String worker) {}
+  private record KindAndWorker(String kind, String worker) {}
 
   public JobTally(WorkLedger ledger) {
     this.ledger = ledger;
@@ -22,39 +22,40 @@ public final class JobTally {
 
   public void count(String kind, String worker) {
     ledger.register(worker);
-    counts.merge(new Done(kind, worker), 1, Integer::sum);
+    counts.merge(new KindAndWorker(kind, worker), 1, Integer::sum);
   }
 
   public void addOwnerTime(String kind, double nanos) {
-    ownNanos.merge(kind, nanos, Double::sum);
+    ownerNanosByKind.merge(kind, nanos, Double::sum);
   }
 
   /** Helpers have worked for so long while the owner did something else. */
   public void addTimeAhead(long nanos) {
-    ahead += nanos;
+    nanosAhead += nanos;
   }
 
   /** Enters the jobs in the ledger, with the time that all of them have taken. */
-  public void writeToLedger(long elapsed) {
+  public void writeToLedger(long elapsedNanos) {
     Map<String, Double> work = new HashMap<>();
     counts.forEach(
-        (done, count) ->
-            work.merge(done.worker(), count * nanosOf(done.kind(), elapsed), Double::sum));
-    double all = work.values().stream().mapToDouble(Double::doubleValue).sum();
-    double helped = Math.max(1, all - work.getOrDefault(ledger.owner(), 0.0));
+        (key, count) ->
+            work.merge(key.worker(), count * nanosOf(key.kind(), elapsedNanos), Double::sum));
+    double totalWork = work.values().stream().mapToDouble(Double::doubleValue).sum();
+    double helperWork = Math.max(1, totalWork - work.getOrDefault(ledger.owner(), 0.0));
     work.forEach(
         (worker, nanos) -> {
           ledger.addWork(worker, nanos);
-          ledger.addSaving(worker, (all - elapsed) * nanos / helped);
+          ledger.addSaving(worker, (totalWork - elapsedNanos) * nanos / helperWork);
         });
     counts.clear();
   }
 
   /** A kind that only helpers have done gets an even part of the whole time. */
-  private double nanosOf(String kind, long elapsed) {
-    Integer own = counts.get(new Done(kind, ledger.owner()));
-    return own == null
-        ? (double) (ahead + elapsed) / counts.values().stream().mapToInt(Integer::intValue).sum()
-        : ownNanos.getOrDefault(kind, 0.0) / own;
+  private double nanosOf(String kind, long elapsedNanos) {
+    Integer ownerCount = counts.get(new KindAndWorker(kind, ledger.owner()));
+    return ownerCount == null
+        ? (double) (nanosAhead + elapsedNanos)
+            / counts.values().stream().mapToInt(Integer::intValue).sum()
+        : ownerNanosByKind.getOrDefault(kind, 0.0) / ownerCount;
   }
 }

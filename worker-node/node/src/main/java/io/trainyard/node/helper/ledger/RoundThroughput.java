@@ -13,10 +13,10 @@ import java.util.TreeMap;
  * thread-safe.
  */
 public final class RoundThroughput {
-  private static final Duration INTERVAL = Duration.ofSeconds(1);
-  private static final double NANOS = 1e9;
+  private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
+  private static final double NANOS_PER_SECOND = 1e9;
 
-  private final Map<String, Double> items = new TreeMap<>();
+  private final Map<String, Double> itemsByWorker = new TreeMap<>();
   private long nanos;
   private long exchangeNanos;
   private boolean reported;
@@ -24,35 +24,40 @@ public final class RoundThroughput {
   /**
    * Adds a round.
    *
-   * @param workers who learned each share
+   * @param workerByShard who learned each share
    * @return the figures since the last ones, if they are due
    */
-  public Optional<RunWorkers> add(RoundTimes times, Map<Integer, String> workers, int batchSize) {
-    double all = (double) batchSize * times.round().iterations();
-    workers.forEach(
-        (share, worker) -> items.merge(worker, all * times.round().fraction(share), Double::sum));
+  public Optional<RunWorkers> add(
+      RoundTimes times, Map<Integer, String> workerByShard, int batchSize) {
+    double roundItems = (double) batchSize * times.round().iterations();
+    workerByShard.forEach(
+        (shard, worker) ->
+            itemsByWorker.merge(worker, roundItems * times.round().fraction(shard), Double::sum));
     nanos += times.nanos();
     exchangeNanos += times.exchangeNanos();
-    if (reported && nanos < INTERVAL.toNanos()) {
+    if (reported && nanos < REPORT_INTERVAL.toNanos()) {
       return Optional.empty();
     }
     reported = true;
-    RunWorkers figures =
+    RunWorkers report =
         new RunWorkers(
             times.round().shardCount(),
             (double) exchangeNanos / nanos,
-            items.entrySet().stream()
-                .map(entry -> new WorkerSpeed(entry.getKey(), entry.getValue() * NANOS / nanos))
+            itemsByWorker.entrySet().stream()
+                .map(
+                    entry ->
+                        new WorkerSpeed(
+                            entry.getKey(), entry.getValue() * NANOS_PER_SECOND / nanos))
                 .toList());
-    items.clear();
+    itemsByWorker.clear();
     nanos = 0;
     exchangeNanos = 0;
-    return Optional.of(figures);
+    return Optional.of(report);
   }
 
   /** Adds a batch that the owner has learned while it waited. */
-  public void addExtraBatch(String owner, int batchSize, long duration) {
-    items.merge(owner, (double) batchSize, Double::sum);
-    nanos += duration;
+  public void addExtraBatch(String owner, int batchSize, long batchNanos) {
+    itemsByWorker.merge(owner, (double) batchSize, Double::sum);
+    nanos += batchNanos;
   }
 }

@@ -24,10 +24,10 @@ public final class WorkLedger {
 
   private static final class Entry {
     final String computer;
-    double work;
+    double workNanos;
     @Nullable Double savedSeconds;
     @Nullable Double linkMegabits;
-    @Nullable HelperReleaseReason released;
+    @Nullable HelperReleaseReason releaseReason;
 
     Entry(String computer) {
       this.computer = computer;
@@ -56,9 +56,9 @@ public final class WorkLedger {
 
   public void addWork(String worker, double nanos) {
     Entry entry = entry(worker);
-    entry.work += nanos;
-    if (entry.released != null) {
-      entry.released = null;
+    entry.workNanos += nanos;
+    if (entry.releaseReason != null) {
+      entry.releaseReason = null;
       log.accept(entry.computer + " helps again");
     }
   }
@@ -75,10 +75,10 @@ public final class WorkLedger {
     entry(worker).linkMegabits = megabits;
   }
 
-  public void recordRelease(String worker, HelperReleaseReason why) {
+  public void recordRelease(String worker, HelperReleaseReason reason) {
     Entry entry = entry(worker);
-    if (why != entry.released) {
-      entry.released = why;
+    if (reason != entry.releaseReason) {
+      entry.releaseReason = reason;
       log.accept(entry.computer + " " + ComputerWorkText.PLAIN.of(view(entry)));
     }
   }
@@ -92,16 +92,16 @@ public final class WorkLedger {
 
   /** The work of all computers. */
   public double seconds() {
-    return byComputer.values().stream().mapToDouble(entry -> entry.work).sum() / 1e9;
+    return byComputer.values().stream().mapToDouble(entry -> entry.workNanos).sum() / 1e9;
   }
 
   private ComputerWork view(Entry entry) {
-    double share = entry.work == 0 ? 0 : entry.work / 1e9 / seconds();
-    HelperReleaseReason why = entry.released;
-    String failure = why != null && why.isFailure() ? why.name() : null;
-    String released = why == null ? null : failure == null ? why.name() : "UNRELIABLE";
+    double fraction = entry.workNanos == 0 ? 0 : entry.workNanos / 1e9 / seconds();
+    HelperReleaseReason reason = entry.releaseReason;
+    String failure = reason != null && reason.isFailure() ? reason.name() : null;
+    String releaseReason = reason == null ? null : failure == null ? reason.name() : "UNRELIABLE";
     return new ComputerWork(
-        entry.computer, share, entry.savedSeconds, entry.linkMegabits, released, failure);
+        entry.computer, fraction, entry.savedSeconds, entry.linkMegabits, releaseReason, failure);
   }
 
   private Entry entry(String worker) {

@@ -30,7 +30,7 @@ record AttemptTrainer(
     TrainingControl control) {
   private static final Trainer TRAINER = new Trainer(System::nanoTime);
 
-  TrainingOutcome train(TrainingJob job, TrainingListener listener, HelperPredictions answers)
+  TrainingOutcome train(TrainingJob job, TrainingListener listener, HelperPredictions predictions)
       throws IOException {
     if (job.hyperparameters().folds() > 1) {
       return trainFolds(job, listener);
@@ -60,7 +60,7 @@ record AttemptTrainer(
             keys,
             job,
             limit.max(),
-            answers,
+            predictions,
             ledger,
             reporter::workersAdapted,
             System::nanoTime)) {
@@ -76,42 +76,43 @@ record AttemptTrainer(
 
   private TrainingOutcome trainFolds(TrainingJob job, TrainingListener listener)
       throws IOException {
-    FoldTrainer learner = new FoldTrainer(job, resources.workerId(), System::nanoTime);
+    FoldTrainer trainer = new FoldTrainer(job, resources.workerId(), System::nanoTime);
     reporter.info(
         "trains " + job.hyperparameters().folds() + " folds; the figures are their means");
-    Integer wanted = wantedWorkers();
+    Integer requested = requestedWorkers();
     JobBoard board = new RunDatasets(resources).board(attemptSpec.runId(), attemptSpec.attempt());
     try (FoldWorkers workers =
-        !resources.exchange().reachesOthers() || (wanted == null ? learner.isShort() : wanted == 1)
-            ? FoldWorkers.local(learner)
+        !resources.exchange().reachesOthers()
+                || (requested == null ? trainer.isShort() : requested == 1)
+            ? FoldWorkers.local(trainer)
             : new OwnerFoldJobs(
-                board.ofFolds(), learner, ledger, reporter::workersMeasured, System::nanoTime)) {
+                board.ofFolds(), trainer, ledger, reporter::workersMeasured, System::nanoTime)) {
       return TRAINER.trainFolds(
-          job, listener, control::isStopRequested, control::pendingSteering, learner, workers);
+          job, listener, control::isStopRequested, control::pendingSteering, trainer, workers);
     }
   }
 
   private WorkerLimit limit(TrainingJob job) {
-    Integer wanted = wantedWorkers();
-    WorkerLimit limit = WorkerLimit.of(wanted, job);
-    if (wanted != null && limit.max() < wanted) {
+    Integer requested = requestedWorkers();
+    WorkerLimit limit = WorkerLimit.of(requested, job);
+    if (requested != null && limit.max() < requested) {
       reporter.warn(
           "learns on "
               + limit.max()
               + " of "
-              + wanted
+              + requested
               + " workers: each needs an item of a batch, and room in Redis for its network");
     }
     return limit;
   }
 
   /** The number stays without helpers, too: it decides how a batch is shared, and so the bits. */
-  private @Nullable Integer wantedWorkers() {
-    Integer wanted = attemptSpec.spec().workers();
-    if (wanted != null && wanted > 1 && !resources.exchange().reachesOthers()) {
+  private @Nullable Integer requestedWorkers() {
+    Integer requested = attemptSpec.spec().workers();
+    if (requested != null && requested > 1 && !resources.exchange().reachesOthers()) {
       reporter.info(
           "one worker trains on all cores of this computer; several workers need the cluster");
     }
-    return wanted;
+    return requested;
   }
 }

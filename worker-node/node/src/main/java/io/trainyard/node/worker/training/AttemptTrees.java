@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * thread.
  */
 final class AttemptTrees implements JobOwner.Listener, AutoCloseable {
-  private static final long BETWEEN_OFFERS = Duration.ofSeconds(1).toNanos();
+  private static final long OFFER_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
   private final TrainingJob job;
   private final TreeJobs jobs;
   private final boolean shared;
@@ -33,7 +33,7 @@ final class AttemptTrees implements JobOwner.Listener, AutoCloseable {
   private Map<TreeTrainer.Job, TreeEnsemble> grown = Map.of();
   private double seconds;
   private boolean stopped;
-  private long offered = System.nanoTime() - BETWEEN_OFFERS;
+  private long offeredAt = System.nanoTime() - OFFER_INTERVAL_NANOS;
 
   AttemptTrees(
       TrainingJob job,
@@ -52,9 +52,9 @@ final class AttemptTrees implements JobOwner.Listener, AutoCloseable {
 
   /** Lets helpers grow trees while this worker trains. To be called every few seconds. */
   void offer() {
-    if (shared && System.nanoTime() - offered >= BETWEEN_OFFERS) {
+    if (shared && System.nanoTime() - offeredAt >= OFFER_INTERVAL_NANOS) {
       jobs.offer(this, ledger);
-      offered = System.nanoTime();
+      offeredAt = System.nanoTime();
     }
   }
 

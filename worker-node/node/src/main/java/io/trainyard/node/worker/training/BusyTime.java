@@ -39,7 +39,10 @@ final class BusyTime {
     if (thread == null || info == null) {
       return 0;
     }
-    long slept = Duration.ofMillis(info.getWaitedTime() + info.getBlockedTime()).toNanos();
-    return nanoTime.getAsLong() - thread.since() - slept + ComputeThreads.shared().awaitedNanos();
+    long idleNanos = Duration.ofMillis(info.getWaitedTime() + info.getBlockedTime()).toNanos();
+    return nanoTime.getAsLong()
+        - thread.since()
+        - idleNanos
+        + ComputeThreads.shared().awaitedNanos();
   }
 }

@@ -35,10 +35,10 @@ final class CheckpointSaver {
   private static final Logger LOG = LoggerFactory.getLogger(CheckpointSaver.class);
 
   /** Delays the first checkpoint of folds, which is large, until there is something to lose. */
-  private static final Duration COST_WITH_FOLDS = Duration.ofMillis(500);
+  private static final Duration ASSUMED_COST_WITH_FOLDS = Duration.ofMillis(500);
 
   /** The same over Wi-Fi, where a checkpoint of a short run would hold up its model. */
-  private static final Duration COST_WHEN_JOINED = Duration.ofMillis(1500);
+  private static final Duration ASSUMED_COST_WHEN_JOINED = Duration.ofMillis(1500);
 
   private final AttemptSpec attemptSpec;
   private final ModelProvenance provenance;
@@ -70,9 +70,9 @@ final class CheckpointSaver {
     this.failures = meters.counter(MetricNames.CHECKPOINTS_FAILED);
     this.onSaved = onSaved;
     if (resources.computers().isJoinedComputer()) {
-      schedule.assumeCost(COST_WHEN_JOINED);
+      schedule.assumeCost(ASSUMED_COST_WHEN_JOINED);
     } else if (provenance.hyperparameters().folds() > 1) {
-      schedule.assumeCost(COST_WITH_FOLDS);
+      schedule.assumeCost(ASSUMED_COST_WITH_FOLDS);
     }
   }
 
@@ -169,10 +169,10 @@ final class CheckpointSaver {
     newestIteration = copy.progress().iteration();
     meters.timer(MetricNames.CHECKPOINT_SAVED).record(Duration.ofNanos(System.nanoTime() - start));
     meters.summary(MetricNames.CHECKPOINT_BYTES).record((double) blob.rawBytes());
-    onSaved.accept(of(copy.progress(), blob.id(), blob.rawBytes(), epochEnded));
+    onSaved.accept(journalEntry(copy.progress(), blob.id(), blob.rawBytes(), epochEnded));
   }
 
-  private static Checkpoint of(
+  private static Checkpoint journalEntry(
       TrainingProgress progress, String blobId, long bytes, boolean epochEnded) {
     Score score =
         epochEnded ? progress.validation().map(EvaluationResult::score).orElse(null) : null;

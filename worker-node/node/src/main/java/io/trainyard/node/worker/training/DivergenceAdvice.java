@@ -13,29 +13,30 @@ final class DivergenceAdvice {
   private DivergenceAdvice() {}
 
   /**
-   * @param stored the iteration of the network that the run's newest checkpoint has, if it is the
-   *     best one
+   * @param storedIteration the iteration of the network that the run's newest checkpoint has, if it
+   *     is the best one
    */
   static RunError of(
-      AttemptSpec attempt, TrainingOutcome.Diverged diverged, Optional<Long> stored) {
-    double submitted = attempt.spec().hyperparameters().learningRate();
-    String safer = text(SaferLearningRate.of(submitted, diverged.learningRate()));
+      AttemptSpec attempt, TrainingOutcome.Diverged diverged, Optional<Long> storedIteration) {
+    double submittedRate = attempt.spec().hyperparameters().learningRate();
+    String saferRate = text(SaferLearningRate.of(submittedRate, diverged.learningRate()));
     String cause =
         "the learning rate of " + text(diverged.learningRate()) + " is probably too high. ";
     String remedy =
-        stored.isPresent()
+        storedIteration.isPresent()
             ? "The best network so far, of iteration "
-                + stored.get()
+                + storedIteration.get()
                 + ", is kept as the last checkpoint. Go on from it with a rate of "
-                + safer
+                + saferRate
                 + ": trainyard continue "
                 + attempt.runId()
                 + " --epochs 1"
             : "Start again with a lower one: trainyard clone "
                 + attempt.runId()
                 + " --set learning-rate="
-                + safer;
-    return FailureReason.diverged(diverged.loss(), diverged.iteration(), stored, cause + remedy);
+                + saferRate;
+    return FailureReason.diverged(
+        diverged.loss(), diverged.iteration(), storedIteration, cause + remedy);
   }
 
   private static String text(double rate) {

@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 
 /** Counts what the workers have encoded for one attempt. Not thread-safe. */
 final class EncodingTally {
-  private static final double NANOS = 1e9;
+  private static final double NANOS_PER_SECOND = 1e9;
 
   private final long total;
   private final long missing;
   private final LongSupplier nanoTime;
-  private final long began;
+  private final long startedAt;
   private final Map<String, Long> byWorker = new TreeMap<>();
   private long encoded;
   private long measuredSince;
@@ -23,8 +23,8 @@ final class EncodingTally {
     this.total = total;
     this.missing = missing;
     this.nanoTime = nanoTime;
-    this.began = nanoTime.getAsLong();
-    this.measuredSince = began;
+    this.startedAt = nanoTime.getAsLong();
+    this.measuredSince = startedAt;
   }
 
   /** The time until now went into loading the encoder, and says nothing about the speed. */
@@ -39,7 +39,7 @@ final class EncodingTally {
 
   EncodingProgress progress() {
     long left = missing - encoded;
-    double seconds = (nanoTime.getAsLong() - measuredSince) / NANOS;
+    double seconds = (nanoTime.getAsLong() - measuredSince) / NANOS_PER_SECOND;
     return new EncodingProgress(
         total - left,
         total,
@@ -65,9 +65,9 @@ final class EncodingTally {
         Locale.ROOT,
         "encoded %d items in %.1f s: %s",
         encoded,
-        (nanoTime.getAsLong() - began) / NANOS,
+        (nanoTime.getAsLong() - startedAt) / NANOS_PER_SECOND,
         byWorker.entrySet().stream()
-            .map(share -> share.getValue() + " on " + share.getKey())
+            .map(entry -> entry.getValue() + " on " + entry.getKey())
             .collect(Collectors.joining(", ")));
   }
 }

@@ -38,11 +38,11 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
   private final TrainingResources resources;
   private final String device;
   private final Predicate<String> neighbourWorksFor;
-  private final UtilizationMeter work;
-  private final BusyTime busy = new BusyTime(System::nanoTime);
-  private final ExecutorService thread = Executors.newSingleThreadExecutor(this::newThread);
-  private final CurrentHelperSession help =
-      new CurrentHelperSession(this::helperSession, thread, System::nanoTime);
+  private final UtilizationMeter utilization;
+  private final BusyTime busyTime = new BusyTime(System::nanoTime);
+  private final ExecutorService trainingThread = Executors.newSingleThreadExecutor(this::newThread);
+  private final CurrentHelperSession currentHelp =
+      new CurrentHelperSession(this::helperSession, trainingThread, System::nanoTime);
 
   /**
    * What all trainings of this worker share.
@@ -72,17 +72,17 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
     this.resources = resources;
     this.device = device(engine);
     LinkMeter link = resources.exchange().link().orElseGet(() -> new LinkMeter(System::nanoTime));
-    this.work = new UtilizationMeter(busy::nanos, link, System::nanoTime);
+    this.utilization = new UtilizationMeter(busyTime::nanos, link, System::nanoTime);
     engine.warnings().forEach(LOG::warn);
   }
 
   private Thread newThread(Runnable task) {
-    return busy.watch(NamedThreads.daemon(TrainingThreads.RUN, task));
+    return busyTime.watch(NamedThreads.daemon(TrainingThreads.RUN, task));
   }
 
   @Override
   public Computer.Work work() {
-    return work.measure();
+    return utilization.measure();
   }
 
   @Override
@@ -93,7 +93,7 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
   @Override
   public void help(UnaryOperator<Optional<RunToHelp>> choice) {
     if (resources.exchange().reachesOthers()) {
-      help.choose(choice);
+      currentHelp.choose(choice);
     }
   }
 
@@ -104,7 +104,7 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
 
   @Override
   public Optional<String> helpedRun() {
-    return help.helpedRun();
+    return currentHelp.helpedRun();
   }
 
   private HelperSession helperSession(RunToHelp run) {
@@ -120,19 +120,19 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
 
   @Override
   public TrainingSession start(AttemptSpec attemptSpec, TrainingSessionListener listener) {
-    help.stop();
+    currentHelp.stop();
     EngineTrainingSession session = new EngineTrainingSession(attemptSpec, listener, resources);
-    thread.execute(session);
+    trainingThread.execute(session);
     return session;
   }
 
   /** A training that still runs ends with the process. A helper tells the owner that it leaves. */
   @Override
   public void close() {
-    boolean helping = help.isActive();
-    help.stop();
-    thread.shutdown();
-    if (helping && !ExecutorShutdown.await(thread, Duration.ofSeconds(1))) {
+    boolean helping = currentHelp.isActive();
+    currentHelp.stop();
+    trainingThread.shutdown();
+    if (helping && !ExecutorShutdown.await(trainingThread, Duration.ofSeconds(1))) {
       LOG.info("the helper did not leave in time; the run's own worker will notice");
     }
     resources.background().shutdown();

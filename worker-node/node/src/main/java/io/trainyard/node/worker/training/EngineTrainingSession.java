@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 final class EngineTrainingSession implements TrainingSession, Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(EngineTrainingSession.class);
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
-  private static final double NANOS = 1e9;
+  private static final double NANOS_PER_SECOND = 1e9;
 
   private final AttemptSpec attemptSpec;
   private final TrainingSessionListener listener;
@@ -163,16 +163,17 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     long start = System.nanoTime();
     LoadedDataset dataset =
         new AttemptDataLoader(attemptSpec, resources, ledger, reporter, control).load(submitted);
-    TrainingJob plain = new RunDatasets(resources).job(submitted, dataset, control::retryUntilStop);
+    TrainingJob baseJob =
+        new RunDatasets(resources).job(submitted, dataset, control::retryUntilStop);
     if (submitted.hyperparameters().fineTunes()) {
-      return fineTune(prepared, plain, start);
+      return fineTune(prepared, baseJob, start);
     }
-    TrainingJob job = prepared.startingState().applyTo(plain, attemptSpec.steering());
+    TrainingJob job = prepared.startingState().applyTo(baseJob, attemptSpec.steering());
     return train(
-        prepared, job, labels(prepared, plain), start, new ModelMaker.Plain(submitted, job));
+        prepared, job, labels(prepared, baseJob), start, new ModelMaker.Plain(submitted, job));
   }
 
-  private SessionOutcome fineTune(Prepared prepared, TrainingJob frozen, long loadStart)
+  private SessionOutcome fineTune(Prepared prepared, TrainingJob frozenJob, long loadStart)
       throws IOException {
     try (FineTuningData data =
             FineTuningData.open(
@@ -186,23 +187,23 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
             new FineTuning(
                 prepared.provenance(),
                 prepared.manifest(),
-                frozen,
+                frozenJob,
                 attemptSpec.continuedEpoch() != null,
                 data,
                 reporter,
                 control)) {
       tuning.noteCutTexts(resources.weights());
       TrainingJob job =
-          tuning.job(plain -> prepared.startingState().applyTo(plain, attemptSpec.steering()));
-      return train(prepared, job, labels(prepared, frozen), loadStart, tuning);
+          tuning.job(baseJob -> prepared.startingState().applyTo(baseJob, attemptSpec.steering()));
+      return train(prepared, job, labels(prepared, frozenJob), loadStart, tuning);
     }
   }
 
-  private DatasetLabels labels(Prepared prepared, TrainingJob plain) {
-    boolean number = NumberLabel.of(prepared.manifest().preparation()) != null;
+  private DatasetLabels labels(Prepared prepared, TrainingJob baseJob) {
+    boolean isRegression = NumberLabel.of(prepared.manifest().preparation()) != null;
     return new DatasetLabels(
-        plain,
-        number
+        baseJob,
+        isRegression
             ? control.retryUntilStop(
                 () -> resources.data().rowsWithoutNumber(attemptSpec.datasetId()))
             : 0);
@@ -255,9 +256,13 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   }
 
   private SessionOutcome train(
-      Prepared prepared, TrainingJob job, DatasetLabels labels, long loadStart, ModelMaker maker)
+      Prepared prepared,
+      TrainingJob job,
+      DatasetLabels labels,
+      long loadStart,
+      ModelMaker modelMaker)
       throws IOException {
-    double loadSeconds = (System.nanoTime() - loadStart) / NANOS;
+    double loadSeconds = (System.nanoTime() - loadStart) / NANOS_PER_SECOND;
     DataChanges changes =
         new OriginalLabels(resources.data().versions(prepared.manifest(), control::retryUntilStop))
             .changes(attemptSpec.earlier(), control::countStep);
@@ -271,12 +276,12 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     JobBoard board = new RunDatasets(resources).board(attemptSpec.runId(), attemptSpec.attempt());
     boolean mayGetHelp =
         resources.exchange().reachesOthers() && !Objects.equals(attemptSpec.spec().workers(), 1);
-    HelperPredictions answers =
+    HelperPredictions predictions =
         new HelperPredictions(
             resources.exchange(),
             new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt()),
             job,
-            maker.wantedPredictions(),
+            modelMaker.wantedPredictions(),
             System::nanoTime);
     AttemptTrees trees = new AttemptTrees(job, board, mayGetHelp, ledger, reporter, control);
     TrainingOutcome outcome;
@@ -293,15 +298,16 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
                       checkpointSaver,
                       curve,
                       trees,
-                      () -> maker.beforeTest(answers)),
-                  answers);
+                      () -> modelMaker.beforeTest(predictions)),
+                  predictions);
     }
-    try (answers) {
+    try (predictions) {
       if (outcome instanceof TrainingOutcome.Stopped stopped) {
         return stopped(stopped, checkpointSaver);
       }
       return outcome instanceof TrainingOutcome.Finished finished
-          ? finish(maker.make(trees.addTo(finished), answers), changes, labels, loadSeconds)
+          ? finish(
+              modelMaker.make(trees.addTo(finished), predictions), changes, labels, loadSeconds)
           : diverged((TrainingOutcome.Diverged) outcome, checkpointSaver);
     } finally {
       // Checkpoints that are still being stored have copies.

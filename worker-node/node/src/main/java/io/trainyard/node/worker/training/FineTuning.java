@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 final class FineTuning implements ModelMaker, AutoCloseable {
   private final ModelProvenance submitted;
   private final DatasetManifest manifest;
-  private final TrainingJob frozen;
+  private final TrainingJob frozenJob;
 
   /** False if the kept network validates at least as well as one that beat the frozen encoder. */
   private final boolean mayKeepFrozen;
@@ -52,7 +52,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
   private final FinalItems finalItems;
   private final RunReporter reporter;
   private final TrainingControl control;
-  private final Stopwatch choice = new Stopwatch(System::nanoTime, 0);
+  private final Stopwatch comparisonTime = new Stopwatch(System::nanoTime, 0);
 
   /** What a run without fine-tuning would give. */
   private @Nullable Finished baseline;
@@ -60,21 +60,21 @@ final class FineTuning implements ModelMaker, AutoCloseable {
   private Optional<Finding> cutTexts = Optional.empty();
 
   /**
-   * @param frozen the run's job, on the embeddings of the frozen encoder
+   * @param frozenJob the run's job, on the embeddings of the frozen encoder
    * @param continuesModel whether it continues a model that has beaten the frozen encoder
    */
   FineTuning(
       ModelProvenance submitted,
       DatasetManifest manifest,
-      TrainingJob frozen,
+      TrainingJob frozenJob,
       boolean continuesModel,
       FineTuningData data,
       RunReporter reporter,
       TrainingControl control) {
     this.submitted = submitted;
     this.manifest = manifest;
-    this.frozen = frozen;
-    this.mayKeepFrozen = !(continuesModel && frozen.keepsBest());
+    this.frozenJob = frozenJob;
+    this.mayKeepFrozen = !(continuesModel && frozenJob.keepsBest());
     this.data = data;
     this.finalItems = data.finalItems(submitted);
     this.reporter = reporter;
@@ -94,15 +94,16 @@ final class FineTuning implements ModelMaker, AutoCloseable {
   TrainingJob job(UnaryOperator<TrainingJob> resume) throws IOException {
     TrainingJob job =
         resume.apply(
-            frozen
-                .fromScratch(frozen.hyperparameters(), data::positions)
+            frozenJob
+                .fromScratch(frozenJob.hyperparameters(), data::positions)
                 .withNetworks(Network.fineTuning(data.encoder())));
     if (job.resumeFrom().isPresent()) {
       return job;
     }
     reporter.info("trains the head on the frozen encoder, and then both together");
-    Hyperparameters first = FineTuningRecipe.firstHead(frozenSettings(), frozen.training().items());
-    Finished head = trainFrozen(first, control::step);
+    Hyperparameters headSettings =
+        FineTuningRecipe.firstHead(frozenSettings(), frozenJob.training().items());
+    Finished head = trainFrozen(headSettings, control::step);
     FloatArray start =
         data.encoder().initialParameters(head.network().parameters(), job.hyperparameters().seed());
     head.release();
@@ -117,14 +118,14 @@ final class FineTuning implements ModelMaker, AutoCloseable {
   }
 
   @Override
-  public void beforeTest(HelperPredictions ofHelpers) {
-    finalItems.takeFrom(index -> ofHelpers.of(index, 1).map(rows -> rows.get(0)));
+  public void beforeTest(HelperPredictions helperPredictions) {
+    finalItems.takeFrom(index -> helperPredictions.of(index, 1).map(rows -> rows.get(0)));
     reporter.info("trains the model with the frozen encoder, to compare both");
     long folds =
-        frozen.training() instanceof InMemorySplitData
-            ? FoldChoice.usual(manifest, frozen.layout())
+        frozenJob.training() instanceof InMemorySplitData
+            ? FoldChoice.usual(manifest, frozenJob.layout())
             : 1;
-    choice.start();
+    comparisonTime.start();
     try {
       baseline =
           trainFrozen(
@@ -133,7 +134,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
                   : frozenSettings(),
               () -> {
                 control.step();
-                ofHelpers.readIfDue();
+                helperPredictions.readIfDue();
               });
     } catch (TrainingStoppedException e) {
       // The test notices the stop, too, and leaves a state that can be saved.
@@ -141,32 +142,35 @@ final class FineTuning implements ModelMaker, AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    choice.stop();
+    comparisonTime.stop();
   }
 
   /** Returns the better of the two models. */
   @Override
-  public ModelSaver.Candidate make(Finished tuned, TrainingPredictions ofHelpers)
+  public ModelSaver.Candidate make(Finished tuned, TrainingPredictions helperPredictions)
       throws IOException {
-    Finished other = Optional.ofNullable(baseline).orElseThrow(TrainingStoppedException::new);
-    choice.start();
+    Finished frozenResult =
+        Optional.ofNullable(baseline).orElseThrow(TrainingStoppedException::new);
+    comparisonTime.start();
     Finding verdict =
-        FineTuningFindings.compare(frozen, submitted.labels(), other.heldOut(), tuned.heldOut());
+        FineTuningFindings.compare(
+            frozenJob, submitted.labels(), frozenResult.heldOut(), tuned.heldOut());
     baseline = null;
     if (verdict.rejectsFineTuning() && mayKeepFrozen) {
       return candidate(
-          new TrainedModel(other.networks(), ModelSaver.provenance(submitted, other)),
-          frozen.fromScratch(other.hyperparameters(), frozen::split),
-          tuned.withModelOf(other),
+          new TrainedModel(frozenResult.networks(), ModelSaver.provenance(submitted, frozenResult)),
+          frozenJob.fromScratch(frozenResult.hyperparameters(), frozenJob::split),
+          tuned.withModelOf(frozenResult),
           verdict);
     }
-    other.release();
+    frozenResult.release();
     Runnable step = () -> ModelAssessor.step(control);
     TrainingJob embedded = embedded(tuned, step);
     TrainedModel model =
         TrainedModel.ofParameters(
             ModelSaver.provenance(submitted, tuned), tuned.network().copyParameters());
-    return candidate(ModelCalibrator.addColumnRanges(model, frozen, step), embedded, tuned, verdict);
+    return candidate(
+        ModelCalibrator.addColumnRanges(model, frozenJob, step), embedded, tuned, verdict);
   }
 
   private ModelSaver.Candidate candidate(
@@ -177,7 +181,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
         job,
         finished,
         TrainingPredictions.NONE,
-        choice.seconds(),
+        comparisonTime.seconds(),
         assessment -> {
           Assessment noted =
               cutTexts.map(cut -> FineTuningFindings.addTo(assessment, cut)).orElse(assessment);
@@ -187,8 +191,8 @@ final class FineTuning implements ModelMaker, AutoCloseable {
 
   private TrainingJob embedded(Finished tuned, Runnable step) {
     data.encoder().setParameters(tuned.network().parameters());
-    return frozen.fromScratch(
-        frozen.hyperparameters(),
+    return frozenJob.fromScratch(
+        frozenJob.hyperparameters(),
         split ->
             data.embeddings(
                 split, split == Split.TRAINING ? finalItems.assessed() : Integer.MAX_VALUE, step));
@@ -196,11 +200,11 @@ final class FineTuning implements ModelMaker, AutoCloseable {
 
   private Hyperparameters frozenSettings() {
     return FineTuningRecipe.frozen(
-        frozen.hyperparameters(), frozen.training().items(), submitted.classes());
+        frozenJob.hyperparameters(), frozenJob.training().items(), submitted.classes());
   }
 
   private Finished trainFrozen(Hyperparameters settings, Runnable step) throws IOException {
-    TrainingJob job = frozen.fromScratch(settings, frozen::split);
+    TrainingJob job = frozenJob.fromScratch(settings, frozenJob::split);
     StopSignal throwing =
         () -> {
           step.run();

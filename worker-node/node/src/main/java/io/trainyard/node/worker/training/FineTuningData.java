@@ -54,7 +54,7 @@ record FineTuningData(ItemFile items, TunableEncoder encoder, int batchSize)
       EngineTrainingBackend.TrainingResources resources,
       List<Split> splits,
       Function<Split, ChunkSource> chunks,
-      Runnable step)
+      Runnable keepAlive)
       throws IOException {
     TemporaryFiles files = resources.data().temporaryFiles();
     List<Integer> units =
@@ -63,7 +63,7 @@ record FineTuningData(ItemFile items, TunableEncoder encoder, int batchSize)
     ItemFile items = new ItemFile(files.create(0));
     try {
       for (Split split : splits) {
-        items.add(split, chunks.apply(split), step);
+        items.add(split, chunks.apply(split), keepAlive);
       }
       return new FineTuningData(
           items,
@@ -85,7 +85,7 @@ record FineTuningData(ItemFile items, TunableEncoder encoder, int batchSize)
   }
 
   /** Empty unless the items have texts that are longer than the encoder reads. */
-  Optional<Finding> cutTexts(ModelProvenance run, WeightsSource weights, Runnable step)
+  Optional<Finding> cutTexts(ModelProvenance run, WeightsSource weights, Runnable keepAlive)
       throws IOException {
     Encoder used = encoderOf(run).encoder();
     if (used.input() != Encoder.Input.TEXTS) {
@@ -93,7 +93,7 @@ record FineTuningData(ItemFile items, TunableEncoder encoder, int batchSize)
     }
     Iterator<String> texts =
         IntStream.range(0, Stream.of(Split.values()).mapToInt(items::items).sum())
-            .peek(position -> step.run())
+            .peek(position -> keepAlive.run())
             .mapToObj(items::content)
             .flatMap(item -> item.texts().stream())
             .iterator();
@@ -110,12 +110,12 @@ record FineTuningData(ItemFile items, TunableEncoder encoder, int batchSize)
   }
 
   /** The first items as the head receives them from the encoder with its last parameters. */
-  SplitData embeddings(Split split, int most, Runnable step) {
-    int count = Math.min(most, items.items(split));
+  SplitData embeddings(Split split, int maxItems, Runnable keepAlive) {
+    int count = Math.min(maxItems, items.items(split));
     int end = items.start(split) + count;
     for (int first = items.start(split); first < end; first += TunableEncoder.ITEMS_AT_ONCE) {
       encoder.evaluate(IntStream.range(first, end).limit(TunableEncoder.ITEMS_AT_ONCE).toArray());
-      step.run();
+      keepAlive.run();
     }
     return items.view(split, count, batchSize, encoder::features);
   }

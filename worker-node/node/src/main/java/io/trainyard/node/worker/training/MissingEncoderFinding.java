@@ -21,11 +21,11 @@ final class MissingEncoderFinding {
             encoder ->
                 FindingCode.WEAKER_MODEL.with(
                     Remedy.trainWithEncoder(attempt.datasetId(), encoder), encoder))
-        .map(weaker -> assessment.withFindings(before(weaker, assessment.findings())))
+        .map(weaker -> assessment.withFindings(putFirst(weaker, assessment.findings())))
         .orElse(assessment);
   }
 
-  private static List<Finding> before(Finding weaker, List<Finding> others) {
+  private static List<Finding> putFirst(Finding weaker, List<Finding> others) {
     return Stream.concat(
             Stream.of(weaker),
             others.stream()

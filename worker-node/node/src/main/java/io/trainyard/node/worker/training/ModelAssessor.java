@@ -51,13 +51,13 @@ record ModelAssessor(
       TrainingOutcome.Finished finished,
       TrainingControl control)
       throws IOException {
-    Optional<WholeTablePredictor> own = model.provenance().kind().wholeTablePredictor();
-    if (own.isPresent()) {
+    Optional<WholeTablePredictor> wholeTables = model.provenance().kind().wholeTablePredictor();
+    if (wholeTables.isPresent()) {
       try (RunForecaster pretrained = new RunForecaster(weights, () -> step(control))) {
         InferenceModel inUse =
             new InferenceModel(
                 model.provenance().hyperparameters(), model::predict, pretrained::forecast);
-        WholeTablePredictor.Assessed judged = own.get().assess(inUse, () -> step(control));
+        WholeTablePredictor.Assessed judged = wholeTables.get().assess(inUse, () -> step(control));
         return new Assessed(
             model.with(model.provenance().withPreparation(judged.preparation())),
             Optional.of(judged.assessment()),
@@ -66,22 +66,23 @@ record ModelAssessor(
             judged.errors());
       }
     }
-    TrainedModel safe = safeguard(model, job, finished.heldOut(), control);
-    Optional<Assessor.Result> found = ofHeldOut(safe, job, finished.heldOut(), control);
+    TrainedModel calibrated = calibrate(model, job, finished.heldOut(), control);
+    Optional<Assessor.Result> result = assessHeldOut(calibrated, job, finished.heldOut(), control);
     EvaluationResult test =
         job.layout()
             .target()
-            .calibratedTestResult(finished.test(), finished.heldOut(), safe.provenance().calibration());
+            .calibratedTestResult(
+                finished.test(), finished.heldOut(), calibrated.provenance().calibration());
     return new Assessed(
-        safe,
-        found.map(Assessor.Result::assessment),
-        found.map(Assessor.Result::predictions),
+        calibrated,
+        result.map(Assessor.Result::assessment),
+        result.map(Assessor.Result::predictions),
         test.score(),
         test.errors());
   }
 
   /** The model as it is if that fails; its predictions then have no mark. */
-  static TrainedModel safeguard(
+  static TrainedModel calibrate(
       TrainedModel model,
       TrainingJob job,
       List<HeldOutPrediction> heldOut,
@@ -97,7 +98,7 @@ record ModelAssessor(
   }
 
   /** Empty if that fails: the hours of a training are worth more than their assessment. */
-  private Optional<Assessor.Result> ofHeldOut(
+  private Optional<Assessor.Result> assessHeldOut(
       TrainedModel model,
       TrainingJob job,
       List<HeldOutPrediction> heldOut,

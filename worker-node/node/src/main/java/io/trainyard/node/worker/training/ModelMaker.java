@@ -15,10 +15,11 @@ interface ModelMaker {
   HelperPredictions.Wanted wantedPredictions();
 
   /** Work that needs no helper belongs here, because they have just begun to answer. */
-  default void beforeTest(HelperPredictions ofHelpers) {}
+  default void beforeTest(HelperPredictions helperPredictions) {}
 
   /** The caller releases the model. */
-  ModelSaver.Candidate make(Finished finished, TrainingPredictions ofHelpers) throws IOException;
+  ModelSaver.Candidate make(Finished finished, TrainingPredictions helperPredictions)
+      throws IOException;
 
   /** The model is what the job has trained. */
   record Plain(ModelProvenance submitted, TrainingJob job) implements ModelMaker {
@@ -28,13 +29,13 @@ interface ModelMaker {
     }
 
     @Override
-    public ModelSaver.Candidate make(Finished finished, TrainingPredictions ofHelpers) {
+    public ModelSaver.Candidate make(Finished finished, TrainingPredictions helperPredictions) {
       return new ModelSaver.Candidate(
           new TrainedModel(finished.networks(), ModelSaver.provenance(submitted, finished))
               .withTrees(finished.trees()),
           job,
           finished,
-          ofHelpers,
+          helperPredictions,
           0,
           UnaryOperator.identity());
     }

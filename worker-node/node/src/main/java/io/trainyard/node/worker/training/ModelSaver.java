@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores the model of a finished training and creates the run's result. Blocking. */
 record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
-  private static final double NANOS = 1e9;
+  private static final double NANOS_PER_SECOND = 1e9;
 
   /** Stores a blob and checks what has been stored. */
   @FunctionalInterface
@@ -62,37 +62,42 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
     long start = System.nanoTime();
     ModelProvenance provenance = candidate.model().provenance();
     TrainingOutcome.Finished finished = candidate.finished();
-    ModelAssessor.Assessed judged =
+    ModelAssessor.Assessed assessed =
         assessor.assess(candidate.model(), candidate.job(), finished, control);
     boolean backtested = provenance.kind().wholeTablePredictor().isPresent();
-    double backtestSeconds = backtested ? (System.nanoTime() - start) / NANOS : 0;
-    Optional<Assessment> assessment = judged.assessment();
-    TrainedModel assessed =
-        assessment.map(found -> ModelAssessor.attach(judged.model(), found)).orElse(judged.model());
+    double backtestSeconds = backtested ? (System.nanoTime() - start) / NANOS_PER_SECOND : 0;
+    Optional<Assessment> assessment = assessed.assessment();
+    TrainedModel modelWithAssessment =
+        assessment
+            .map(found -> ModelAssessor.attach(assessed.model(), found))
+            .orElse(assessed.model());
     Map<String, String> attributes =
         Map.of("run", attemptSpec.runId(), "attempt", Integer.toString(attemptSpec.attempt()));
     BlobRecord model =
         control.retryUntilImmediateStop(
-            () -> blobs.put(BlobKind.MODEL, out -> ModelFile.write(assessed, out), attributes));
+            () ->
+                blobs.put(
+                    BlobKind.MODEL, out -> ModelFile.write(modelWithAssessment, out), attributes));
     String answersId =
-        judged.answers().isEmpty()
+        assessed.answers().isEmpty()
             ? null
-            : store(judged.answers().get().bytes(), attributes, control);
-    double saveSeconds = (System.nanoTime() - start) / NANOS;
+            : storeAnswers(assessed.answers().get().bytes(), attributes, control);
+    double saveSeconds = (System.nanoTime() - start) / NANOS_PER_SECOND;
     RunResult result =
         result(
             model,
             finished,
-            judged.testScore(),
-            judged.testErrors(),
+            assessed.testScore(),
+            assessed.testErrors(),
             seconds(
                 finished.phaseTimes(),
                 loadSeconds,
                 candidate.choiceSeconds() + backtestSeconds,
                 saveSeconds - backtestSeconds));
-    Assessment known = assessment.orElseGet(() -> Assessment.of(result, provenance.labels()));
+    Assessment baseAssessment =
+        assessment.orElseGet(() -> Assessment.of(result, provenance.labels()));
     Assessment marked =
-        MissingEncoderFinding.mark(candidate.completion().apply(known), attemptSpec);
+        MissingEncoderFinding.mark(candidate.completion().apply(baseAssessment), attemptSpec);
     return result
         .withAssessment(
             NoBetterEpochFinding.mark(marked, attemptSpec.startFrom(), finished.newestEpoch()))
@@ -100,7 +105,8 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
   }
 
   /** Version 0.2.0 would refuse a model with one more entry, and a blob of a new kind. */
-  private String store(byte[] answers, Map<String, String> attributes, TrainingControl control) {
+  private String storeAnswers(
+      byte[] answers, Map<String, String> attributes, TrainingControl control) {
     return control
         .retryUntilImmediateStop(
             () -> blobs.put(BlobKind.MANIFEST, out -> out.write(answers), attributes))

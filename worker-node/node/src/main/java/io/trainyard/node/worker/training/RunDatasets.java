@@ -61,39 +61,44 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
 
   PostedJobRunner jobRunner(RunToHelp run) {
     JobBoard board = board(run.runId(), run.attempt());
-    List<PostedJobRunner> kinds = new ArrayList<>(List.of(encodingHelp(run)));
+    List<PostedJobRunner> runners = new ArrayList<>(List.of(encodingHelper(run)));
     // Trees come before folds, whose networks must cross the link.
     if (run.spec().hyperparameters().trees()) {
-      Function<Runnable, TreeTrainer> loader = step -> new TreeTrainer(job(run, step));
-      kinds.add(help(run, board.ofTrees(), own -> new TreeJobs(own, loader, System::nanoTime)));
+      Function<Runnable, TreeTrainer> loader = keepAlive -> new TreeTrainer(job(run, keepAlive));
+      runners.add(
+          jobHelper(
+              run, board.ofTrees(), jobBoard -> new TreeJobs(jobBoard, loader, System::nanoTime)));
     }
     if (run.spec().hyperparameters().folds() > 1) {
       Function<Runnable, FoldTrainer> loader =
-          step -> new FoldTrainer(job(run, step), resources.workerId(), System::nanoTime);
-      kinds.add(
-          help(run, board.ofFolds(), own -> new HelperFoldJobs(own, loader, System::nanoTime)));
+          keepAlive -> new FoldTrainer(job(run, keepAlive), resources.workerId(), System::nanoTime);
+      runners.add(
+          jobHelper(
+              run,
+              board.ofFolds(),
+              jobBoard -> new HelperFoldJobs(jobBoard, loader, System::nanoTime)));
     }
     return stopped -> {
       BooleanSupplier announcing =
           () -> {
-            announce();
+            announceComputer();
             return stopped.getAsBoolean();
           };
-      announce();
-      return kinds.stream().anyMatch(kind -> kind.runPostedJobs(announcing));
+      announceComputer();
+      return runners.stream().anyMatch(runner -> runner.runPostedJobs(announcing));
     };
   }
 
-  private void announce() {
+  private void announceComputer() {
     resources.computers().announce(System.nanoTime());
   }
 
-  private static PostedJobRunner help(
+  private static PostedJobRunner jobHelper(
       RunToHelp run, JobBoard board, Function<JobBoard, SharedJobs> jobs) {
     return new JobHelper(board, run.spec().workers(), () -> jobs.apply(board), System::nanoTime);
   }
 
-  private TrainingJob job(RunToHelp run, Runnable step) {
+  private TrainingJob job(RunToHelp run, Runnable keepAlive) {
     run.spec().hyperparameters().requireKnown();
     DatasetManifest manifest = resources.data().manifest(run.datasetId());
     LoadedDataset items =
@@ -102,7 +107,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
             .load(
                 manifest,
                 chunks(manifest, provenance(run, manifest).embedding()),
-                (chunks, total) -> step.run());
+                (chunks, total) -> keepAlive.run());
     return job(provenance(run, manifest), items, ChunkReadRetryPolicy.NO_RETRY);
   }
 
@@ -112,7 +117,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
         .withGroups(resources.data().groups(items.manifest(), retry));
   }
 
-  private PostedJobRunner encodingHelp(RunToHelp run) {
+  private PostedJobRunner encodingHelper(RunToHelp run) {
     return new JobHelper(
         board(run.runId(), run.attempt()),
         run.spec().workers(),
@@ -128,12 +133,12 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
   }
 
   @Override
-  public HelperDataset load(RunToHelp run, int window, BooleanSupplier stopped) {
+  public HelperDataset load(RunToHelp run, int shuffleWindow, BooleanSupplier stopped) {
     DatasetManifest manifest = resources.data().manifest(run.datasetId());
     ModelProvenance submitted = provenance(run, manifest);
     LoadProgressListener progress =
         (chunks, total) -> {
-          announce();
+          announceComputer();
           if (stopped.getAsBoolean()) {
             throw new HelpStoppedException();
           }
@@ -144,7 +149,8 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
     SplitData training =
         resources
             .data()
-            .loadTraining(manifest, chunks(manifest, submitted.embedding()), window, progress)
+            .loadTraining(
+                manifest, chunks(manifest, submitted.embedding()), shuffleWindow, progress)
             .orElseThrow(
                 () ->
                     new IllegalStateException(
@@ -153,7 +159,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
   }
 
   private HelperDataset forFineTuning(
-      ModelProvenance run, DatasetManifest manifest, Runnable step) {
+      ModelProvenance run, DatasetManifest manifest, Runnable keepAlive) {
     try {
       FineTuningData.requireSuitableWorker(run, manifest, resources, /* endsRun= */ false);
       FineTuningData data =
@@ -162,7 +168,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
               resources,
               List.of(Split.TRAINING, Split.TEST),
               chunks(manifest, Optional.empty()),
-              step);
+              keepAlive);
       return new HelperDataset(
           run.layout(),
           data.positions(Split.TRAINING),

@@ -11,22 +11,22 @@ import org.jspecify.annotations.Nullable;
 /** The pretrained forecaster of one run, loaded at its first use. For the training thread. */
 final class RunForecaster implements AutoCloseable {
   private final WeightsSource weights;
-  private final Runnable step;
+  private final Runnable keepAlive;
   private @Nullable BackgroundEncoder<Chronos> loading;
 
   /**
-   * @param step called while it waits; throws to stop
+   * @param keepAlive called while it waits; throws to stop
    */
-  RunForecaster(WeightsSource weights, Runnable step) {
+  RunForecaster(WeightsSource weights, Runnable keepAlive) {
     this.weights = weights;
-    this.step = step;
+    this.keepAlive = keepAlive;
   }
 
   List<double[]> forecast(Encoder encoder, List<ChronosTokens> groups) {
     if (loading == null) {
       loading = BackgroundEncoder.load(() -> Chronos.open(encoder, weights), Chronos::close);
     }
-    return loading.await(step).forecast(groups);
+    return loading.await(keepAlive).forecast(groups);
   }
 
   @Override

@@ -34,11 +34,15 @@ final class RunMeters implements AutoCloseable {
             attemptSpec.spec().model().name().toLowerCase(Locale.ROOT));
     this.gauges =
         List.of(
-            register(MetricNames.RUN_LOSS, tags, reporter, r -> orNaN(r.progress().loss())),
+            register(MetricNames.RUN_LOSS, tags, reporter, run -> orNaN(run.progress().loss())),
             register(
-                MetricNames.RUN_ACCURACY, tags, reporter, r -> orNaN(Score.accuracyOf(r.score()))),
-            register(MetricNames.RUN_ERROR, tags, reporter, r -> orNaN(Score.errorOf(r.score()))),
-            register(MetricNames.RUN_EPOCH, tags, reporter, r -> r.progress().epoch()),
+                MetricNames.RUN_ACCURACY,
+                tags,
+                reporter,
+                run -> orNaN(Score.accuracyOf(run.score()))),
+            register(
+                MetricNames.RUN_ERROR, tags, reporter, run -> orNaN(Score.errorOf(run.score()))),
+            register(MetricNames.RUN_EPOCH, tags, reporter, run -> run.progress().epoch()),
             register(MetricNames.RUN_SPEED, tags, reporter, RunMeters::speed));
   }
 

@@ -36,8 +36,8 @@ final class RunReporter {
   private final LongSupplier nanoTime;
   private final WorkerLoadMeter load = new WorkerLoadMeter();
   private long metricSequence;
-  private boolean adapted;
-  private Instant lastPoint = Instant.MIN;
+  private boolean adaptiveNoteLogged;
+  private Instant lastPointTime = Instant.MIN;
   private @Nullable RunWorkers workers;
   private @Nullable RunWorkers unsentWorkers;
   private volatile RunProgress progress;
@@ -79,20 +79,27 @@ final class RunReporter {
 
   /** The attempt resumes from a checkpoint. */
   void startFrom(int epochsDone, long iteration) {
-    RunProgress was = progress;
-    show(was.phase(), epochsDone, was.epochs(), iteration, was.totalIterations(), null, null);
+    RunProgress previous = progress;
+    setProgress(
+        previous.phase(),
+        epochsDone,
+        previous.epochs(),
+        iteration,
+        previous.totalIterations(),
+        null,
+        null);
   }
 
   void enterPhase(RunProgress.Phase phase) {
-    RunProgress was = progress;
-    show(
+    RunProgress previous = progress;
+    setProgress(
         phase,
-        was.epoch(),
-        was.epochs(),
-        was.iteration(),
-        was.totalIterations(),
-        was.loss(),
-        was.imagesPerSecond());
+        previous.epoch(),
+        previous.epochs(),
+        previous.iteration(),
+        previous.totalIterations(),
+        previous.loss(),
+        previous.imagesPerSecond());
   }
 
   /** Shown until the attempt enters a phase. */
@@ -100,7 +107,7 @@ final class RunReporter {
     progress = progress.withEncoding(encoded);
   }
 
-  private void show(
+  private void setProgress(
       RunProgress.Phase phase,
       int epoch,
       int epochs,
@@ -135,8 +142,8 @@ final class RunReporter {
 
   /** The same for shares that follow the workers' speed, which the log mentions once. */
   void workersAdapted(RunWorkers measured) {
-    if (!adapted && measured.count() > 1) {
-      adapted = true;
+    if (!adaptiveNoteLogged && measured.count() > 1) {
+      adaptiveNoteLogged = true;
       info(
           "other computers help according to their speed, so the model differs a little from run to run");
     }
@@ -145,7 +152,7 @@ final class RunReporter {
 
   /** The progress and the metric have the same numbers. */
   void iterationDone(IterationReport report) {
-    show(
+    setProgress(
         RunProgress.Phase.TRAINING,
         report.epoch(),
         report.epochs(),
@@ -153,8 +160,8 @@ final class RunReporter {
         report.totalIterations(),
         report.loss(),
         report.itemsPerSecond());
-    Instant learned = clock.instant().minus(report.age());
-    lastPoint = learned.isAfter(lastPoint) ? learned : lastPoint;
+    Instant trainedAt = clock.instant().minus(report.age());
+    lastPointTime = trainedAt.isAfter(lastPointTime) ? trainedAt : lastPointTime;
     RunWorkers measured = workers;
     metrics.accept(
         new Metric.Iteration(
@@ -168,7 +175,7 @@ final class RunReporter {
             report.totalIterations(),
             report.loss(),
             report.itemsPerSecond(),
-            lastPoint,
+            lastPointTime,
             measured == null ? null : measured.count(),
             rounded(Score.accuracyOf(report.score())),
             load.measure(nanoTime.getAsLong()),
@@ -210,15 +217,15 @@ final class RunReporter {
 
   /** The epoch and the iteration done are the last ones, although more were planned. */
   void stoppedEarly(EarlyStopReport stop) {
-    RunProgress was = progress;
-    show(
-        was.phase(),
+    RunProgress previous = progress;
+    setProgress(
+        previous.phase(),
         stop.epoch(),
         stop.epoch(),
         stop.iteration(),
         stop.iteration(),
-        was.loss(),
-        was.imagesPerSecond());
+        previous.loss(),
+        previous.imagesPerSecond());
     info(
         String.format(
             Locale.ROOT,

@@ -42,10 +42,11 @@ record StartingState(
   TrainingJob applyTo(TrainingJob job, List<Steering> plan) {
     List<AppliedSteering> recorded = new ArrayList<>();
     for (Steering steering : plan) {
-      Long after = steering.iteration();
-      if (after != null) {
+      Long lastIterationBefore = steering.iteration();
+      if (lastIterationBefore != null) {
         // The journal names the last iteration before a change, the engine the first one after it.
-        recorded.add(AppliedSteering.recorded(TrainingControl.request(steering), after + 1));
+        recorded.add(
+            AppliedSteering.recorded(TrainingControl.request(steering), lastIterationBefore + 1));
       }
     }
     return setUp.apply(job, recorded);

@@ -75,8 +75,8 @@ record StartingStateFinder(BlobStore blobs) {
     if (model) {
       NetworkState network = readModel(start.blobId(), submitted);
       // A model file counts all epochs of its run, also those after the best one.
-      int kept = Objects.requireNonNullElse(continuedEpoch, network.epoch());
-      return StartingState.continued(TrainingSnapshot.ofTrainedNetwork(network, kept));
+      int keptEpoch = Objects.requireNonNullElse(continuedEpoch, network.epoch());
+      return StartingState.continued(TrainingSnapshot.ofTrainedNetwork(network, keptEpoch));
     }
     TrainingCheckpoint checkpoint = readCheckpoint(start);
     requireSameEncoder(checkpoint.provenance(), submitted);

@@ -50,8 +50,8 @@ final class TrainingControl {
     change(() -> started = true);
   }
 
-  void stop(StopMode how) {
-    change(() -> stopMode = stopMode.compareTo(how) > 0 ? stopMode : how);
+  void stop(StopMode mode) {
+    change(() -> stopMode = stopMode.compareTo(mode) > 0 ? stopMode : mode);
   }
 
   void recheckPermission() {
@@ -165,9 +165,9 @@ final class TrainingControl {
     try {
       while (true) {
         try {
-          T answer = request.get();
+          T response = request.get();
           countStep();
-          return answer;
+          return response;
         } catch (TrainyardException e) {
           if (e.code().type() != ErrorType.EXTERNAL) {
             throw e;

@@ -11,8 +11,8 @@ final class UtilizationMeter {
   private final LinkMeter link;
   private final LongSupplier nanoTime;
   private long measuredAt;
-  private long computed;
-  private long exchanged;
+  private long lastBusyNanos;
+  private long lastExchangeNanos;
 
   /** Takes the {@link BusyTime} of that thread. */
   UtilizationMeter(LongSupplier busyNanos, LinkMeter link, LongSupplier nanoTime) {
@@ -25,19 +25,20 @@ final class UtilizationMeter {
   /** An exchange in the background of computing costs no time, and so does not count. */
   Computer.Work measure() {
     long now = nanoTime.getAsLong();
-    long computing = busyNanos.getAsLong();
-    long exchanging = link.nanos();
-    double span = (double) Math.max(1, now - measuredAt);
-    double busy = LoadMeter.share((computing - computed) / span);
+    long busyNow = busyNanos.getAsLong();
+    long exchangeNow = link.nanos();
+    double elapsedNanos = (double) Math.max(1, now - measuredAt);
+    double busyFraction = LoadMeter.share((busyNow - lastBusyNanos) / elapsedNanos);
     Computer.Work work =
         new Computer.Work(
-            Math.round(span / 1e6) / 1e3,
-            busy,
-            LoadMeter.share(Math.min(1 - busy, (exchanging - exchanged) / span)),
+            Math.round(elapsedNanos / 1e6) / 1e3,
+            busyFraction,
+            LoadMeter.share(
+                Math.min(1 - busyFraction, (exchangeNow - lastExchangeNanos) / elapsedNanos)),
             link.megabits());
     measuredAt = now;
-    computed = computing;
-    exchanged = exchanging;
+    lastBusyNanos = busyNow;
+    lastExchangeNanos = exchangeNow;
     return work;
   }
 }

@@ -9,8 +9,8 @@ import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
-import io.trainyard.engine.assessment.DatasetLabels;
 import io.trainyard.engine.assessment.DataChanges;
+import io.trainyard.engine.assessment.DatasetLabels;
 import io.trainyard.engine.assessment.TrainingPredictions;
 import io.trainyard.engine.assessment.ValidationLossCurve;
 import io.trainyard.engine.checkpoint.CheckpointFile;
@@ -135,8 +135,8 @@ public final class LargeNetworkMain implements TrainingListener {
     System.out.println("saved the model of epoch " + outcome.iteration());
     outcome.release();
     ModelFile.readState(model, 0).release();
-    float[][] answers = ModelFile.readForPrediction(model).predict(List.of(new float[COLUMNS]));
-    System.out.println("predicted " + answers[0].length + " classes");
+    float[][] predictions = ModelFile.readForPrediction(model).predict(List.of(new float[COLUMNS]));
+    System.out.println("predicted " + predictions[0].length + " classes");
   }
 
   private static BlobRecord store(Path file, BlobContent content) {

@@ -81,7 +81,7 @@ class RunReporterTest {
   }
 
   @Test
-  void sendsAllPointsOfARoundWithTheTimesAtWhichTheyWereLearned() {
+  void sendsAllPointsOfARoundWithTheTimesAtWhichTheyWereTrained() {
     reporter.iterationDone(
         new IterationReport(1, 1, 10, 100, 0.9, 2_000, null, Duration.ofSeconds(2)));
     reporter.iterationDone(new IterationReport(1, 1, 20, 100, 0.7, 2_000, null, Duration.ZERO));

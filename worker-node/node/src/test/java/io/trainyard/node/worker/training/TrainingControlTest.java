@@ -12,23 +12,23 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class TrainingControlTest {
-  private final AtomicBoolean mayLearn = new AtomicBoolean(true);
+  private final AtomicBoolean mayTrain = new AtomicBoolean(true);
   private final AtomicInteger calls = new AtomicInteger();
   private final TrainingControl control =
       new TrainingControl(
           () -> {
             calls.incrementAndGet();
-            return mayLearn.get();
+            return mayTrain.get();
           });
 
   @Test
   void suspendsTheTrainingUntilItMayContinue() {
-    mayLearn.set(false);
+    mayTrain.set(false);
     CompletableFuture<Boolean> gate = CompletableFuture.supplyAsync(control::isStopRequested);
     await().until(() -> calls.get() >= 2);
     assertThat(gate).isNotDone();
 
-    mayLearn.set(true);
+    mayTrain.set(true);
     control.recheckPermission();
 
     assertThat(gate.join()).isFalse();
@@ -36,7 +36,7 @@ class TrainingControlTest {
 
   @Test
   void stopsASuspendedTraining() {
-    mayLearn.set(false);
+    mayTrain.set(false);
     CompletableFuture<Boolean> gate = CompletableFuture.supplyAsync(control::isStopRequested);
     await().until(() -> calls.get() >= 2);
 
