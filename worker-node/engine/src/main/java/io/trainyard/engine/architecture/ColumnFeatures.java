@@ -102,9 +102,9 @@ final class ColumnFeatures {
     }
   }
 
-  private static boolean hasOnly(float[] values, float one, float other) {
+  private static boolean hasOnly(float[] values, float first, float second) {
     for (float value : values) {
-      if (value != one && value != other) {
+      if (value != first && value != second) {
         return false;
       }
     }

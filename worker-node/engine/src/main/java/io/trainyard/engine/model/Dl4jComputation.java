@@ -22,7 +22,7 @@ final class Dl4jComputation implements Computation {
   private static final int SCORE_INTERVAL = 10;
 
   private final MultiLayerNetwork network;
-  private final ParameterStore numbers;
+  private final ParameterStore store;
   private final ParameterGroups groups;
   private final Target target;
   private final NativeBatchArrays arrays;
@@ -32,7 +32,7 @@ final class Dl4jComputation implements Computation {
   Dl4jComputation(MultiLayerNetwork network, NetworkLayout layout, double learningRate) {
     this.groups = new ParameterGroups(network, learningRate);
     this.network = network;
-    this.numbers = new ParameterStore(network, /* fast= */ false);
+    this.store = new ParameterStore(network, /* fast= */ false);
     this.target = layout.target();
     this.arrays = new NativeBatchArrays(layout);
     target.deviance().ifPresent(loss -> outputLayer().setLossFn(new Dl4jTweedieLoss(loss)));
@@ -55,7 +55,7 @@ final class Dl4jComputation implements Computation {
 
   @Override
   public ParameterStore parameterStore() {
-    return numbers;
+    return store;
   }
 
   @Override

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param trees the trees beside each network
  * @param familiarity the novelty detector; null if the model has none
  * @param threshold the decision {@link Threshold}; null if the more probable class wins
- * @param sums the verdict's accuracy for sums of predictions; null if it was not measured
+ * @param sums whether a regression's predictions add up to the true total; null if not measured
  */
 public record ModelParameters(
     ModelProvenance provenance,

@@ -31,7 +31,7 @@ public final class ModelWithoutItems {
    */
   public static boolean write(Path file, String id, OutputStream to) throws IOException {
     ModelProvenance provenance = ModelFile.readProvenance(file);
-    if (!hasRealExamples(file, provenance) && assessmentOfNumbers(file, provenance).isEmpty()) {
+    if (!hasRealExamples(file, provenance) && regressionAssessment(file, provenance).isEmpty()) {
       return false;
     }
     StoredZipWriter zip = new StoredZipWriter(to);
@@ -47,7 +47,7 @@ public final class ModelWithoutItems {
       Path file, ModelProvenance provenance, StoredZipWriter zip) throws IOException {
     Map<String, byte[]> replaced = new HashMap<>();
     replaced.put(ModelFile.PROVENANCE, Json.bytes(provenance));
-    assessmentOfNumbers(file, provenance)
+    regressionAssessment(file, provenance)
         .ifPresent(all -> replaced.put(ModelFile.ASSESSMENT, Json.bytes(all.withoutItems())));
     try (ZipFile model = new ZipFile(file.toFile())) {
       List<String> names =
@@ -64,7 +64,7 @@ public final class ModelWithoutItems {
   }
 
   /** A classifier's assessment has only positions and class names, so it needs no cleaning. */
-  private static Optional<Assessment> assessmentOfNumbers(Path file, ModelProvenance provenance)
+  private static Optional<Assessment> regressionAssessment(Path file, ModelProvenance provenance)
       throws IOException {
     return ModelExports.label(provenance, null).assessmentRevealsItems()
         ? ModelFile.readAssessment(file, Assessment.class)

@@ -170,7 +170,7 @@ public record TrainingJob(
   public EvaluationResult testOfFolds(List<HeldOutPrediction> pooled) {
     return layout
         .target()
-        .evaluate(pooled.stream().filter(answer -> answer.split() == Split.TEST).toList());
+        .evaluate(pooled.stream().filter(prediction -> prediction.split() == Split.TEST).toList());
   }
 
   /** Returns the splits on which at least one of the model's networks trains. */

@@ -20,7 +20,7 @@ public interface TrainingListener {
   default void batchDone(BatchMetrics batch) {}
 
   /** Receives the outputs of each validation batch, see {@link SplitEvaluator.OutputSink}. */
-  default void validationBatchDone(long first, Batch batch, float[] answers) {}
+  default void validationBatchDone(long first, Batch batch, float[] outputs) {}
 
   /** Signals that a continued network was validated, see {@link TrainingJob#epochToBeat}. */
   default void initialValidationDone(int epoch) {}

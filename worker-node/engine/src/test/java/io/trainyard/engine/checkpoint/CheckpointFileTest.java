@@ -127,7 +127,7 @@ class CheckpointFileTest {
   }
 
   @Test
-  void rejectsInfiniteNumbersWhenWriting() throws IOException {
+  void rejectsInfiniteValuesWhenWriting() throws IOException {
     TrainingCheckpoint checkpoint = SampleCheckpoints.taken(ModelType.LSTM);
     checkpoint.state().network().optimizerState().toArray()[7] = Float.POSITIVE_INFINITY;
     ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -53,16 +53,16 @@ class RecordedNetworksTest {
       Files.write(folder.resolve("checkpoint.zip"), SampleCheckpoints.bytes(checkpoint));
       TrainedModel model = resume(job(type), checkpoint);
       TestModels.write(model, folder.resolve("model.zip"));
-      Files.write(folder.resolve("answer.json"), Json.bytes(answer(model)));
+      Files.write(folder.resolve("answer.json"), Json.bytes(prediction(model)));
     }
   }
 
   @ParameterizedTest
   @MethodSource("recordings")
-  void aModelGivesTheRecordedAnswer(Path folder) throws IOException {
+  void aModelGivesTheRecordedPrediction(Path folder) throws IOException {
     TrainedModel model = ModelFile.readForPrediction(folder.resolve("model.zip"));
 
-    assertThat(answer(model)).containsExactly(recordedAnswer(folder), within(1e-6f));
+    assertThat(prediction(model)).containsExactly(recordedPrediction(folder), within(1e-6f));
   }
 
   @ParameterizedTest
@@ -74,7 +74,7 @@ class RecordedNetworksTest {
     TrainedModel model =
         resume(job(ModelType.valueOf(String.valueOf(folder.getFileName()))), checkpoint);
 
-    assertThat(answer(model)).containsExactly(recordedAnswer(folder), within(1e-4f));
+    assertThat(prediction(model)).containsExactly(recordedPrediction(folder), within(1e-4f));
   }
 
   private static TrainingJob job(ModelType type) {
@@ -120,13 +120,13 @@ class RecordedNetworksTest {
         List.of(((TrainingOutcome.Finished) outcome).network()), RecordedRun.provenance(job));
   }
 
-  private static float[] answer(TrainedModel model) {
+  private static float[] prediction(TrainedModel model) {
     byte[] item = new byte[28 * 28];
     new SplittableRandom(1).nextBytes(item);
     return TestModels.predict(model, List.of(item))[0];
   }
 
-  private static float[] recordedAnswer(Path folder) throws IOException {
+  private static float[] recordedPrediction(Path folder) throws IOException {
     return Json.read(Files.readAllBytes(folder.resolve("answer.json")), float[].class);
   }
 }

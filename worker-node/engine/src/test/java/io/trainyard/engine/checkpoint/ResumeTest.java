@@ -90,7 +90,7 @@ class ResumeTest {
 
   @ParameterizedTest(name = "{0}, streamed: {1}")
   @MethodSource("modelsAndPaths")
-  void resumesDuringTheTestWithoutLearningMore(ModelType model, boolean streamed)
+  void resumesDuringTheTestWithoutTrainingMore(ModelType model, boolean streamed)
       throws IOException {
     assertSame(
         model, streamed, (phase, training, asked) -> phase == TrainingPhase.TEST && asked == 2);
@@ -98,7 +98,7 @@ class ResumeTest {
 
   @ParameterizedTest(name = "{0}, streamed: {1}")
   @MethodSource("modelsAndPaths")
-  void resumesAfterAStopWhileSkippingLearnedItems(ModelType model, boolean streamed)
+  void resumesAfterAStopWhileSkippingTrainedItems(ModelType model, boolean streamed)
       throws IOException {
     TrainingJob job = job(model, streamed);
     RecordedRun run = new RecordedRun();

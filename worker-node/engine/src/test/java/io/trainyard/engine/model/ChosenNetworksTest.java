@@ -62,19 +62,19 @@ class ChosenNetworksTest {
 
   @ParameterizedTest
   @MethodSource("randomHyperparameters")
-  void learnOnFromTheirFileAsIfTheyHadNeverStopped(ModelType model, Hyperparameters chosen)
+  void trainOnFromTheirFileAsIfTheyHadNeverStopped(ModelType model, Hyperparameters chosen)
       throws IOException {
     ModelProvenance provenance = provenance(model, chosen);
     Network whole = Network.initialise(provenance.layout(), chosen);
-    learn(whole, 0, 3);
+    train(whole, 0, 3);
     Path file = folder.resolve("model.zip");
     TestModels.write(new TrainedModel(List.of(whole), provenance), file);
 
     Network read = TestModels.readWithState(file).network();
 
     assertThat(ModelFile.check(file)).isEqualTo(provenance);
-    learn(whole, 3, 6);
-    learn(read, 3, 6);
+    train(whole, 3, 6);
+    train(read, 3, 6);
     assertThat(ParameterHash.of(read)).isEqualTo(ParameterHash.of(whole));
     assertThat(read.copyState().optimizerState()).isEqualTo(whole.copyState().optimizerState());
   }
@@ -84,7 +84,7 @@ class ChosenNetworksTest {
   void canBeOpenedByPlainDl4j(ModelType model, Hyperparameters chosen) throws IOException {
     ModelProvenance provenance = provenance(model, chosen);
     Network network = Network.initialise(provenance.layout(), chosen);
-    learn(network, 0, 3);
+    train(network, 0, 3);
     Path file = folder.resolve("model.zip");
     TestModels.write(new TrainedModel(List.of(network), provenance), file);
 
@@ -106,7 +106,7 @@ class ChosenNetworksTest {
     }
   }
 
-  private static void learn(Network network, int from, int to) {
+  private static void train(Network network, int from, int to) {
     for (int i = from; i < to; i++) {
       assertThat(network.trainStep(RandomBatches.batch(network, i % 3 == 2 ? 5 : 16, i)))
           .isFinite();

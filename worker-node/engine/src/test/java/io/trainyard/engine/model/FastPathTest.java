@@ -68,7 +68,7 @@ class FastPathTest {
           LSTM | 6  | 7  | 2 | 300 | {"units":[12,1,9],"weightDecay":0.1}
           LSTM | 5  | 9  | 1 | 12  | {"units":[70,33],"optimizer":"sgd"}
           """)
-  void learnsAndPredictsLikeDl4j(
+  void trainsAndPredictsLikeDl4j(
       ModelType model, int rows, int columns, int channels, int largest, String options)
       throws IOException {
     Hyperparameters settings = settings(options).with(HyperparameterCatalog.GRADIENT, "exact");
@@ -91,7 +91,7 @@ class FastPathTest {
           LSTM | 2 | 901 | {"units":[7],"optimizer":"sgd"}
           MLP  | 1 | 9   | {"units":[12,9],"weightDecay":0.1}
           """)
-  void learnsRecordingsLikeDl4j(ModelType model, int channels, int steps, String options)
+  void trainsOnRecordingsLikeDl4j(ModelType model, int channels, int steps, String options)
       throws IOException {
     Hyperparameters settings = settings(options);
     SeriesPreparation series =
@@ -156,7 +156,7 @@ class FastPathTest {
   /** The first step moves the parameters of a small network to the heap. */
   @ParameterizedTest
   @EnumSource
-  void predictsWithWhatItHasLearnedSinceAnEarlierPrediction(ModelType model) {
+  void predictsWithTheStepsSinceAnEarlierPrediction(ModelType model) {
     Network network = RandomBatches.network(model);
     Batch batch = RandomBatches.batch(network, 5, 1);
     float[] before = network.predict(batch);

@@ -24,16 +24,16 @@ class GradientSettingTest {
     assumeTrue(SimdAvailability.isAvailable(), "this processor has no fused multiply-add");
     ItemShape picture = ItemShape.of(12, 12);
 
-    assertThat(memorise(model, picture, Map.of()))
-        .isNotEqualTo(memorise(model, picture, Map.of("gradient", "exact")));
+    assertThat(overfit(model, picture, Map.of()))
+        .isNotEqualTo(overfit(model, picture, Map.of("gradient", "exact")));
   }
 
   @Test
   void rowsOfATableAreNot() {
     ItemShape row = ItemShape.of(144);
 
-    assertThat(memorise(ModelType.MLP, row, Map.of()))
-        .isEqualTo(memorise(ModelType.MLP, row, Map.of("gradient", "exact")));
+    assertThat(overfit(ModelType.MLP, row, Map.of()))
+        .isEqualTo(overfit(ModelType.MLP, row, Map.of("gradient", "exact")));
   }
 
   @ParameterizedTest
@@ -43,13 +43,13 @@ class GradientSettingTest {
     Network first = withDropout(model, "auto");
     Network resumed = withDropout(model, "auto");
     Network exact = withDropout(model, "exact");
-    learnTwoSlices(first, 100, 1);
+    trainTwoMicroBatches(first, 100, 1);
     resumed.restore(first.copyState());
     exact.restore(first.copyState());
 
-    assertThat(learnTwoSlices(resumed, 3, 5))
-        .isEqualTo(learnTwoSlices(first, 3, 1))
-        .isNotEqualTo(learnTwoSlices(exact, 3, 1));
+    assertThat(trainTwoMicroBatches(resumed, 3, 5))
+        .isEqualTo(trainTwoMicroBatches(first, 3, 1))
+        .isNotEqualTo(trainTwoMicroBatches(exact, 3, 1));
     List.of(first, resumed, exact).forEach(Network::release);
   }
 
@@ -60,7 +60,7 @@ class GradientSettingTest {
     return Network.initialise(NetworkLayout.of(model, ItemShape.of(12, 12), 2, settings), settings);
   }
 
-  private static String learnTwoSlices(Network network, int steps, int threads) {
+  private static String trainTwoMicroBatches(Network network, int steps, int threads) {
     ComputeThreads before = new ComputeThreads(threads).install();
     try {
       Batch batch = RandomBatches.batch(network, 150, 1);
@@ -73,7 +73,7 @@ class GradientSettingTest {
     }
   }
 
-  private static float[] memorise(ModelType model, ItemShape item, Map<String, Object> options) {
+  private static float[] overfit(ModelType model, ItemShape item, Map<String, Object> options) {
     Hyperparameters settings = new Hyperparameters(1, ITEMS, 0.005, 1, options);
     Network network = Network.initialise(NetworkLayout.of(model, item, 2, settings), settings);
     try {
@@ -81,11 +81,11 @@ class GradientSettingTest {
       for (int step = 0; step < 160; step++) {
         network.trainStep(batch);
       }
-      float[] answers = network.predict(batch);
+      float[] predictions = network.predict(batch);
       for (int i = 0; i < ITEMS; i++) {
-        assertThat(answers[2 * i + batch.classOf(i)]).isGreaterThan(0.5f);
+        assertThat(predictions[2 * i + batch.classOf(i)]).isGreaterThan(0.5f);
       }
-      return answers;
+      return predictions;
     } finally {
       network.release();
     }

@@ -24,14 +24,14 @@ class HeapModelTest {
 
   @ParameterizedTest
   @CsvSource({"plain, 7, 1", "plain, 1100, 2", "tabular, 5, 5", "tabular, 600, 2"})
-  void answersWithTheBitsOfTheTrainedModel(String recipe, int columns, int networks)
+  void predictsWithTheBitsOfTheTrainedModel(String recipe, int columns, int networks)
       throws IOException {
     Assumptions.assumeTrue(SimdAvailability.isAvailable(), "needs the fast path");
     Random random = new Random(columns);
     TrainedModel trained = model(recipe, columns, networks, random);
     Path file = folder.resolve("model.zip");
     TestModels.write(trained, file);
-    List<float[]> items = Stream.generate(() -> numbers(columns, 1, random)).limit(300).toList();
+    List<float[]> items = Stream.generate(() -> values(columns, 1, random)).limit(300).toList();
 
     PredictingModel served = ModelFile.readToServe(file);
 
@@ -78,17 +78,16 @@ class HeapModelTest {
             .limit(count)
             .toList();
     for (Network network : networks) {
-      network.restoreParameters(
-          FloatArray.of(numbers((int) network.parameterCount(), 0.3, random)));
+      network.restoreParameters(FloatArray.of(values((int) network.parameterCount(), 0.3, random)));
     }
     return new TrainedModel(networks, provenance);
   }
 
-  private static float[] numbers(int count, double deviation, Random random) {
-    float[] numbers = new float[count];
+  private static float[] values(int count, double deviation, Random random) {
+    float[] values = new float[count];
     for (int i = 0; i < count; i++) {
-      numbers[i] = (float) (deviation * random.nextGaussian());
+      values[i] = (float) (deviation * random.nextGaussian());
     }
-    return numbers;
+    return values;
   }
 }

@@ -28,19 +28,19 @@ class HyperparameterEffectsTest {
     Batch batch = RandomBatches.batch(whole, 16, 1);
 
     assertThat(dropping.predict(batch)).isEqualTo(whole.predict(batch));
-    learn(dropping, 3);
-    learn(whole, 3);
+    train(dropping, 3);
+    train(whole, 3);
     assertThat(ParameterHash.of(dropping)).isNotEqualTo(ParameterHash.of(whole));
     assertThat(dropping.predict(batch)).isEqualTo(dropping.predict(batch));
 
     Network again = network(model, dropout);
-    learn(again, 3);
+    train(again, 3);
     assertThat(ParameterHash.of(again)).isEqualTo(ParameterHash.of(dropping));
   }
 
   @ParameterizedTest
   @CsvSource({"0.2", "0.75"})
-  void dropoutSwitchesOffThisShareOfTheUnits(double dropout) {
+  void dropoutSwitchesOffThisFractionOfTheUnits(double dropout) {
     int units = 4000;
     // With a single item, the output weights of a unit that is off do not change.
     Map<String, Object> wide = Map.of("units", List.of(units), "optimizer", "sgd");
@@ -82,10 +82,10 @@ class HyperparameterEffectsTest {
     Network decaying =
         network(model, Map.of("units", units, "optimizer", optimizer, "weightDecay", 0.5));
 
-    double loss = learn(free, 1);
-    assertThat(learn(decaying, 1)).as("loss without the penalty").isEqualTo(loss);
-    learn(free, 30);
-    learn(decaying, 30);
+    double loss = train(free, 1);
+    assertThat(train(decaying, 1)).as("loss without the penalty").isEqualTo(loss);
+    train(free, 30);
+    train(decaying, 30);
 
     assertThat(sumOfSquares(decaying)).isLessThan(0.95 * sumOfSquares(free));
   }
@@ -100,9 +100,9 @@ class HyperparameterEffectsTest {
     Network penalised = network(ModelType.MLP, Map.of("units", units, "weightDecay", 0.5));
     float[] before = adam.parameters();
 
-    learn(adam, 1);
-    learn(adamw, 1);
-    learn(penalised, 1);
+    train(adam, 1);
+    train(adamw, 1);
+    train(penalised, 1);
 
     int weights = 12 * 64;
     for (int i = 0; i < weights; i++) {
@@ -114,7 +114,7 @@ class HyperparameterEffectsTest {
 
   @ParameterizedTest
   @EnumSource(ModelType.class)
-  void sgdLearns(ModelType model) {
+  void sgdLowersTheLoss(ModelType model) {
     Network network = network(model, Map.of("units", List.of(16), "optimizer", "sgd"));
     Batch batch = RandomBatches.batch(network, 16, 1);
     double first = network.trainStep(batch);
@@ -128,13 +128,13 @@ class HyperparameterEffectsTest {
   @Test
   void sgdMovesOnWithItsMomentum() {
     Network network = network(ModelType.MLP, Map.of("units", List.of(12), "optimizer", "sgd"));
-    learn(network, 2);
+    train(network, 2);
     float[] velocity = moments(network);
     float[] before = network.parameters();
     network.setClassWeights(new float[CLASSES]);
 
     // Without any loss, the gradient is 0: v = 0.9 v, and the step is 0.9 v more.
-    learn(network, 1);
+    train(network, 1);
 
     assertThat(velocity).hasSameSizeAs(before);
     for (int i = 0; i < before.length; i++) {
@@ -156,7 +156,7 @@ class HyperparameterEffectsTest {
     assertThat(network.dl4jConfigurationJson()).doesNotContain("weights\"");
   }
 
-  private static double learn(Network network, int steps) {
+  private static double train(Network network, int steps) {
     double loss = 0;
     for (int i = 0; i < steps; i++) {
       loss = network.trainStep(RandomBatches.batch(network, 16, i));

@@ -30,7 +30,7 @@ class NetworkTest {
 
   @ParameterizedTest
   @EnumSource(ModelType.class)
-  void learnsTheSameParametersFromTheSameSeed(ModelType model) {
+  void trainsTheSameParametersFromTheSameSeed(ModelType model) {
     String first = hashAfter(RandomBatches.network(model), 0, 6);
 
     assertThat(hashAfter(RandomBatches.network(model), 0, 6)).isEqualTo(first);
@@ -78,7 +78,7 @@ class NetworkTest {
 
   @ParameterizedTest
   @EnumSource(ModelType.class)
-  void learningDoesNotChangeACopiedState(ModelType model) {
+  void trainingDoesNotChangeACopiedState(ModelType model) {
     Network network = RandomBatches.network(model);
     hashAfter(network, 0, 1);
     NetworkState copy = network.copyState();
@@ -92,7 +92,7 @@ class NetworkTest {
 
   @ParameterizedTest
   @EnumSource(ModelType.class)
-  void releasesAllThatLearningNeeds(ModelType model) {
+  void releasesAllThatTrainingNeeds(ModelType model) {
     Network network = RandomBatches.network(model);
     hashAfter(network, 0, 1);
     List<INDArray> arrays =

@@ -39,7 +39,7 @@ class RegressionTrainingTest {
 
   @ParameterizedTest
   @CsvSource({"plain, typical", "tabular, typical", "plain, expected"})
-  void theFastPathLearnsLikeDl4j(String recipe, String answer) {
+  void theFastPathTrainsLikeDl4j(String recipe, String prediction) {
     NumberLabel skewed = new NumberLabel(5, LABEL.levels(), LABEL.targets());
     Hyperparameters settings =
         new Hyperparameters(
@@ -52,7 +52,7 @@ class RegressionTrainingTest {
         new NetworkLayout(
             ModelType.MLP,
             ItemShape.of(1),
-            RegressionTarget.of(skewed, answer),
+            RegressionTarget.of(skewed, prediction),
             NetworkArchitecture.of(ModelType.MLP, settings));
     Network fast = Network.initialise(layout, settings);
     Network reference = Network.withDl4jLayers(layout, settings);

@@ -29,7 +29,7 @@ class SeveralNetworksTest {
           ModelFileTest.provenance(ModelType.LSTM));
 
   @Test
-  void answersWithTheMeanOfItsNetworks() {
+  void predictsTheMeanOfItsNetworks() {
     double[] alone =
         model.networks().stream()
             .mapToDouble(
@@ -44,7 +44,7 @@ class SeveralNetworksTest {
   }
 
   @Test
-  void answersTheSameAfterWritingAndReading() throws IOException {
+  void predictsTheSameAfterWritingAndReading() throws IOException {
     TrainedModel calibrated = model.with(model.provenance().with(new Calibration(0.5, null, null)));
     Path file = written(calibrated);
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class SparseTrainingTest {
   /** The fast path reorders the weights for inputs that are mostly zero. */
   @Test
-  void aCopyOfTheStateLearnsOnLikeItsNetwork() {
+  void aCopyOfTheStateTrainsOnLikeItsNetwork() {
     Hyperparameters settings = new Hyperparameters(1, 8, 0.001, 5, Map.of("units", List.of(128)));
     NetworkLayout layout = NetworkLayout.of(ModelType.MLP, ItemShape.of(8, 8), 3, settings);
     Network network = Network.initialise(layout, settings);

@@ -25,19 +25,19 @@ class ThreadCountTest {
           CNN  | 22 | 23 | 3 | {"filters":[17,33],"units":[99],"weightDecay":0.1}
           LSTM | 12 | 7  | 2 | {"units":[70,33]}
           """)
-  void learnsAndPredictsTheSameBitsOnAnyNumberOfThreads(
+  void trainsAndPredictsTheSameBitsOnAnyNumberOfThreads(
       ModelType model, int rows, int columns, int channels, String options) throws IOException {
     Hyperparameters settings = FastPathTest.settings(options);
     NetworkLayout layout =
         NetworkLayout.of(model, ItemShape.of(rows, columns, channels), 3, settings);
 
-    String alone = learnOn(1, layout, settings);
+    String alone = trainOn(1, layout, settings);
 
     assertThat(List.of(2, 5, 16))
-        .allSatisfy(threads -> assertThat(learnOn(threads, layout, settings)).isEqualTo(alone));
+        .allSatisfy(threads -> assertThat(trainOn(threads, layout, settings)).isEqualTo(alone));
   }
 
-  private static String learnOn(int count, NetworkLayout layout, Hyperparameters settings) {
+  private static String trainOn(int count, NetworkLayout layout, Hyperparameters settings) {
     try (ComputeThreads threads = new ComputeThreads(count)) {
       ComputeThreads before = threads.install();
       Network network = Network.initialise(layout, settings);
@@ -45,8 +45,8 @@ class ThreadCountTest {
         for (int items : new int[] {128, 7, 203, 61, 128}) {
           network.trainStep(RandomBatches.batch(network, items, items));
         }
-        float[] answers = network.predict(RandomBatches.batch(network, 150, 1));
-        return ParameterHash.of(network) + Arrays.hashCode(answers);
+        float[] predictions = network.predict(RandomBatches.batch(network, 150, 1));
+        return ParameterHash.of(network) + Arrays.hashCode(predictions);
       } finally {
         network.release();
         before.install();

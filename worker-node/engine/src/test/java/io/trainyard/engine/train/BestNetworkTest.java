@@ -44,7 +44,7 @@ class BestNetworkTest {
   }
 
   @Test
-  void withoutPatienceAllEpochsAreLearned() throws IOException {
+  void withoutPatienceAllEpochsAreTrained() throws IOException {
     TrainingOutcome.Finished finished = train(Map.of());
 
     assertThat(finished.epochs()).isEqualTo(EPOCHS);

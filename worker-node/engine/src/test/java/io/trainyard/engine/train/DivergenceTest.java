@@ -189,7 +189,7 @@ class DivergenceTest implements TrainingListener {
   }
 
   @Test
-  void aDetectorThatResumesInTheFirstEpochKnowsThatTheNetworkHasLearned() {
+  void aDetectorThatResumesInTheFirstEpochKnowsThatTheNetworkHasImproved() {
     ExplosionDetector detector =
         new ExplosionDetector(Math.log(10), 0, new EpochProgress(200, 200, 200 * 0.3, 1));
 

@@ -20,7 +20,7 @@ class ExplosionDetectorTest {
   }
 
   @Test
-  void findsANetworkThatGuessesAgainAfterItHasLearned() {
+  void findsANetworkThatGuessesAgainAfterItHasConverged() {
     assertThat(alarm(10, i -> i <= 500 ? 0.1 : 2.3)).isEqualTo(530);
   }
 
@@ -75,7 +75,7 @@ class ExplosionDetectorTest {
   }
 
   @Test
-  void toleratesANetworkThatLearnsManyClassesSlowly() {
+  void toleratesANetworkThatImprovesSlowlyOnManyClasses() {
     assertThat(alarm(1_000, i -> 8 - i / 1_000.0)).isZero();
   }
 

@@ -22,7 +22,7 @@ class LastBatchTest {
 
   @ParameterizedTest
   @CsvSource({"1, 1", "1, 2", "2, 1"})
-  void bothBatchSizesLearnAboutEquallyWell(int folds, int workers) throws IOException {
+  void bothBatchSizesTrainAboutEquallyWell(int folds, int workers) throws IOException {
     assertThat(accuracy(folds, workers, ITEMS - 1))
         .isGreaterThan(accuracy(folds, workers, ITEMS) - 0.02);
   }

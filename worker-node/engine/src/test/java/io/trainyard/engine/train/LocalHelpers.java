@@ -31,27 +31,27 @@ final class LocalHelpers implements HelperWorkers {
   private record Result(AveragedState parameters, ShardMetrics metrics) {}
 
   private final TrainingJob job;
-  private final IntUnaryOperator sharesOfRound;
+  private final IntUnaryOperator shardsOfRound;
   private final List<Behaviour> behaviours;
   private final Map<Integer, Result> results = new HashMap<>();
   private Behaviour behaviour = Behaviour.ANSWERS;
   final List<RoundTimes> rounds = new ArrayList<>();
-  int learnedShares;
+  int trainedShards;
   private int started;
 
   /**
    * @param sharesOfRound the number of shares for each round, counted from 0
    * @param behaviours for the first rounds; the last one holds for all later rounds
    */
-  LocalHelpers(TrainingJob job, IntUnaryOperator sharesOfRound, List<Behaviour> behaviours) {
+  LocalHelpers(TrainingJob job, IntUnaryOperator shardsOfRound, List<Behaviour> behaviours) {
     this.job = job;
-    this.sharesOfRound = sharesOfRound;
+    this.shardsOfRound = shardsOfRound;
     this.behaviours = behaviours;
   }
 
   @Override
   public int shardCountOfNextRound(int current) {
-    return sharesOfRound.applyAsInt(started);
+    return shardsOfRound.applyAsInt(started);
   }
 
   @Override
@@ -62,22 +62,22 @@ final class LocalHelpers implements HelperWorkers {
     if (behaviour == Behaviour.TAKES_NOTHING) {
       return 0;
     }
-    for (int share = 1; share < round.shardCount(); share++) {
+    for (int shard = 1; shard < round.shardCount(); shard++) {
       if (behaviour != Behaviour.NEVER_ANSWERS) {
-        results.put(share, learn(round, share, network));
+        results.put(shard, learn(round, shard, network));
       }
     }
     return round.shardCount() - 1;
   }
 
-  private Result learn(Round round, int share, NetworkState start) {
+  private Result learn(Round round, int shard, NetworkState start) {
     Network network = Network.initialise(job.layout(), job.hyperparameters());
     network.restore(start);
-    try (BatchTrainer learner =
+    try (BatchTrainer trainer =
         new BatchTrainer(
             network, job.training(), job.hyperparameters(), new PhaseTimer(System::nanoTime))) {
-      ShardMetrics metrics = learner.train(round, share, () -> false).orElseThrow();
-      learnedShares++;
+      ShardMetrics metrics = trainer.train(round, shard, () -> false).orElseThrow();
+      trainedShards++;
       return new Result(new AveragedState(network.copyState()), metrics);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -86,8 +86,8 @@ final class LocalHelpers implements HelperWorkers {
 
   @Override
   public Optional<ShardMetrics> awaitResult(
-      int share, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
-    Result result = results.get(share);
+      int shard, Duration patience, BooleanSupplier stopped, ParameterSink parameters) {
+    Result result = results.get(shard);
     if (result == null) {
       return Optional.empty();
     }

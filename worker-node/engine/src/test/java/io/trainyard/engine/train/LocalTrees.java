@@ -14,9 +14,9 @@ public final class LocalTrees {
 
   public static TrainingOutcome.Finished addTo(TrainingOutcome.Finished networks, TrainingJob job)
       throws IOException {
-    TreeTrainer learner = new TreeTrainer(job);
-    List<TreeTrainer.Job> jobs = learner.jobs();
-    List<TreeEnsemble> trees = learner.train(jobs, () -> false).orElseThrow();
+    TreeTrainer trainer = new TreeTrainer(job);
+    List<TreeTrainer.Job> jobs = trainer.jobs();
+    List<TreeEnsemble> trees = trainer.train(jobs, () -> false).orElseThrow();
     var grown =
         IntStream.range(0, jobs.size()).boxed().collect(Collectors.toMap(jobs::get, trees::get));
     return new TreeBlend(job, networks, grown, () -> {}).finish(0);

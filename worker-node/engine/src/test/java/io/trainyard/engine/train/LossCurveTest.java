@@ -61,7 +61,7 @@ class LossCurveTest implements TrainingListener {
   }
 
   @Test
-  void aLongAndFastTrainingHasTwentyPointsForEachSecondOfLearning() {
+  void aLongAndFastTrainingHasTwentyPointsForEachSecond() {
     assertThat(pointsOfRound(10_000, 1.01, 10_000_000)).hasSize(20);
   }
 

@@ -41,7 +41,7 @@ class ParallelTrainingTest {
 
     String hash = hash(train(job(model), helping));
 
-    assertThat(helping.learnedShares).isEqualTo(2 * helping.rounds.size());
+    assertThat(helping.trainedShards).isEqualTo(2 * helping.rounds.size());
     assertThat(hash)
         .isEqualTo(hash(train(job(model), helpers(job(model), 3, Behaviour.TAKES_NOTHING))));
   }
@@ -83,7 +83,7 @@ class ParallelTrainingTest {
 
   /** With one iteration in each round, this holds only if the helpers' momentum counts, too. */
   @Test
-  void sgdLearnsTheSameNetworkOnAnyNumberOfWorkers() throws IOException {
+  void sgdTrainsTheSameNetworkOnAnyNumberOfWorkers() throws IOException {
     Hyperparameters settings =
         new Hyperparameters(6, 64, 0.01, 5, Map.of("optimizer", "sgd", "units", List.of(9)));
     NetworkLayout layout = NetworkLayout.of(ModelType.MLP, ItemShape.of(28, 28), 10, settings);
@@ -97,13 +97,13 @@ class ParallelTrainingTest {
 
   @ParameterizedTest
   @CsvSource({"MLP, 2", "CNN, 4", "LSTM, 2"})
-  void eachIterationHasTheRateThatItHasOnOneWorker(ModelType model, int shares) throws IOException {
+  void eachIterationHasTheRateThatItHasOnOneWorker(ModelType model, int shards) throws IOException {
     TrainingJob job =
         job(
             model,
             new Hyperparameters(1, 6, 0.003, 5, Map.of("units", UNITS, "schedule", "cosine")));
     LearningRateSchedule alone = LearningRateSchedule.of(job.hyperparameters(), model, 43);
-    LocalHelpers helping = helpers(job, shares, Behaviour.TAKES_NOTHING);
+    LocalHelpers helping = helpers(job, shards, Behaviour.TAKES_NOTHING);
 
     train(job, helping);
 
@@ -140,7 +140,7 @@ class ParallelTrainingTest {
   }
 
   @Test
-  void oneWorkerLearnsAsWithoutHelpers() throws IOException {
+  void oneWorkerTrainsAsWithoutHelpers() throws IOException {
     TrainingJob job = job(ModelType.MLP);
 
     TrainingOutcome.Finished alone = train(job, helpers(job, 1, Behaviour.ANSWERS));
@@ -220,7 +220,7 @@ class ParallelTrainingTest {
   }
 
   @Test
-  void manyWorkersLearnFiftyItems() throws IOException {
+  void manyWorkersTrainOnFiftyItems() throws IOException {
     Hyperparameters settings = new Hyperparameters(15, 8, 0.001, 5);
     InMemorySplitData few = digits(50, 1);
     TrainingJob job =
@@ -242,8 +242,8 @@ class ParallelTrainingTest {
         trainer.train(job, new TrainingListener() {}, () -> false, SteeringSource.none(), helpers);
   }
 
-  private static LocalHelpers helpers(TrainingJob job, int shares, Behaviour behaviour) {
-    return new LocalHelpers(job, round -> shares, List.of(behaviour));
+  private static LocalHelpers helpers(TrainingJob job, int shards, Behaviour behaviour) {
+    return new LocalHelpers(job, round -> shards, List.of(behaviour));
   }
 
   private static String hash(TrainingOutcome.Finished outcome) {

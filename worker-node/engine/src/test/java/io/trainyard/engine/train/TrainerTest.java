@@ -29,7 +29,7 @@ class TrainerTest {
   private final InMemorySplitData held = digits(60, 2);
 
   @Test
-  void learnsAllEpochsAndReportsProgress() throws IOException {
+  void trainsAllEpochsAndReportsProgress() throws IOException {
     RecordingListener listener = new RecordingListener();
 
     TrainingOutcome outcome =

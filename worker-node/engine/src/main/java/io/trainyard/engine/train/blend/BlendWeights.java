@@ -102,11 +102,11 @@ record BlendWeights(int stage, float boosted, float forest) {
       MemberPredictions item = items.get(at);
       List<float[]> members = item.at(stage);
       for (int pair = 0; pair < 9; pair++) {
-        float[] one = members.get(pair / 3);
-        float[] other = members.get(pair % 3);
-        for (int i = 0; i < one.length; i++) {
+        float[] first = members.get(pair / 3);
+        float[] second = members.get(pair % 3);
+        for (int i = 0; i < first.length; i++) {
           products[pair / 3][pair % 3] +=
-              (one[i] - item.target()[i]) * (other[i] - item.target()[i]) * itemWeights[at];
+              (first[i] - item.target()[i]) * (second[i] - item.target()[i]) * itemWeights[at];
         }
       }
     }

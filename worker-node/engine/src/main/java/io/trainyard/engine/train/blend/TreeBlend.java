@@ -104,10 +104,10 @@ public record TreeBlend(
         (first, batch) -> {
           List<HeldOutPrediction> predictions = predictAllFolds(weights, first, batch);
           FloatBuffer flat = FloatBuffer.allocate(batch.items() * target().outputSize());
-          predictions.forEach(answer -> flat.put(answer.outputs()));
+          predictions.forEach(prediction -> flat.put(prediction.outputs()));
           evaluator.add(batch, flat.array());
           predictions.stream()
-              .filter(answer -> sampled.containsKey(answer.index()))
+              .filter(prediction -> sampled.containsKey(prediction.index()))
               .forEach(kept::add);
         });
     return evaluator.result();
@@ -162,7 +162,8 @@ public record TreeBlend(
         held.stream()
             .collect(
                 Collectors.groupingBy(
-                    answer -> (answer.index() - first) / ITEMS_PER_TASK * folds() + answer.fold(),
+                    prediction ->
+                        (prediction.index() - first) / ITEMS_PER_TASK * folds() + prediction.fold(),
                     TreeMap::new,
                     Collectors.toList()));
     List<List<HeldOutPrediction>> pieces = List.copyOf(byPiece.values());
@@ -179,7 +180,7 @@ public record TreeBlend(
     int fold = held.get(0).fold();
     int size = job.layout().itemShape().size();
     int[] starts =
-        held.stream().mapToInt(answer -> (int) (answer.index() - first) * size).toArray();
+        held.stream().mapToInt(prediction -> (int) (prediction.index() - first) * size).toArray();
     TreeEnsemble boosted = trees(fold, TreeKind.BOOSTED);
     TreeEnsemble forest = trees(fold, TreeKind.FOREST);
     int[] counts = Arrays.copyOf(MemberPredictions.counts(boosted), lastStage.applyAsInt(fold) + 1);

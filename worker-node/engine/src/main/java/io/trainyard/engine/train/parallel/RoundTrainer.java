@@ -99,7 +99,7 @@ public final class RoundTrainer implements AutoCloseable {
         startedAhead != null && startedAhead.round().equals(round)
             ? startedAhead.taken()
             : helpers.startRound(round, roundBuffers.start());
-    LocalSgdRound shared =
+    LocalSgdRound localSgd =
         new LocalSgdRound(
             round,
             new LocalSgdRound.Owner(
@@ -107,15 +107,15 @@ public final class RoundTrainer implements AutoCloseable {
             helpers,
             stopped,
             ticker);
-    if (!shared.train(taken, ticker.getAsLong() - sending, following)) {
+    if (!localSgd.train(taken, ticker.getAsLong() - sending, following)) {
       network.restore(roundBuffers.start());
       return Optional.empty();
     }
-    RoundTimes times = shared.timesSince(started);
+    RoundTimes times = localSgd.timesSince(started);
     timer.add(TrainingPhase.TRAIN, times.exchangeNanos());
     helpers.roundDone(times);
     return Optional.of(
-        Stream.concat(batches(round, shared.metrics()).stream(), shared.extraBatches().stream())
+        Stream.concat(batches(round, localSgd.metrics()).stream(), localSgd.extraBatches().stream())
             .toList());
   }
 

@@ -2,9 +2,9 @@ package io.trainyard.engine.train.folds;
 
 import static io.trainyard.engine.train.folds.FoldContents.file;
 import static io.trainyard.engine.train.folds.FoldContents.fingerprint;
+import static io.trainyard.engine.train.folds.FoldContents.floatsOf;
 import static io.trainyard.engine.train.folds.FoldContents.hashes;
 import static io.trainyard.engine.train.folds.FoldContents.item;
-import static io.trainyard.engine.train.folds.FoldContents.numbersOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -85,28 +85,28 @@ class CrossValidationLoopTest implements TrainingListener {
   }
 
   @Test
-  void eachItemIsAnsweredByTheNetworkThatDidNotLearnIt() throws IOException {
+  void eachItemIsPredictedByTheNetworkThatDidNotTrainOnIt() throws IOException {
     TrainingJob job = job(Map.of());
     TrainingOutcome.Finished finished = finish(job);
 
     assertThat(finished.heldOut())
-        .extracting(answer -> answer.split() + " " + answer.index())
+        .extracting(prediction -> prediction.split() + " " + prediction.index())
         .hasSize(ITEMS + 400)
         .doesNotHaveDuplicates();
-    for (HeldOutPrediction answer : finished.heldOut()) {
-      Batch item = item(job.split(answer.split()), answer.index(), finished.network());
-      List<Network> answering =
-          answer.split() == Split.TEST
+    for (HeldOutPrediction prediction : finished.heldOut()) {
+      Batch item = item(job.split(prediction.split()), prediction.index(), finished.network());
+      List<Network> predicting =
+          prediction.split() == Split.TEST
               ? finished.networks()
-              : List.of(finished.networks().get(answer.fold()));
-      assertThat(answer.label()).isEqualTo(item.labelOf(0));
-      assertThat(answer.outputs())
-          .containsExactly(TrainedModel.meanOutputs(answering, item), within(1e-5f));
+              : List.of(finished.networks().get(prediction.fold()));
+      assertThat(prediction.label()).isEqualTo(item.labelOf(0));
+      assertThat(prediction.outputs())
+          .containsExactly(TrainedModel.meanOutputs(predicting, item), within(1e-5f));
     }
     for (Fold fold : Fold.allOf(job)) {
-      assertThat(numbersOf(fold.training(), finished.network()))
+      assertThat(floatsOf(fold.training(), finished.network()))
           .hasSize(ITEMS + 200 - fold.sample().size())
-          .doesNotContainAnyElementsOf(numbersOf(fold.validation(), finished.network()));
+          .doesNotContainAnyElementsOf(floatsOf(fold.validation(), finished.network()));
     }
   }
 
@@ -116,13 +116,13 @@ class CrossValidationLoopTest implements TrainingListener {
     TrainingJob job = job(Map.of("keep", "best", "dropout", 0.1, "schedule", "cosine"));
     List<Object> expected = fingerprint(finish(job));
     segment = length;
-    FoldTrainer learner = learner(job);
+    FoldTrainer trainer = trainer(job);
 
     TrainingOutcome outcome =
         train(
             job,
             () -> false,
-            (open, stopped) -> learner.train(List.of(open.get(open.size() - 1)), stopped));
+            (open, stopped) -> trainer.train(List.of(open.get(open.size() - 1)), stopped));
 
     assertThat(fingerprint((TrainingOutcome.Finished) outcome)).isEqualTo(expected);
   }
@@ -147,7 +147,7 @@ class CrossValidationLoopTest implements TrainingListener {
     AtomicInteger asked = new AtomicInteger();
 
     TrainingOutcome stopped =
-        train(job, () -> asked.incrementAndGet() > steps, FoldWorkers.local(learner(job)));
+        train(job, () -> asked.incrementAndGet() > steps, FoldWorkers.local(trainer(job)));
     TrainingSnapshot state =
         Checkpoints.read(file(job, ((TrainingOutcome.Stopped) stopped).training().copyState()))
             .state();
@@ -169,7 +169,7 @@ class CrossValidationLoopTest implements TrainingListener {
         train(
             job,
             () -> !copies.isEmpty() && asked.incrementAndGet() > 2,
-            FoldWorkers.local(learner(job)));
+            FoldWorkers.local(trainer(job)));
     new ComputeThreads(1).install().close();
     TrainingSnapshot state =
         Checkpoints.read(file(job, ((TrainingOutcome.Stopped) stopped).training().copyState()))
@@ -238,7 +238,7 @@ class CrossValidationLoopTest implements TrainingListener {
   }
 
   @Test
-  void aContinuedTrainingThatIsSteeredToEndAtOnceHasAnswersForAllItems() throws IOException {
+  void aContinuedTrainingThatIsSteeredToEndAtOnceHasPredictionsForAllItems() throws IOException {
     TrainingOutcome.Finished parent = finish(job(Map.of()));
     NetworkState afterTwoEpochs = copies.get(1).network();
     steering = () -> List.of(new HyperparameterRequest(SteerableHyperparameter.EPOCHS, 2, 7));
@@ -262,7 +262,7 @@ class CrossValidationLoopTest implements TrainingListener {
                 : List.of(new HyperparameterRequest(SteerableHyperparameter.LEARNING_RATE, 10, 7));
 
     TrainingOutcome.Diverged diverged =
-        (TrainingOutcome.Diverged) train(job, () -> false, FoldWorkers.local(learner(job)));
+        (TrainingOutcome.Diverged) train(job, () -> false, FoldWorkers.local(trainer(job)));
 
     TrainingOutcome.KeptNetwork kept = diverged.kept().orElseThrow();
     assertThat(diverged.iteration()).isGreaterThan(12);
@@ -271,7 +271,7 @@ class CrossValidationLoopTest implements TrainingListener {
         .isEqualTo(copies.get((int) kept.iteration() / 6 - 1).network().parameters());
     TrainingJob resumed =
         job.resumingFrom(Checkpoints.read(file(job, kept.state())).state(), List.of());
-    assertThat(train(resumed, () -> false, FoldWorkers.local(learner(job))))
+    assertThat(train(resumed, () -> false, FoldWorkers.local(trainer(job))))
         .isInstanceOfSatisfying(
             TrainingOutcome.Diverged.class,
             again -> assertThat(again.iteration()).isEqualTo(diverged.iteration()));
@@ -297,7 +297,7 @@ class CrossValidationLoopTest implements TrainingListener {
     SplitData other = Fold.allOf(job).get(0).training();
 
     assertThatThrownBy(
-            () -> learner(TrainingJob.of(job.layout(), job.hyperparameters(), other, other, other)))
+            () -> trainer(TrainingJob.of(job.layout(), job.hyperparameters(), other, other, other)))
         .isInstanceOf(TrainyardException.class)
         .hasMessageContaining("Set folds to 1");
   }
@@ -307,7 +307,7 @@ class CrossValidationLoopTest implements TrainingListener {
     Hyperparameters large =
         new Hyperparameters(1, 32, 0.05, 1, Map.of("folds", 3, "units", List.of(1500, 1500)));
 
-    assertThatThrownBy(() -> learner(SmallJobs.of(ITEMS, large)))
+    assertThatThrownBy(() -> trainer(SmallJobs.of(ITEMS, large)))
         .isInstanceOf(TrainyardException.class)
         .hasMessageContaining("folds can be at most 2");
   }
@@ -334,7 +334,7 @@ class CrossValidationLoopTest implements TrainingListener {
     return SmallJobs.of(ITEMS, settings(others));
   }
 
-  private FoldTrainer learner(TrainingJob job) {
+  private FoldTrainer trainer(TrainingJob job) {
     return new FoldTrainer(
         job,
         "owner",
@@ -343,13 +343,13 @@ class CrossValidationLoopTest implements TrainingListener {
   }
 
   private TrainingOutcome.Finished finish(TrainingJob job) throws IOException {
-    return (TrainingOutcome.Finished) train(job, () -> false, FoldWorkers.local(learner(job)));
+    return (TrainingOutcome.Finished) train(job, () -> false, FoldWorkers.local(trainer(job)));
   }
 
   private TrainingOutcome train(TrainingJob job, StopSignal stop, FoldWorkers workers)
       throws IOException {
     return new Trainer(System::nanoTime)
-        .trainFolds(job, this, stop, steering, learner(job), workers);
+        .trainFolds(job, this, stop, steering, trainer(job), workers);
   }
 
   @Override

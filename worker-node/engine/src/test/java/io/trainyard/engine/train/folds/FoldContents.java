@@ -26,7 +26,9 @@ final class FoldContents {
   static List<Object> fingerprint(TrainingOutcome.Finished finished) {
     return List.of(
         hashes(finished.networks()),
-        finished.heldOut().stream().map(answer -> Arrays.toString(answer.outputs())).toList(),
+        finished.heldOut().stream()
+            .map(prediction -> Arrays.toString(prediction.outputs()))
+            .toList(),
         finished.best(),
         finished.validation(),
         finished.trainLoss());
@@ -45,7 +47,7 @@ final class FoldContents {
     return batch;
   }
 
-  static List<String> numbersOf(SplitData split, Network network) throws IOException {
+  static List<String> floatsOf(SplitData split, Network network) throws IOException {
     List<String> items = new ArrayList<>();
     for (int i = 0; i < split.items(); i++) {
       items.add(Arrays.toString(item(split, i, network).features()));

@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 class FoldWorkersTest implements FoldWorkers, TrainingListener {
   private final TrainingJob job =
       SmallJobs.of(100, new Hyperparameters(1, 32, 0.01, 1, Map.of("folds", 2L)));
-  private final FoldTrainer learner = new FoldTrainer(job, "owner", System::nanoTime);
+  private final FoldTrainer trainer = new FoldTrainer(job, "owner", System::nanoTime);
   private final List<String> events = new ArrayList<>();
 
   /** Trees grow when the test starts. */
   @Test
   void helpersAreFreeBeforeTheTest() throws IOException {
     new Trainer(System::nanoTime)
-        .trainFolds(job, this, () -> false, SteeringSource.none(), learner, this)
+        .trainFolds(job, this, () -> false, SteeringSource.none(), trainer, this)
         .release();
 
     assertThat(events).containsSubsequence("TRAIN", "closed", "TEST");
@@ -41,7 +41,7 @@ class FoldWorkersTest implements FoldWorkers, TrainingListener {
   @Override
   public Optional<List<FoldResult>> finishSome(List<FoldJob> open, BooleanSupplier stopped)
       throws IOException {
-    return learner.train(open, stopped);
+    return trainer.train(open, stopped);
   }
 
   @Override

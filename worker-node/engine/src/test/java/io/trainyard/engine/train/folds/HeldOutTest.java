@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class HeldOutTest {
   @Test
-  void theKeptNetworkAnswersTheValidationAndTestItems() throws IOException {
+  void theKeptNetworkPredictsTheValidationAndTestItems() throws IOException {
     Hyperparameters settings = new Hyperparameters(3, 32, 0.01, 1, Map.of("keep", "best"));
     TrainingOutcome.Finished finished =
         (TrainingOutcome.Finished)
@@ -36,7 +36,7 @@ class HeldOutTest {
   }
 
   @Test
-  void manyAnswersAreDrawnEvenly() {
+  void manyPredictionsAreSampledEvenly() {
     HeldOutSample sample = HeldOutSample.of(40_000, 2);
 
     assertThat(LongStream.range(0, 40_000).filter(sample::contains).count())
@@ -47,12 +47,12 @@ class HeldOutTest {
   }
 
   private static double accuracy(TrainingOutcome.Finished finished, Split split) {
-    List<HeldOutPrediction> answers =
-        finished.heldOut().stream().filter(answer -> answer.split() == split).toList();
-    assertThat(answers)
+    List<HeldOutPrediction> predictions =
+        finished.heldOut().stream().filter(prediction -> prediction.split() == split).toList();
+    assertThat(predictions)
         .extracting(HeldOutPrediction::index)
         .isEqualTo(LongStream.range(0, 200).boxed().toList());
-    return answers.stream().filter(HeldOutTest::isRight).count() / 200.0;
+    return predictions.stream().filter(HeldOutTest::isRight).count() / 200.0;
   }
 
   private static boolean isRight(HeldOutPrediction item) {

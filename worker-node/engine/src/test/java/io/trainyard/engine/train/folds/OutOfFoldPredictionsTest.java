@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class OutOfFoldPredictionsTest {
   @Test
-  void eachHalfKeepsTheAnswersOfTheEpochThatWasBestForTheOther() {
+  void eachHalfKeepsThePredictionsOfTheEpochThatWasBestForTheOther() {
     TrainingJob job = SmallJobs.of(41, new Hyperparameters(6, 32, 0.05, 1, Map.of("folds", 3)));
     Fold fold = Fold.allOf(job).get(0);
     OutOfFoldPredictions answers =
@@ -25,12 +25,12 @@ class OutOfFoldPredictionsTest {
     fold.sample().forEach(item -> all.add(new float[0]));
 
     for (int epoch = 1; epoch <= 2; epoch++) {
-      float[] numbers = new float[3 * all.items()];
+      float[] values = new float[3 * all.items()];
       for (Fold.Item item : fold.sample()) {
         boolean right = item.half() == epoch - 1;
-        numbers[3 * item.position() + ((int) item.label()[0] + (right ? 0 : 1)) % 3] = 1;
+        values[3 * item.position() + ((int) item.label()[0] + (right ? 0 : 1)) % 3] = 1;
       }
-      answers.add(0, all, numbers);
+      answers.add(0, all, values);
       answers.epochDone(epoch);
     }
 

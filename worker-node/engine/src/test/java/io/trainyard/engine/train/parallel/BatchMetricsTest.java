@@ -12,7 +12,7 @@ class BatchMetricsTest {
 
   @Test
   void theAccuracyIsThatOfAllShardsByTheirItems() {
-    assertThat(BatchMetrics.ofShards(ROUND, 0, 128, List.of(share(2, 0.5), share(0, 1))))
+    assertThat(BatchMetrics.ofShards(ROUND, 0, 128, List.of(shard(2, 0.5), shard(0, 1))))
         .isEqualTo(new BatchMetrics(128, 0.125, ScoreMetric.ACCURACY.of(124 / 128.0)));
   }
 
@@ -20,11 +20,11 @@ class BatchMetricsTest {
   void aShardWithoutAScoreCountsOnlyForTheLoss() {
     ShardMetrics unscored = ShardMetrics.ofLosses(new double[] {0});
 
-    assertThat(BatchMetrics.ofShards(ROUND, 0, 128, List.of(share(2, 0.5), unscored)))
+    assertThat(BatchMetrics.ofShards(ROUND, 0, 128, List.of(shard(2, 0.5), unscored)))
         .isEqualTo(new BatchMetrics(128, 0.125, ScoreMetric.ACCURACY.of(0.5)));
   }
 
-  private static ShardMetrics share(double loss, double accuracy) {
+  private static ShardMetrics shard(double loss, double accuracy) {
     return new ShardMetrics(new double[] {loss}, new double[] {accuracy}, ScoreMetric.ACCURACY);
   }
 }
