@@ -104,15 +104,15 @@ public final class NativeRuntime {
   private List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     if (!environment.containsKey(THREADS_VARIABLE)) {
-      warnings.add(THREADS_VARIABLE + " is not set; workers learn fastest with 1.");
+      warnings.add(THREADS_VARIABLE + " is not set; workers train fastest with 1.");
     }
     if (!SimdAvailability.isAvailable()) {
       warnings.add(
-          "This JVM or processor has no fast vectors; networks learn several times more slowly.");
+          "This JVM or processor has no fast vectors; networks train several times more slowly.");
     }
     if (!"0".equals(System.getProperty("org.bytedeco.javacpp.maxphysicalbytes"))) {
       warnings.add(
-          "org.bytedeco.javacpp.maxphysicalbytes is not 0; learning may stall near this limit.");
+          "org.bytedeco.javacpp.maxphysicalbytes is not 0; training may stall near this limit.");
     }
     return warnings;
   }

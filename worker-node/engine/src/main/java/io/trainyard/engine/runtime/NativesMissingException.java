@@ -10,7 +10,7 @@ public final class NativesMissingException extends TrainyardException {
   public NativesMissingException(Throwable cause) {
     super(
         ErrorCode.INTERNAL,
-        "The native maths library cannot be loaded on "
+        "ND4J's native library cannot be loaded on "
             + System.getProperty("os.name")
             + " "
             + System.getProperty("os.arch")

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * Measures checkpoints for infra/benchmarks/README.md; run it by hand. Prints medians of many warm
- * runs: bytes, and milliseconds for the copy on the learning thread, for encoding with both
+ * runs: bytes, and milliseconds for the copy on the training thread, for encoding with both
  * checksums, and for reading.
  */
 final class CheckpointBenchmark {

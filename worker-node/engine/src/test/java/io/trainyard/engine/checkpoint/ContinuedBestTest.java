@@ -32,7 +32,7 @@ class ContinuedBestTest {
   private static final int MORE = 2;
   private static final double GOOD_RATE = 0.03;
 
-  /** With the strong weight decay, it wipes out what was learned. */
+  /** With its strong weight decay, this continuation destroys the trained parameters. */
   private static final double HARMFUL_RATE = 5;
 
   private final List<TrainingSnapshot> states = new ArrayList<>();
@@ -119,7 +119,7 @@ class ContinuedBestTest {
     return SmallJobs.of(160, new Hyperparameters(epochs, 32, rate, 1, settings));
   }
 
-  /** What a model file has: the kept parameters, and the counts of the whole run. */
+  /** Returns what a model file has: the kept parameters, and the counts of the whole run. */
   private static TrainingSnapshot modelOf(Finished run) {
     NetworkState state =
         new NetworkState(

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RecordedNetworksTest {
   private static final Path ALL = Path.of("src/test/resources/recorded");
 
-  /** A folder for each version and model type. */
+  /** This folder has a subfolder for each version and model type. */
   static List<Path> recordings() throws IOException {
     try (Stream<Path> files = Files.walk(ALL)) {
       return files.filter(file -> Files.exists(file.resolve("model.zip"))).sorted().toList();

@@ -33,9 +33,9 @@ final class RecordedRun {
   @FunctionalInterface
   interface StopCondition {
     /**
-     * Whether to stop here.
+     * Returns whether to stop here.
      *
-     * @param asked number of calls in this phase, from 1
+     * @param asked the number of calls in this phase, counted from 1
      */
     boolean isMet(TrainingPhase phase, RunningTraining training, int asked);
   }

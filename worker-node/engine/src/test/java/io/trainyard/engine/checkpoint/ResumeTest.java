@@ -137,8 +137,8 @@ class ResumeTest {
 
     RecordedRun crashed = new RecordedRun();
     byte[][] kept = new byte[1][];
-    // Copied after 6 iterations and lost after 13. The second and third request were applied in
-    // between; only they are still pending when the training resumes.
+    // The state is copied after 6 iterations, and the worker is lost after 13. The second and third
+    // request were applied in between; only they are still pending when the training resumes.
     crashed.runAttempt(
         job,
         Optional.empty(),
@@ -278,7 +278,7 @@ class ResumeTest {
     return ParameterHash.of(outcome.network());
   }
 
-  /** As many layers as by default. Where a training can stop does not depend on their sizes. */
+  /** The layers are small, because where a training can stop does not depend on their sizes. */
   private static Map<String, Object> smallLayers(ModelType model) {
     return switch (model) {
       case MLP -> Map.of("units", List.of(32, 16));

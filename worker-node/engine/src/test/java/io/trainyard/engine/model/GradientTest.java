@@ -26,7 +26,7 @@ class GradientTest {
   private static final int CHECKED = 80;
   private static final double STEP = 1e-5;
 
-  /** Adam's first moments after one step are this share of the gradient. */
+  /** Adam's first moments after one step are this fraction of the gradient. */
   private static final double SHARE = 0.1;
 
   @ParameterizedTest

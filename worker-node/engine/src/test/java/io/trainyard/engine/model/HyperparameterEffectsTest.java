@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What each hyperparameter of the network does to what is learned. */
+/** Checks how each hyperparameter of the network changes the trained parameters. */
 class HyperparameterEffectsTest {
   private static final int CLASSES = 3;
   private static final double RATE = 0.01;

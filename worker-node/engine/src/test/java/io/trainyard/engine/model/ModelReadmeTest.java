@@ -352,7 +352,7 @@ class ModelReadmeTest {
             .start();
     assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
     assertThat(process.exitValue()).as(Files.readString(folder.resolve("err.txt"))).isZero();
-    // The libraries may log before.
+    // The libraries may log lines before the program's output.
     List<String> all = Files.readAllLines(out);
     return all.subList(all.size() - lines, all.size());
   }
@@ -386,7 +386,7 @@ class ModelReadmeTest {
     return file;
   }
 
-  /** Not symmetric, so a wrong order of the input changes the prediction. */
+  /** The item is not symmetric, so a wrong order of the input changes the prediction. */
   private static byte[] stripes() {
     byte[] item = new byte[784];
     for (int i = 0; i < item.length; i++) {

@@ -25,7 +25,7 @@ final class RandomBatches {
     return new Hyperparameters(1, 16, learningRate, seed);
   }
 
-  /** Random items with random labels that depend only on the number. */
+  /** Returns random items with random labels, which depend only on the given number. */
   static Batch batch(Network network, int items, long number) {
     SplittableRandom random = new SplittableRandom(number);
     Batch batch = network.newBatch(items);

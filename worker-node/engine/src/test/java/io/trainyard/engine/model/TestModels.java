@@ -11,7 +11,7 @@ import java.util.List;
 public final class TestModels {
   private TestModels() {}
 
-  /** The answers for items of unsigned bytes. */
+  /** Returns the predictions for items of unsigned bytes. */
   public static float[][] predict(TrainedModel model, List<byte[]> items) {
     return model.predict(items.stream().map(TestModels::numbers).toList());
   }
@@ -22,7 +22,7 @@ public final class TestModels {
     }
   }
 
-  /** The numbers that a network receives for an item of unsigned bytes: 0 to 1. */
+  /** Scales an item of unsigned bytes to the floats from 0 to 1 that a network receives. */
   public static float[] numbers(byte[] item) {
     float[] numbers = new float[item.length];
     for (int i = 0; i < numbers.length; i++) {
@@ -31,7 +31,7 @@ public final class TestModels {
     return numbers;
   }
 
-  /** A model with all that its file has, so that it can go on learning. */
+  /** Reads a model with its optimizer's state, so that it can be trained further. */
   public static TrainedModel readWithState(Path file) throws IOException {
     TrainedModel model = ModelFile.readForPrediction(file);
     for (int i = 0; i < model.networks().size(); i++) {

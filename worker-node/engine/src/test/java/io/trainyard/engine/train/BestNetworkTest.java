@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Early stopping, and which network becomes the model. */
+/** Checks early stopping, and which network becomes the model. */
 class BestNetworkTest {
   private static final int EPOCHS = 30;
   private final InMemorySplitData training = digits(250, 1);

@@ -79,7 +79,7 @@ class ExplosionDetectorTest {
     assertThat(alarm(1_000, i -> 8 - i / 1_000.0)).isZero();
   }
 
-  /** The iteration after which the loss counts as exploded; 0 if it never does. */
+  /** Returns the iteration after which the loss counts as exploded, or 0 if it never does. */
   private static int alarm(int classes, IntToDoubleFunction loss) {
     ExplosionDetector detector = new ExplosionDetector(Math.log(classes), 0, EpochProgress.NONE);
     for (int i = 1; i <= 2_000; i++) {

@@ -28,7 +28,7 @@ class LastBatchTest {
   }
 
   private static double accuracy(int folds, int workers, int batchSize) throws IOException {
-    // Each of two folds learns half of the training and validation items.
+    // Each of two folds trains on half of the training and validation items.
     InMemorySplitData training = digits(ITEMS, 1);
     InMemorySplitData validation = digits(folds == 1 ? 10 : ITEMS, 2);
     InMemorySplitData test = digits(400, 3);

@@ -40,8 +40,10 @@ final class LocalHelpers implements HelperWorkers {
   private int started;
 
   /**
-   * @param sharesOfRound the number of shares for each round, counted from 0
-   * @param behaviours for the first rounds; the last one holds for all later rounds
+   * Creates helpers that follow a script.
+   *
+   * @param shardsOfRound the number of shards for each round, counted from 0
+   * @param behaviours one for each of the first rounds; the last one holds for all later rounds
    */
   LocalHelpers(TrainingJob job, IntUnaryOperator shardsOfRound, List<Behaviour> behaviours) {
     this.job = job;

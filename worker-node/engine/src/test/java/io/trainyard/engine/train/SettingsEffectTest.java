@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What schedules and augmentation do to a training. */
+/** Checks how schedules and augmentation change a training. */
 class SettingsEffectTest {
   private static final double RATE = 0.001;
 

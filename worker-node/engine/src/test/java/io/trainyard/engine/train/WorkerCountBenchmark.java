@@ -12,7 +12,7 @@ import java.util.Locale;
 
 /**
  * Compares the test scores of 1, 2 and 4 workers with three seeds each; run it by hand. One thread
- * learns all shares, which gives the bits of a cluster. The arguments are {@code MODEL DATASET
+ * trains all shards, which gives the bits of a cluster. The arguments are {@code MODEL DATASET
  * [EPOCHS [BATCH [RATE]]]}; see {@link BenchmarkDataset#read} for the dataset.
  */
 final class WorkerCountBenchmark {
@@ -49,7 +49,7 @@ final class WorkerCountBenchmark {
         seed);
   }
 
-  /** NaN if the training has diverged. */
+  /** Returns NaN if the training has diverged. */
   private static double testScore(
       ModelType model, BenchmarkDataset data, Hyperparameters settings, int workers)
       throws IOException {

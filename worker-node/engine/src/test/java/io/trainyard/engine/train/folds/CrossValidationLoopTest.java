@@ -53,7 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CrossValidationLoopTest implements TrainingListener {
   private static final int EPOCHS = 6;
 
-  /** With the 200 validation items, one fold learns five batches, and the others six. */
+  /** With the 200 validation items, one fold trains on five batches, and the others on six. */
   private static final int ITEMS = 41;
 
   private final List<EpochReport> epochs = new ArrayList<>();

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** What tests compare of a training with folds. */
+/** The parts of a cross-validation's result that tests compare. */
 final class FoldContents {
   private FoldContents() {}
 
