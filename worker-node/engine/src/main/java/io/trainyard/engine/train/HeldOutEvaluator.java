@@ -41,7 +41,7 @@ final class HeldOutEvaluator {
     this.evaluator = new SplitEvaluator(List.of(network), listener, stopSignal, timer);
     this.sample =
         HeldOutSample.of(
-            job.validation().items() + job.test().items(), job.layout().target().outputs());
+            job.validation().items() + job.test().items(), job.layout().target().outputSize());
   }
 
   Optional<EvaluationResult> validateInitialNetwork() throws IOException {
