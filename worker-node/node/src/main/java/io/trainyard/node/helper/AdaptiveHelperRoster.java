@@ -12,9 +12,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-/** Reads the messages of an attempt's helpers, and admits and releases them. Not thread-safe. */
+/**
+ * The helpers of {@link AdaptiveHelpers}. It reads their messages, recruits them in {@link
+ * #handleOffer}, and drops them in {@link #release}. A helper that leaves, restarts or does not
+ * return a trial is removed without a backoff. Not thread-safe.
+ */
 final class AdaptiveHelperRoster {
-  /** Only an idle helper offers its help. If it does so this long after a trial, that was lost. */
+  /**
+   * A helper sends no offers while it trains. If an offer arrives this long after a trial was sent,
+   * the trial was lost.
+   */
   private static final long LOST_TRIAL_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final HelpersConnection connection;
@@ -24,12 +31,19 @@ final class AdaptiveHelperRoster {
   private final LongSupplier nanoTime;
   private final Map<String, RecruitedHelper> helpers = new TreeMap<>();
   private final Map<String, HelperReleaseBackoff> backoffs = new HashMap<>();
+
+  /**
+   * The workers that were recruited or told to load the dataset, and so must be told to unload it.
+   */
   private final Set<String> invited = new HashSet<>();
+
   private long lastReadAt;
   private long readCount;
   private long fastestReadNanos = Long.MAX_VALUE;
 
-  /** See {@link BatchingConfig#shuffleWindow} for the window. */
+  /**
+   * @param shuffleWindow see {@link BatchingConfig#shuffleWindow}
+   */
   AdaptiveHelperRoster(
       HelpersConnection connection,
       int maxHelpers,
@@ -51,7 +65,10 @@ final class AdaptiveHelperRoster {
     return Optional.ofNullable(helpers.get(worker));
   }
 
-  /** Each request holds up the training, so an owner that is far from Redis reads less often. */
+  /**
+   * Reads messages at intervals, and removes helpers whose trial has timed out. Each read blocks
+   * the training, so the interval grows with the latency of Redis.
+   */
   void readMessagesIfDue() {
     boolean resultExpected = helpers.values().stream().anyMatch(RecruitedHelper::expectsResultSoon);
     double interval = (resultExpected ? 25.0 : 200.0) * Math.max(1_000_000, fastestReadNanos);
@@ -64,14 +81,17 @@ final class AdaptiveHelperRoster {
     }
   }
 
-  /** For short times in which helpers wait for it. */
+  /**
+   * Reads messages if that takes at most a tenth of the time. It is meant for the short spans in
+   * which helpers may be waiting for the owner.
+   */
   void readMessagesIfCheap() {
     if (nanoTime.getAsLong() - lastReadAt > 10.0 * fastestReadNanos) {
       readMessages();
     }
   }
 
-  /** Reads the messages that have arrived. */
+  /** Reads all messages that have arrived, without waiting for more. */
   void readMessages() {
     long requestedAt;
     Optional<MessageEnvelope> envelope;
@@ -81,19 +101,26 @@ final class AdaptiveHelperRoster {
       envelope.ifPresent(arrived -> handle(arrived, lastReadAt));
     } while (envelope.isPresent());
     lastReadAt = nanoTime.getAsLong();
-    // The first request may have had to connect.
+    // The first read does not count, because it may have had to connect.
     fastestReadNanos =
         readCount++ == 0 ? fastestReadNanos : Math.min(fastestReadNanos, lastReadAt - requestedAt);
   }
 
-  /** Waits for one more message, after {@link #readMessages}. */
+  /**
+   * Waits for one more message. Call {@link #readMessages} first, so that its arrival time is
+   * known.
+   */
   void awaitMessage(Duration timeout) {
     Optional<MessageEnvelope> envelope = connection.receive(timeout);
     lastReadAt = nanoTime.getAsLong();
     envelope.ifPresent(arrived -> handle(arrived, lastReadAt));
   }
 
-  /** It starts afresh after a pause, because links and loads change. */
+  /**
+   * Stops using a helper until its backoff is over. It is then recruited and measured again,
+   * because links and loads change. After a failure it keeps the dataset, so that it can return
+   * quickly.
+   */
   void release(String worker, HelperReleaseReason reason) {
     remove(worker);
     backoffs.put(
@@ -123,6 +150,10 @@ final class AdaptiveHelperRoster {
     }
   }
 
+  /**
+   * Recruits the worker, unless the run has enough helpers or the worker's backoff is not over. A
+   * worker that is not ready is told to load the dataset, and offers again when it has.
+   */
   private void handleOffer(HelperMessage.Available offer, long now) {
     String worker = offer.worker();
     boolean trialLost =

@@ -31,12 +31,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The helpers of an attempt that leaves their number open, seen from its owner. Each gets a share
- * for as long as it shortens the run. For the training thread.
+ * The owner's side of training without {@code --workers}: each helper gets a shard that fits its
+ * measured speed, for as long as it shortens the run. {@link FixedHelpers} is the counterpart for a
+ * fixed number of workers.
+ *
+ * <p>This class decides to release a helper in two places: {@link #awaitResult} for a late or
+ * implausible result, and {@link #releaseUselessHelpers} for a helper that saves no time. Only the
+ * training thread uses it.
  */
 public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseable {
 
-  /** Networks drift apart fastest at first, so rounds start with this length and then grow. */
+  /**
+   * Networks drift apart fastest early in training, so the first rounds are limited to this length.
+   */
   private static final int INITIAL_MAX_ITERATIONS = 20;
 
   private static final long STOP_CHECK_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
@@ -51,11 +58,20 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
   private final LongSupplier nanoTime;
   private final RoundThroughput throughput = new RoundThroughput();
   private final Map<Integer, String> workerByShard = new HashMap<>();
+
+  /** The worker of each shard in the planned round, starting with the owner. */
   private List<WorkerTiming> plannedWorkers = List.of();
+
   private int maxRoundIterations = ShardPlanner.MAX_ITERATIONS;
+
+  /**
+   * The owner's shard of the current round. It is null until that is trained, and between rounds.
+   */
   private @Nullable OwnerShard ownerShard;
 
-  /** The listener receives what each worker contributes, about once a second. */
+  /**
+   * @param listener receives the throughput of each worker, about once a second
+   */
   public AdaptiveHelpers(
       WorkerExchange exchange,
       ExchangeKeys keys,
@@ -89,6 +105,10 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
     return workers;
   }
 
+  /**
+   * Releases each helper that has not been worth a shard for a while. The link is to blame if the
+   * planner would use the helper with messages that take no time.
+   */
   private void releaseUselessHelpers() {
     List<RecruitedHelper> measured =
         roster.all().stream().filter(RecruitedHelper::isMeasured).toList();
@@ -112,6 +132,10 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
     }
   }
 
+  /**
+   * Plans a round at the start of an epoch, so that a short last round does not count against a
+   * helper.
+   */
   private Plan typicalPlan(Stream<WorkerTiming> helpers) {
     return ownerSpeed
         .planner()
@@ -122,6 +146,7 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
     return new WorkerTiming(ledger.owner(), ownerSpeed.stepNanos(), (double) delayNanos);
   }
 
+  /** Also sends a trial round to idle helpers that the plan leaves out, to measure them. */
   @Override
   public Sharding planRound(NextRound next, TrainableNetwork network) {
     if (roster.all().isEmpty()
@@ -153,7 +178,10 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
     return ownerSpeed.planner().withOwnerSlack(plan, next.iterationsLeft());
   }
 
-  /** Batches that are behind the owner, so that a helper which streams them need not go back. */
+  /**
+   * Returns a round whose result nobody uses or waits for. It repeats the batches before the next
+   * round, so that a helper which streams the dataset need not rewind afterwards.
+   */
   private Round trialRound(NextRound nextRound) {
     Round next = nextRound.singleBatch();
     int iterations = ShardLimits.of(job, 2).trialIterations();
@@ -189,7 +217,7 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
         helper.assign(
             new RecruitedHelper.Task(round, shard, steps, trial, startNanos),
             network.parameters()));
-    // Checking and adding the result takes about as long again.
+    // Checking and averaging the result will take about as long as sending did.
     ownerSpeed.recordHelperOverhead(2.0 * (nanoTime.getAsLong() - startNanos));
   }
 
@@ -208,7 +236,10 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
     roster.readMessages();
   }
 
-  /** Not if a batch is so long that the helpers would then wait for the owner. */
+  /**
+   * Returns true while a result is outstanding, unless a batch takes so long that the helpers would
+   * then wait for the owner.
+   */
   @Override
   public boolean hasTimeForExtraBatch() {
     roster.readMessagesIfCheap();
@@ -216,7 +247,10 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
         && plannedWorkers.stream().anyMatch(timing -> nanosUntilTimeout(timing.worker()) > 0);
   }
 
-  /** Waits as long as the helper's measured speed suggests, whatever the patience. */
+  /**
+   * Waits for a helper's result, checks it, and releases the helper if it is late or implausible.
+   * The given timeout is ignored in favor of {@link RecruitedHelper#deadline}.
+   */
   @Override
   public Optional<ShardMetrics> awaitResult(
       int shard, Duration timeout, BooleanSupplier stopped, ParameterSink sink) {
@@ -250,6 +284,7 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
     }
   }
 
+  /** Returns 0 if the helper is gone or has no open task. */
   private long nanosUntilTimeout(String worker) {
     return roster
         .find(worker)
@@ -258,13 +293,17 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
         .orElse(0L);
   }
 
+  /**
+   * Credits the helpers with the time that the round saved, compared with the owner training alone.
+   */
   @Override
   public void roundDone(RoundTimes times) {
     Round round = times.round();
     ownerSpeed.recordShard(round, Objects.requireNonNull(ownerShard));
     double cost = ownerSpeed.planner().relativeCost(round.fraction(0));
     double soloNanos = ownerShard.nanos() / cost;
-    // Helpers make the services on the owner's computer busier, so the reported saving is cautious.
+    // Helpers add load to the services on the owner's computer and so slow its steps. The saving
+    // that users see is based on the median step, which that load hardly changes.
     double undisturbedSoloNanos = ownerShard.typicalStepNanos() * round.iterations() / cost;
     workerByShard.forEach(
         (shard, worker) -> ledger.addWork(worker, soloNanos * round.fraction(shard)));

@@ -4,10 +4,11 @@ import io.trainyard.data.item.StreamedSplitData;
 import io.trainyard.engine.train.TrainingJob;
 
 /**
- * How the owner of an attempt reads the training items.
+ * How the owner of an attempt forms batches from the training items.
  *
- * @param shuffleWindow the number of chunks that it shuffles together; 0 if it holds and shuffles
- *     all. It depends on the owner's memory, and helpers need the same to get the same order
+ * @param shuffleWindow the number of chunks that the owner shuffles together, or 0 if it holds and
+ *     shuffles all of them. This depends on the owner's memory, and helpers need the same value to
+ *     get the same order.
  */
 public record BatchingConfig(int batchSize, int shuffleWindow) {
   public static BatchingConfig of(TrainingJob job) {

@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The workers that share their cores with this one, because they name the same threads file. Each
- * leaves an empty file in a folder beside it, and locks that for as long as it lives.
+ * The workers that run on the same cores as this one, which is known because they name the same
+ * threads file. Each worker creates an empty marker file in a folder beside that file, and locks it
+ * for as long as it lives.
  */
 public final class ColocatedWorkers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ColocatedWorkers.class);
@@ -38,9 +39,10 @@ public final class ColocatedWorkers implements AutoCloseable {
   }
 
   /**
-   * Makes a worker known to the others.
+   * Registers a worker, so that the others see it.
    *
-   * @param clusterId a computer may later join another cluster, whose workers have the same ids
+   * @param clusterId is part of the marker's name, because a computer may later join another
+   *     cluster whose workers have the same ids
    */
   public static ColocatedWorkers join(Path threadsFile, String clusterId, String workerId)
       throws IOException {
@@ -49,8 +51,9 @@ public final class ColocatedWorkers implements AutoCloseable {
   }
 
   /**
-   * Whether another worker computes on these cores for a run: its owner, or a living one with an
-   * earlier name. So the same process helps each time, and its code stays compiled.
+   * Returns whether another worker on these cores works for this owner's run: the owner itself, or
+   * a live worker whose name sorts before this one's. The same process thus helps each time, and
+   * its code is already JIT-compiled.
    */
   public boolean anotherWorksFor(String owner) {
     if (contains(owner)) {

@@ -9,11 +9,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets the owner of a run find out on which computers its helpers are. For the training thread. */
+/**
+ * Lets the owner of a run find out on which computers its helpers are. Only the training thread
+ * uses it.
+ */
 public final class ComputerNames {
   private static final Logger LOG = LoggerFactory.getLogger(ComputerNames.class);
 
-  /** Values of the exchange expire after a minute. */
+  /**
+   * The name must be stored again and again, because values in the exchange expire after a minute.
+   */
   private static final long ANNOUNCE_INTERVAL_NANOS = Duration.ofSeconds(20).toNanos();
 
   private final WorkerExchange exchange;
@@ -27,7 +32,7 @@ public final class ComputerNames {
     this.computer = computer;
   }
 
-  /** For a helper, which may call it as often as it likes. */
+  /** Stores the name of this helper's computer, unless it did so recently. */
   public void announce(long nanoTime) {
     if (announcedAt == null || nanoTime - announcedAt > ANNOUNCE_INTERVAL_NANOS) {
       exchange.put(ExchangeKeys.computerOf(worker), computer.getBytes(StandardCharsets.UTF_8));
@@ -35,6 +40,7 @@ public final class ComputerNames {
     }
   }
 
+  /** Returns whether this computer has joined the cluster of another one. */
   public boolean isJoinedComputer() {
     return JoinedWorkers.include(worker, computer);
   }
@@ -53,7 +59,10 @@ public final class ComputerNames {
     }
   }
 
-  /** The owner of another run can do a job, too. The ids of one computer differ in their number. */
+  /**
+   * Guesses the computer of a worker that has announced none, such as the owner of another run that
+   * did a shared job. Worker ids on one computer differ only in their final number.
+   */
   private String guessComputer(String workerId) {
     return workerId.replaceFirst("\\d+$", "").equals(worker.replaceFirst("\\d+$", ""))
         ? computer

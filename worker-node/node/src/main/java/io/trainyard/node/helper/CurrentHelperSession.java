@@ -8,12 +8,17 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The help that a free worker gives, to one attempt at a time. */
+/** Holds the one {@link HelperSession} of an idle worker, and starts, replaces and stops it. */
 public final class CurrentHelperSession {
-  /** Help that failed or was not needed is offered again after this time. */
+  /**
+   * A session that has failed or was not needed is started again this long after its last start.
+   */
   private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
-  /** After an outage of the network, clients find the services again one by one. */
+  /**
+   * The delay is short after a network outage, because the clients of the services reconnect one by
+   * one.
+   */
   private static final Duration RETRY_DELAY_AFTER_OUTAGE = Duration.ofSeconds(5);
 
   private final Function<RunToHelp, HelperSession> sessionFactory;
@@ -23,7 +28,7 @@ public final class CurrentHelperSession {
   private volatile long startedAt;
 
   /**
-   * @param trainingThread also trains this worker's own runs, one after another
+   * @param trainingThread runs the sessions and also this worker's own runs, one after another
    */
   public CurrentHelperSession(
       Function<RunToHelp, HelperSession> sessionFactory,
@@ -35,9 +40,10 @@ public final class CurrentHelperSession {
   }
 
   /**
-   * Helps with the chosen attempt from now on.
+   * Switches to the chosen run, or restarts an ended session for the same run when its retry is
+   * due.
    *
-   * @param choice receives the attempt that the worker helps with now
+   * @param choice maps the run that the worker helps with now to the one that it should help with
    */
   public void choose(UnaryOperator<Optional<RunToHelp>> choice) {
     HelperSession current = session;
@@ -63,7 +69,7 @@ public final class CurrentHelperSession {
     trainingThread.execute(next);
   }
 
-  /** Frees the training thread before the helper's next iteration. */
+  /** Stops the session, which frees the training thread before its next iteration. */
   public void stop() {
     HelperSession current = session;
     if (current != null) {
@@ -76,7 +82,10 @@ public final class CurrentHelperSession {
     return session != null;
   }
 
-  /** Empty while the help is only offered. */
+  /**
+   * Returns the id of the run for which this worker computes. It is empty while help is only
+   * offered.
+   */
   public Optional<String> helpedRun() {
     return Optional.ofNullable(session)
         .filter(HelperSession::isWorking)

@@ -12,25 +12,28 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Floats in the exchange, in pieces, so that the heap holds only a few of them at a time.
+ * An array of floats in Redis. It is stored in pieces, so that the heap holds only a few of them at
+ * a time.
  *
- * @param prefix of the pieces' keys
+ * @param prefix the start of the pieces' keys
  * @param length the number of floats
  */
 record ExchangeArray(String prefix, int length) {
-  /** What a run may have in Redis at a time: 400 MB of the 512 MB that it has by default. */
+  /** A run may have 400 MB in Redis at a time, of the 512 MB that Redis has by default. */
   static final long MAX_FLOATS = 100_000_000;
 
   /**
-   * 260 kB. Such pieces stay in the processor's cache, and Netty and Redis reuse their buffers for
-   * them, whereas each large piece costs fresh memory.
+   * Pieces of 260 kB stay in the processor's cache, and Netty and Redis reuse their buffers for
+   * them. Each large piece needs newly allocated memory.
    */
   private static final int SMALL_PIECE_FLOATS = 65_000;
 
-  /** 4 MB. */
   private static final int LARGE_PIECE_FLOATS = 1_000_000;
 
-  /** Redis evicts the oldest of a few random keys, and many small ones would hide the old. */
+  /**
+   * Longer arrays use large pieces. Redis evicts the oldest of a few random keys, and among many
+   * small pieces it would rarely find an old key.
+   */
   private static final int MAX_SMALL_PIECES = 32;
 
   private static final int MAX_FLOATS_IN_FLIGHT = 4 * LARGE_PIECE_FLOATS;
@@ -39,12 +42,12 @@ record ExchangeArray(String prefix, int length) {
     return IntStream.range(0, pieceCount()).mapToObj(this::key);
   }
 
-  /** The keys that an array of any length up to this one's can have. */
+  /** Returns every key that an array of this length or a shorter one can have. */
   Stream<String> possibleKeys() {
     return IntStream.range(0, Math.max(pieceCount(), MAX_SMALL_PIECES)).mapToObj(this::key);
   }
 
-  /** Copies floats from a position on to the start of an array. */
+  /** Copies {@code length} floats, starting at {@code from}, to the start of the destination. */
   @FunctionalInterface
   interface Source {
     void get(int from, float[] destination, int length);
@@ -61,13 +64,16 @@ record ExchangeArray(String prefix, int length) {
       }
       exchange.put(key(piece), bytes);
       if ((piece + 1) % (MAX_FLOATS_IN_FLIGHT / pieceLength()) == 0) {
-        // Answered after the pieces have been stored, which would otherwise pile up in memory.
+        // This read returns only after the queued pieces are stored, so they cannot pile up in
+        // memory.
         var unused = exchange.get(prefix);
       }
     }
   }
 
-  /** Passes the floats on in order; returns false as soon as a piece is missing. */
+  /**
+   * Passes the floats to the destination in order, and returns false as soon as a piece is missing.
+   */
   boolean fetch(WorkerExchange exchange, ParameterSink destination) {
     float[] block = new float[BLOCK];
     for (int piece = 0; piece < pieceCount(); piece++) {

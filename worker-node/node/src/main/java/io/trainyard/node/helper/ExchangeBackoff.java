@@ -8,7 +8,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Leaves out requests while Redis fails, and tries again after growing pauses. Not thread-safe. */
+/**
+ * Skips requests after Redis has failed, and tries again with exponential backoff. Not thread-safe.
+ */
 final class ExchangeBackoff {
   private static final Logger LOG = LoggerFactory.getLogger(ExchangeBackoff.class);
   private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
@@ -25,12 +27,15 @@ final class ExchangeBackoff {
     this.retryAt = nanoTime.getAsLong();
   }
 
-  /** Whether Redis has failed and is not tried yet. */
+  /** Returns whether requests are being skipped. */
   boolean isPaused() {
     return nanoTime.getAsLong() < retryAt;
   }
 
-  /** The answer to a request; empty if Redis fails. */
+  /**
+   * Returns the response, or empty if the request is skipped or fails. A success resets the
+   * backoff.
+   */
   <T> Optional<T> query(Supplier<T> request) {
     if (isPaused()) {
       return Optional.empty();
@@ -45,7 +50,10 @@ final class ExchangeBackoff {
     }
   }
 
-  /** For a request that may go out in the background, and so does not show that Redis works. */
+  /**
+   * Sends a request without a response. It may go out in the background, so it does not prove that
+   * Redis works, and does not reset the backoff.
+   */
   void run(Runnable request) {
     if (!isPaused()) {
       try {

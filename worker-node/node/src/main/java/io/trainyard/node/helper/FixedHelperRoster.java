@@ -7,19 +7,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The helpers of an attempt, as their messages show them. Times are monotonic nanoseconds. Not
- * thread-safe.
+ * The helpers of {@link FixedHelpers}, as known from their messages. A helper is never released:
+ * after a late result it gets no shard until its backoff is over. Times are monotonic nanoseconds.
+ * Not thread-safe.
  */
 final class FixedHelperRoster {
-  /** A helper that has been silent for so long counts as lost. */
+  /** A helper that has sent nothing for this long counts as lost. */
   static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(5);
 
-  /** A late helper gets no work for so long; twice as long after each further time. */
+  /** A late helper gets no shard for this long. The time doubles with each late round in a row. */
   private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(5);
 
   private static final int MAX_DOUBLINGS = 5;
 
-  /** A helper that was late so often in a row does not count as one. */
+  /**
+   * After this many late rounds in a row, another worker may be recruited in the helper's place.
+   */
   private static final int MAX_LATE_ROUNDS = 3;
 
   private final int maxHelpers;
@@ -35,16 +38,14 @@ final class FixedHelperRoster {
     }
   }
 
-  /**
-   * Creates an empty roster.
-   *
-   * @param maxHelpers the largest number of helpers that the run can use
-   */
   FixedHelperRoster(int maxHelpers) {
     this.maxHelpers = maxHelpers;
   }
 
-  /** Whether the run can use this helper, which has offered its help, beside the earlier ones. */
+  /**
+   * Returns whether this worker is among the helpers that the run can use. Those that have loaded
+   * the dataset come first.
+   */
   boolean needs(String worker, long now) {
     List<String> present =
         helpers.entrySet().stream()
@@ -58,18 +59,15 @@ final class FixedHelperRoster {
     return present.contains(worker);
   }
 
-  /** A message has arrived from a helper. */
   void markSeen(String worker, boolean ready, long now) {
     Helper known = helpers.getOrDefault(worker, new Helper(false, now, 0, now));
     helpers.put(worker, new Helper(ready, now, known.lateRounds(), known.pausedUntil()));
   }
 
-  /** A helper has delivered a share in time. */
   void markOnTime(String worker, long now) {
     helpers.put(worker, new Helper(true, now, 0, now));
   }
 
-  /** A helper has not delivered its share in time. */
   void markLate(String worker, long now) {
     helpers.computeIfPresent(
         worker,
@@ -81,12 +79,11 @@ final class FixedHelperRoster {
         });
   }
 
-  /** A helper has left in an orderly way, so nobody waits for it. */
   void remove(String worker) {
     helpers.remove(worker);
   }
 
-  /** The helpers that can learn a share now, the most reliable first. */
+  /** Returns the helpers that can train a shard now, the most reliable first. */
   List<String> readyHelpers(long now) {
     return helpers.entrySet().stream()
         .filter(entry -> entry.getValue().canTrain(now))

@@ -20,15 +20,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The helpers of an attempt with a fixed number of workers, seen from its owner. It learns missing
- * shares itself, with the same bits. For the training thread.
+ * The owner's side of training with {@code --workers N}: every round has N equal shards, and whole
+ * networks are exchanged without quantization. The owner trains any shard that no helper delivers,
+ * with a bit-identical result. {@link AdaptiveHelpers} is the counterpart without that option. Only
+ * the training thread uses it.
  */
 public final class FixedHelpers implements HelperWorkers, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FixedHelpers.class);
 
   private static final long READ_INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
 
-  /** How long it waits for a message before it asks whether the training was stopped. */
   private static final long STOP_CHECK_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 
   private final HelpersConnection connection;
@@ -45,9 +46,7 @@ public final class FixedHelpers implements HelperWorkers, AutoCloseable {
   private long nextReadAt;
 
   /**
-   * Creates the helpers of an attempt that starts now.
-   *
-   * @param listener receives what each worker contributes, about once a second
+   * @param listener receives the throughput of each worker, about once a second
    */
   public FixedHelpers(
       WorkerExchange exchange,

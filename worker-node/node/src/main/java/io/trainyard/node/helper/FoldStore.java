@@ -18,24 +18,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The jobs of folds and their results in the exchange. Each is a small head, which is stored last,
- * and the arrays of a fold. The methods throw an ExchangeException if Redis does not answer.
+ * Stores fold jobs and their results in Redis. Each consists of the arrays of a {@link FoldState}
+ * and a small JSON header. The header is written last, so a reader that finds it also finds the
+ * arrays, unless they were evicted. The methods throw an {@code ExchangeException} if Redis does
+ * not respond.
  */
 record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
   private static final String START = ":start:";
   private static final String END = ":end:";
   private static final int ARRAY_COUNT = 4;
 
-  /** A state without its arrays. */
+  /** A {@link FoldState} with only the lengths of its arrays. */
   record StateHeader(FoldProgress progress, List<Integer> lengths) {}
 
-  /** {@code stretch} is the key in the JSON that other workers read. */
   record JobHeader(
       int fold, @JsonProperty("stretch") FoldJob.Segment segment, @Nullable StateHeader start) {}
 
   record ResultHeader(FoldResult.Report report, @Nullable StateHeader end) {}
 
-  /** The name under which the job is posted and claimed. */
+  /** Returns the name under which the job is posted and claimed. */
   String nameOf(FoldJob job) {
     return keys.foldJob(job.name());
   }
@@ -46,7 +47,7 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
         key, Json.bytes(new JobHeader(job.fold(), job.segment(), putState(key, job.start()))));
   }
 
-  /** Empty if it has expired, or Redis has evicted a part of it. */
+  /** Returns empty if the job has expired, or Redis has evicted a part of it. */
   Optional<FoldJob> job(String name) {
     return header(name + START, JobHeader.class)
         .flatMap(
@@ -76,7 +77,10 @@ record FoldStore(WorkerExchange exchange, ExchangeKeys keys) {
     return header(name + END, ResultHeader.class).map(header -> header.report().worker());
   }
 
-  /** Deletes a job and its result, which would push the chunks of datasets out of Redis. */
+  /**
+   * Deletes a job and its result, which would otherwise push cached chunks of datasets out of
+   * Redis.
+   */
   void delete(String name) {
     exchange.delete(
         Stream.of(name + START, name + END).flatMap(FoldStore::keysOf).toArray(String[]::new));

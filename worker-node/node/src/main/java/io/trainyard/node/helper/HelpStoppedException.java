@@ -1,6 +1,9 @@
 package io.trainyard.node.helper;
 
-/** Ends the loading of a dataset for a run that this worker no longer helps with. */
+/**
+ * Aborts the loading of a dataset or a shared job, because this worker must stop working on the
+ * run.
+ */
 public final class HelpStoppedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 }

@@ -8,9 +8,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * What a helper needs to know of a run's dataset.
+ * The data of a run that a helper has loaded, and how to build a network for it.
  *
- * @param predictor empty if it answers the training items with the network's outputs
+ * @param predictor replaces the network's own predictions of training items, if present
+ * @param close frees the data
  */
 public record HelperDataset(
     NetworkLayout layout,
@@ -22,7 +23,9 @@ public record HelperDataset(
     this(layout, training, Network::initialise, Optional.empty(), () -> {});
   }
 
-  /** Loads the data for a run; throws a {@link HelpStoppedException} if stopped meanwhile. */
+  /**
+   * Loads the data for a run, and throws a {@link HelpStoppedException} if it is stopped meanwhile.
+   */
   @FunctionalInterface
   public interface Loader {
     HelperDataset load(RunToHelp run, int shuffleWindow, BooleanSupplier stopped);

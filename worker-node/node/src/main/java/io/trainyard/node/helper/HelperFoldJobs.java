@@ -19,9 +19,13 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The jobs of another worker's folds. It keeps the dataset for as long as any are posted. */
+/**
+ * Trains fold jobs on a helper, which reads their start from the {@link FoldStore} and writes their
+ * result to it. It keeps the dataset for as long as any job is posted. {@link OwnerFoldJobs} is the
+ * owner's side.
+ */
 public final class HelperFoldJobs implements SharedJobs {
-  /** An iteration can take less time than the request to Redis that a step makes. */
+  /** A keep-alive may send a request to Redis, which can take longer than an iteration. */
   private static final long KEEP_ALIVE_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
 
   private final FoldStore store;
@@ -30,7 +34,9 @@ public final class HelperFoldJobs implements SharedJobs {
   private final Map<String, FoldJob> prefetched = new ConcurrentHashMap<>();
   private @Nullable FoldTrainer trainer;
 
-  /** The loader loads the dataset, and meanwhile calls the step that it is given. */
+  /**
+   * @param loader loads the dataset, and meanwhile calls the keep-alive that it is given
+   */
   public HelperFoldJobs(
       JobBoard board, Function<Runnable, FoldTrainer> loader, LongSupplier nanoTime) {
     this.store = board.foldStore();
@@ -38,7 +44,7 @@ public final class HelperFoldJobs implements SharedJobs {
     this.nanoTime = nanoTime;
   }
 
-  /** Workers of other versions post on other boards. */
+  /** Accepts every job, because workers of other versions post on other boards. */
   @Override
   public boolean contains(String job) {
     return true;
@@ -66,7 +72,10 @@ public final class HelperFoldJobs implements SharedJobs {
     names.forEach(name -> store.job(name).ifPresent(job -> prefetched.put(name, job)));
   }
 
-  /** A job whose start is gone is left to the owner, who has it. */
+  /**
+   * Skips a job whose start is no longer in Redis. The owner still has that start, and does the
+   * job.
+   */
   @Override
   public void run(List<String> names, Runnable keepAlive) {
     Map<String, FoldJob> jobs = new LinkedHashMap<>();
@@ -84,7 +93,7 @@ public final class HelperFoldJobs implements SharedJobs {
     jobs.keySet().forEach(name -> store.putResult(name, results.next()));
   }
 
-  /** Does jobs, and calls the step a few times a second. Returns empty if stopped. */
+  /** Trains jobs, and calls the keep-alive a few times a second. Returns empty if stopped. */
   static Optional<List<FoldResult>> train(
       FoldTrainer trainer,
       List<FoldJob> jobs,
@@ -98,7 +107,7 @@ public final class HelperFoldJobs implements SharedJobs {
     }
   }
 
-  /** Answers whether to stop, and calls the step a few times a second when it is asked. */
+  /** Wraps a stop check so that polling it also calls the keep-alive, a few times a second. */
   static BooleanSupplier withKeepAlive(
       BooleanSupplier stopped, Runnable keepAlive, LongSupplier nanoTime) {
     AtomicLong lastKeepAlive = new AtomicLong(nanoTime.getAsLong());

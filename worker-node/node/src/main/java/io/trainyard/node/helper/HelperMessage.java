@@ -10,7 +10,20 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** What the owner of an attempt and its helpers tell each other. */
+/**
+ * The messages between the owner of an attempt and its helpers. The JSON names are part of the
+ * protocol; see {@code ExchangeKeys.FORMAT}.
+ *
+ * <ol>
+ *   <li>An idle worker repeats {@link Available}. The owner replies with {@link LoadDataset}, after
+ *       which the worker's offers say that it is ready.
+ *   <li>In each round, the owner sends {@link TrainFixedShard} and receives {@link
+ *       FixedShardResult}, or sends {@link TrainAdaptiveShard} and receives {@link
+ *       AdaptiveShardResult}.
+ *   <li>After the last epoch, the owner may send {@link Predict} and receive {@link Predictions}.
+ *   <li>The owner ends the help with {@link UnloadDataset}, or the helper with {@link Left}.
+ * </ol>
+ */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
 @JsonSubTypes({
   @JsonSubTypes.Type(value = HelperMessage.Available.class, name = "available"),
@@ -38,16 +51,18 @@ sealed interface HelperMessage {
   }
 
   /**
-   * A free worker offers its help, about once a second.
+   * An idle worker offers its help, about once a second.
    *
    * @param ready whether it has loaded the dataset
    */
   record Available(String worker, boolean ready) implements HelperMessage {}
 
-  /** A helper has got a run of its own or shuts down. */
+  /** A helper stops helping, for example because it has got a run of its own or shuts down. */
   record Left(String worker) implements HelperMessage {}
 
-  /** A helper has learned a share and stored the network's parameters. */
+  /**
+   * A helper has trained its shard, and has stored the result under {@link ExchangeKeys#result}.
+   */
   record FixedShardResult(
       String worker,
       @JsonProperty("round") long roundNumber,
@@ -56,17 +71,18 @@ sealed interface HelperMessage {
       implements HelperMessage {}
 
   /**
-   * The owner needs this helper, which should load the dataset.
+   * The owner accepts an offer, and the helper should load the dataset.
    *
-   * @param window see {@link BatchingConfig#shuffleWindow}
+   * @param shuffleWindow see {@link BatchingConfig#shuffleWindow}
    */
   record LoadDataset(@JsonProperty("window") int shuffleWindow) implements HelperMessage {}
 
   /**
-   * A share to learn, from the network that the owner has stored for this round.
+   * The helper should train a shard, starting from the network that the owner has stored for this
+   * round.
    *
-   * @param number counts the attempt's rounds
-   * @param iteration the iterations that the network has learned, over all epochs
+   * @param roundNumber counts the rounds of the attempt
+   * @param iteration the iterations that the network has been trained for, over all epochs
    */
   record TrainFixedShard(
       @JsonProperty("number") long roundNumber,
@@ -76,10 +92,11 @@ sealed interface HelperMessage {
       implements HelperMessage {}
 
   /**
-   * A share to learn after the change of the owner's parameters that comes with this message.
+   * The helper should add the payload, a {@code QuantizedDelta}, to its copy of the owner's
+   * parameters, and then train a shard.
    *
-   * @param number counts the messages of this kind to one helper
-   * @param fresh whether the change starts from zero, and not from the message before
+   * @param sequence counts these messages to one helper, so that a lost one is noticed
+   * @param reset whether the delta is relative to zero instead of the previous message
    */
   record TrainAdaptiveShard(
       @JsonProperty("number") long sequence,
@@ -89,9 +106,9 @@ sealed interface HelperMessage {
       implements HelperMessage {}
 
   /**
-   * Answers {@link TrainAdaptiveShard}, and comes with the change that the share has made.
+   * A helper has trained its shard. The payload is the {@code QuantizedDelta} of its parameters.
    *
-   * @param nanos how long the learning took
+   * @param sequence the number of the {@link TrainAdaptiveShard} to which this replies
    */
   record AdaptiveShardResult(
       String worker,
@@ -100,15 +117,17 @@ sealed interface HelperMessage {
       @JsonProperty("nanos") long trainingNanos)
       implements HelperMessage {}
 
-  /** The helper should answer these items with the model, in this order. */
+  /**
+   * The helper should predict these items in this order, with {@link ExchangeKeys#finalParameters}.
+   */
   record Predict(@JsonProperty("pieces") List<ItemRange> ranges) implements HelperMessage {}
 
-  /** Comes with the outputs for one piece of {@link Predict}. */
+  /** The payload holds the model's outputs for one range of a {@link Predict}. */
   record Predictions(@JsonProperty("piece") ItemRange range) implements HelperMessage {}
 
-  /** Consecutive items, in the order in which they are stored. */
+  /** A range of consecutive items, in their stored order. */
   record ItemRange(int first, int count) {}
 
-  /** The owner has no further share for this helper, which should free the dataset. */
+  /** The owner has no more shards for this helper, which should free the dataset. */
   record UnloadDataset() implements HelperMessage {}
 }

@@ -18,15 +18,19 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Lets helpers answer items after the last epoch, while the owner tests the model. They begin with
- * the last items and the owner with the first, so it never waits. For the training thread.
+ * Lets helpers predict items for the assessment after the last epoch, while the owner tests the
+ * model. Helpers begin with the last items. The owner begins with the first and predicts whatever
+ * is missing, so it never waits. Only the training thread uses it.
  */
 public final class HelperPredictions implements TrainingPredictions, AutoCloseable {
 
-  /** 8 MB. */
+  /** Limits the predictions to 8 MB. */
   private static final int MAX_FLOATS = 2_000_000;
 
-  /** An owner that is far from Redis would lose more by asking than it gains. */
+  /**
+   * With more frequent reads, an owner with a slow link to Redis would lose more time than it
+   * gains.
+   */
   private static final long READ_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
 
   private final WorkerExchange exchange;
@@ -37,21 +41,23 @@ public final class HelperPredictions implements TrainingPredictions, AutoCloseab
   private final Wanted wanted;
   private final int outputSize;
 
-  /** NaN where an answer is missing. */
+  /** The outputs in the shape (item, output), with NaN where none have arrived. */
   private float[] predictions = new float[0];
 
   private long lastReadAt;
   private int parameterCount;
 
   /**
-   * What the helpers' {@link HelperTraining.Predictor} is asked for.
+   * What the helpers' {@link HelperTraining.Predictor} should compute.
    *
-   * @param items how many, after so many epochs
-   * @param outputSize the numbers of one answer
-   * @param piece the items of one message
+   * @param itemCount maps the number of trained epochs to the number of items
+   * @param outputSize the number of floats for one item
    */
   public record Wanted(IntUnaryOperator itemCount, int outputSize, int itemsPerMessage) {
-    /** The training items of the assessment, unless there are trees, which are the better work. */
+    /**
+     * Asks for the training items that the assessment needs, or for none if the run has trees,
+     * because helpers save more time by growing those.
+     */
     public static Wanted of(TrainingJob job) {
       return new Wanted(
           epochs -> job.hyperparameters().trees() ? 0 : Assessor.trainingSampleSize(job, epochs),
@@ -75,7 +81,10 @@ public final class HelperPredictions implements TrainingPredictions, AutoCloseab
     this.outputSize = wanted.outputSize();
   }
 
-  /** Asks those helpers whose link carries the network and the answers in time. */
+  /**
+   * Divides the items among those helpers whose link can carry the parameters and predictions in
+   * time.
+   */
   void request(WorkerTiming owner, List<WorkerTiming> helpers, FloatArray parameters, int epochs) {
     parameterCount = parameters.length();
     int items = Math.min(wanted.itemCount().applyAsInt(epochs), MAX_FLOATS / outputSize);
@@ -96,7 +105,11 @@ public final class HelperPredictions implements TrainingPredictions, AutoCloseab
     }
   }
 
-  /** Answering a batch takes at least a third of the time of learning it. */
+  /**
+   * Compares the transfer with the time that the owner would need for the predictions, which is at
+   * least a third of the time for training on the items. The helper's delay was measured for two
+   * deltas.
+   */
   private boolean isWorthAsking(WorkerTiming owner, WorkerTiming helper, int items) {
 
     double bytes = Float.BYTES * (parameterCount + (double) items * outputSize);
@@ -105,6 +118,7 @@ public final class HelperPredictions implements TrainingPredictions, AutoCloseab
     return transferNanos < owner.stepNanos() / 3 * items / job.hyperparameters().batchSize();
   }
 
+  /** Deals the ranges out to the helpers in turn, starting with the last range. */
   private List<HelperMessage.ItemRange> rangesFor(int items, int helperIndex, int helpers) {
     int size = wanted.itemsPerMessage();
     return IntStream.iterate(
@@ -136,7 +150,10 @@ public final class HelperPredictions implements TrainingPredictions, AutoCloseab
         .toList();
   }
 
-  /** To be called during long work, because the exchange forgets. */
+  /**
+   * Fetches the predictions that have arrived. Call it during long work, because they expire in
+   * Redis.
+   */
   public void readIfDue() {
     if (predictions.length > 0 && nanoTime.getAsLong() - lastReadAt >= READ_INTERVAL_NANOS) {
       for (Optional<MessageEnvelope> envelope = receive();

@@ -7,20 +7,22 @@ import io.trainyard.node.helper.ledger.HelperReleaseReason;
 import java.util.Optional;
 
 /**
- * What a helper has learned in a round. The checks keep a diverged or faulty helper from destroying
- * the network. They must pass every healthy result, however noisy.
+ * The result of an adaptive helper's shard, with the checks that keep a diverged or faulty helper
+ * from destroying the network. The checks must pass every healthy result, however noisy it is.
  *
- * @param relativeSize the items of its share, divided by those of the owner's
+ * @param relativeSize the size of the helper's shard, divided by that of the owner's
  */
 record HelperResult(ShardMetrics metrics, QuantizedDelta delta, double relativeSize) {
   private static final double MAX_LOSS_RATIO = 3;
   private static final double LOSS_TOLERANCE = 0.3;
   private static final double MAX_DELTA_RATIO = 10;
 
-  /** Below 1, because a result that wipes the parameters moves them by their norm. */
+  /** This is below 1, because a delta that sets all parameters to zero has exactly their norm. */
   private static final double MAX_FRACTION_OF_NORM = 0.75;
 
-  /** Why the result must not be used; empty if it is plausible beside the owner's share. */
+  /**
+   * Returns why the result must not be used, or empty if it is plausible beside the owner's shard.
+   */
   Optional<HelperReleaseReason> rejectionReason(OwnerShard ownerShard) {
     if (delta.bytes().length != QuantizedDelta.bytesFor(ownerShard.startParameters().length())) {
       return Optional.of(HelperReleaseReason.INCOMPLETE);
@@ -29,7 +31,8 @@ record HelperResult(ShardMetrics metrics, QuantizedDelta delta, double relativeS
     if (!Double.isFinite(deltaNorm) || !Double.isFinite(metrics.meanLoss())) {
       return Optional.of(HelperReleaseReason.NOT_FINITE);
     }
-    // A smaller share has noisier gradients, and counts less in the mean.
+    // A smaller shard gets more tolerance: its gradients are noisier, and it counts less in the
+    // average.
     double noise = Math.max(1, 1 / relativeSize);
     if (metrics.meanLoss() > MAX_LOSS_RATIO * ownerShard.meanLoss() + noise * LOSS_TOLERANCE) {
       return Optional.of(HelperReleaseReason.HIGH_LOSS);
@@ -40,8 +43,9 @@ record HelperResult(ShardMetrics metrics, QuantizedDelta delta, double relativeS
   }
 
   /**
-   * The owner's distance is no scale by itself: near a loss of zero, the owner hardly moves the
-   * parameters, while a helper whose Adam has fresh moments moves them a hundred times as far.
+   * A delta is rejected only if it is large compared with both the owner's delta and the
+   * parameters. The first alone is not enough: near a loss of zero the owner hardly moves, while a
+   * helper with a fresh Adam state moves a hundred times as far.
    */
   private static boolean isTooLarge(double deltaNorm, OwnerShard ownerShard) {
     return deltaNorm > MAX_DELTA_RATIO * ownerShard.deltaNorm()

@@ -14,24 +14,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Helps with one attempt until it is stopped: does the jobs that the attempt's owner posts, and
- * learns the shares that it sends. {@link #run} belongs to the training thread, so that it never
- * competes with a run of this worker.
+ * The helper's side of one attempt. It offers help to the owner, does the jobs that the owner
+ * posts, and trains the shards that the owner sends, until it is stopped or not needed. {@link
+ * #run} executes on the training thread, so that it never competes with this worker's own runs.
  */
 public final class HelperSession implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(HelperSession.class);
 
-  /** Short, because a run that this worker gets has to wait for it. */
+  /** This is short, because a run that is assigned to this worker must wait for the poll to end. */
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
 
   private static final long OFFER_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
+  /** The session ends if it has had neither a dataset nor a job for this long. */
   private static final long OFFER_TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
 
-  /** Bridges the pauses between the jobs of a run. */
+  /** The helper still counts as working during a gap of this length between two jobs. */
   private static final long MAX_JOB_GAP_NANOS = Duration.ofSeconds(3).toNanos();
 
-  /** Bridges the owner's other work between two shares, such as a checkpoint. */
+  /** The gap between two shards may be longer, because the owner may be saving a checkpoint. */
   private static final long MAX_SHARD_GAP_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final RunToHelp run;
@@ -46,6 +47,8 @@ public final class HelperSession implements Runnable {
   private volatile boolean endedByOutage;
   private volatile @Nullable Long lastWorkAt;
   private long lastOfferAt;
+
+  /** This is null unless the dataset is loaded. */
   private volatile @Nullable ShardHelper shardHelper;
 
   public HelperSession(
@@ -70,7 +73,7 @@ public final class HelperSession implements Runnable {
     return run;
   }
 
-  /** Ends {@link #run} before its next iteration. Any thread may call. */
+  /** Makes {@link #run} return before its next iteration. Any thread may call it. */
   public void stop() {
     stopped = true;
   }
@@ -118,7 +121,7 @@ public final class HelperSession implements Runnable {
     }
   }
 
-  /** Whether it has ended because a service did not answer. */
+  /** Returns whether the session ended because a service did not respond. */
   boolean endedByOutage() {
     return endedByOutage;
   }
@@ -131,12 +134,11 @@ public final class HelperSession implements Runnable {
     }
   }
 
-  /** Whether {@link #run} has returned or will do so soon. */
+  /** Returns whether {@link #run} has returned or will soon do so. */
   public boolean isStopped() {
     return stopped;
   }
 
-  /** An owner that can use this helper answers its first offer. */
   private boolean isNeeded() {
     return shardHelper != null || nanoTime.getAsLong() - waitingSince < OFFER_TIMEOUT_NANOS;
   }
@@ -177,7 +179,6 @@ public final class HelperSession implements Runnable {
             nanoTime);
   }
 
-  /** Notes that this worker does something for the run, and returns whether it should stop. */
   private boolean noteWorkAndCheckStop() {
     if (lastWorkAt == null) {
       LOG.atInfo()
@@ -190,8 +191,8 @@ public final class HelperSession implements Runnable {
   }
 
   /**
-   * Whether it has just worked on a share or a job. To have loaded the dataset is not enough,
-   * because the owner may give it no share. Any thread may call.
+   * Returns whether this worker has recently worked on a shard or a job. A loaded dataset is not
+   * enough, because the owner may send no shard. Any thread may call it.
    */
   boolean isWorking() {
     Long last = lastWorkAt;

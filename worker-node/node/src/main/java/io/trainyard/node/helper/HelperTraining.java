@@ -11,26 +11,29 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * The network and the data with which a helper learns.
+ * The network, trainer and predictor with which a helper works on a run.
  *
- * @param close frees their memory
+ * @param close frees their memory and the dataset
  */
 public record HelperTraining(
     TrainableNetwork network, ShardTrainer trainer, Predictor predictor, Runnable close) {
-  /** Answers items with the network as it is. */
+  /** Predicts items with the network's current parameters. */
   @FunctionalInterface
   public interface Predictor {
-    /** The outputs of consecutive items, one after the other. */
+    /** Returns the outputs for consecutive items, in the shape (item, output). */
     float[] predict(long first, int count) throws IOException;
   }
 
-  /** Prepares the help for a run; throws a {@link HelpStoppedException} if stopped meanwhile. */
+  /**
+   * Prepares the training for a run, and throws a {@link HelpStoppedException} if it is stopped
+   * meanwhile.
+   */
   @FunctionalInterface
   public interface Loader {
     HelperTraining load(RunToHelp run, int shuffleWindow, BooleanSupplier stopped);
   }
 
-  /** Learns with the engine. */
+  /** Returns a loader that builds the engine's real network; simulations use other loaders. */
   public static Loader inEngine(HelperDataset.Loader data, LongSupplier nanoTime) {
     return (run, shuffleWindow, stopped) -> {
       Hyperparameters hyperparameters = run.spec().hyperparameters();

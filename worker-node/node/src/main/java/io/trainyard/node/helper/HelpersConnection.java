@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Exchanges messages with the helpers of one attempt. While Redis fails, it does nothing, and tries
- * again after growing pauses. Not thread-safe.
+ * The owner's connection to the helpers of one attempt. While Redis fails, it sends and receives
+ * nothing; see {@link ExchangeBackoff}. Not thread-safe.
  */
 final class HelpersConnection {
   private final WorkerExchange exchange;
@@ -29,9 +29,8 @@ final class HelpersConnection {
   }
 
   /**
-   * Stores the network from which the helpers start a round, instead of the previous round's.
-   *
-   * @param helperCount the number of helpers that will store one
+   * Stores the network from which fixed helpers start a round, and deletes the previous round's
+   * arrays.
    */
   void publish(long roundNumber, NetworkState network, int helperCount) {
     deleteArrays();
@@ -48,14 +47,14 @@ final class HelpersConnection {
     backoff.run(() -> array.store(exchange, values::get));
   }
 
-  /** Passes on the parameters that a helper has stored; returns whether they were complete. */
+  /** Passes a fixed helper's stored result to the sink, and returns whether it was complete. */
   boolean fetchResult(long roundNumber, int shard, ParameterSink sink) {
     return backoff
         .query(() -> keys.result(roundNumber, shard, resultLength).fetch(exchange, sink))
         .orElse(false);
   }
 
-  /** A late result would take the room of the next rounds until it expires. */
+  /** Marks a late result for deletion. It would otherwise occupy Redis until it expires. */
   void discardResult(long roundNumber, int shard) {
     arraysToDelete.add(keys.result(roundNumber, shard, resultLength));
   }
@@ -69,19 +68,19 @@ final class HelpersConnection {
     backoff.run(() -> envelope.send(exchange, keys.helperInbox(worker)));
   }
 
-  /** The next message; empty if none arrives in time or Redis fails. */
+  /** Returns the next message, or empty if none arrives in time or Redis fails. */
   Optional<MessageEnvelope> receive(Duration timeout) {
     return backoff
         .query(() -> MessageEnvelope.receive(exchange, keys.ownerInbox(), timeout))
         .flatMap(envelope -> envelope);
   }
 
-  /** Whether Redis has failed and is not tried yet. */
+  /** Returns whether requests are being skipped because Redis has failed. */
   boolean isPaused() {
     return backoff.isPaused();
   }
 
-  /** Deletes what is left in Redis. */
+  /** Deletes the stored arrays and the owner's unread messages. */
   void clear() {
     deleteArrays();
     backoff.run(() -> exchange.delete(keys.ownerInbox()));

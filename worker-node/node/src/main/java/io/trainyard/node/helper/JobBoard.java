@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * One worker's view of the open jobs of an attempt, and of who works on them. A claim expires
- * unless it is renewed, so nobody has to notice that a worker is lost. The methods throw a {@link
- * ExchangeException} if Redis does not answer.
+ * One worker's view of the open jobs of an attempt, and of the claims on them. A claim is a lease:
+ * it expires unless it is renewed, so nobody has to detect that a worker is lost. The methods throw
+ * an {@link ExchangeException} if Redis does not respond.
  */
 public final class JobBoard {
-  /** How long the job of a lost worker stays undone, at most. */
+  /** The length of a lease, and so the longest time for which a lost worker blocks a job. */
   public static final Duration CLAIM_TIME = Duration.ofSeconds(5);
 
-  /** More than there are workers, and few enough to be read before each job. */
+  /** This is more than there are workers, but few enough to read the list before each job. */
   static final int MAX_POSTED_JOBS = 256;
 
-  /** Short, because a run that the helper gets has to wait for it. */
+  /** This is short, because a run that is assigned to the helper must wait for the poll to end. */
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
 
   private final WorkerExchange exchange;
@@ -46,17 +46,17 @@ public final class JobBoard {
     this.claimTime = claimTime;
   }
 
-  /** The board on which the same attempt posts the jobs of its folds. */
+  /** Returns the same attempt's board for fold jobs. */
   public JobBoard ofFolds() {
     return new JobBoard(exchange, keys, keys.foldJobs(), worker, claimTime);
   }
 
-  /** The board on which the same attempt posts the jobs of its trees. */
+  /** Returns the same attempt's board for tree jobs. */
   public JobBoard ofTrees() {
     return new JobBoard(exchange, keys, keys.treeJobs(), worker, claimTime);
   }
 
-  /** The name under which a job is posted, claimed and stored. */
+  /** Returns the name under which a tree job is posted, claimed and stored. */
   String nameOf(TreeTrainer.Job job) {
     return keys.foldJob(job.name());
   }
@@ -65,7 +65,6 @@ public final class JobBoard {
     return exchange;
   }
 
-  /** Where the starts and results of the folds' jobs are. */
   FoldStore foldStore() {
     return new FoldStore(exchange, keys);
   }
@@ -90,7 +89,7 @@ public final class JobBoard {
         .orElse(List.of());
   }
 
-  /** Lets a helper without a free job wait a moment, or until the board is cleared. */
+  /** Lets a helper that found no unclaimed job wait briefly, or until the board is cleared. */
   void awaitChange() {
     exchange.pop(keys.jobsEnded(), POLL_TIMEOUT);
   }
@@ -100,24 +99,27 @@ public final class JobBoard {
     exchange.push(keys.jobsEnded(), new byte[0]);
   }
 
-  /** How often a worker renews its claims. */
+  /** Returns the interval at which a worker renews its claims. */
   long renewalNanos() {
     return claimTime.toNanos() / 5;
   }
 
-  /** Takes a job or renews the claim; false if another worker has it. */
+  /** Claims a job or renews the claim. Returns false if another worker holds it. */
   boolean claim(String job) {
     return exchange.claim(ExchangeKeys.claim(job), worker, claimTime);
   }
 
-  /** Gives up an unfinished job, so that no worker waits for the claim to expire. */
+  /** Gives up an unfinished job, so that no worker has to wait for the claim to expire. */
   void unclaim(String job) {
     if (claim(job)) {
       exchange.delete(ExchangeKeys.claim(job));
     }
   }
 
-  /** Takes or renews one of a limited number of places for helpers; false if all are taken. */
+  /**
+   * Claims or renews one of a limited number of helper slots. Returns false if others hold them
+   * all.
+   */
   boolean claimHelperSlot(int slotCount) {
     return IntStream.range(0, slotCount)
         .anyMatch(slot -> exchange.claim(keys.helperSlot(slot), worker, claimTime));

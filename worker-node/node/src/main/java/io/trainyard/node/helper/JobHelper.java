@@ -19,8 +19,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does the posted jobs of another worker's attempt that nobody has claimed. Other threads claim and
- * fetch them, on a slow link while the jobs before still run.
+ * The helper's side of a {@link JobBoard}: it claims and runs posted jobs. Background threads claim
+ * the jobs and fetch their input. On a slow link, they do so while the previous jobs still run.
+ * {@link JobOwner} is the owner's side.
  */
 public final class JobHelper implements PostedJobRunner {
 
@@ -29,17 +30,25 @@ public final class JobHelper implements PostedJobRunner {
   private final Supplier<SharedJobs> loader;
   private final LongSupplier nanoTime;
 
-  /** The owner may post a job again before it has seen the result. */
+  /**
+   * Finished jobs are remembered, because the owner may post a job again before it has seen the
+   * result.
+   */
   private final Set<String> finished = ConcurrentHashMap.newKeySet();
 
   private final Set<String> claimed = ConcurrentHashMap.newKeySet();
 
-  /** The names are empty if no job is free. The time went into claiming and fetching them. */
+  /**
+   * The jobs of one claim.
+   *
+   * @param names is empty if all posted jobs are taken
+   * @param nanos how long it took to claim them and fetch their input
+   */
   private record ClaimedJobs(List<String> names, long nanos) {}
 
   /**
-   * @param maxWorkers how many workers the run may use; null for all
-   * @param loader called only when there is something to do
+   * @param maxWorkers how many workers the run may use, including its owner; null for no limit
+   * @param loader is called only when there is a job to do
    */
   public JobHelper(
       JobBoard board,
@@ -61,7 +70,7 @@ public final class JobHelper implements PostedJobRunner {
         WorkLoop loop = new WorkLoop(jobs, stopped)) {
       loop.work();
     } catch (ExchangeException e) {
-      // A release would wait for Redis once more.
+      // Giving up the claims would wait for Redis again, so they are left to expire.
       throw e;
     } catch (RuntimeException e) {
       claimed.forEach(board::unclaim);
@@ -76,7 +85,7 @@ public final class JobHelper implements PostedJobRunner {
     return maxWorkers == null || board.claimHelperSlot(maxWorkers - 1);
   }
 
-  /** The work until the board is empty. */
+  /** Claims and runs jobs until the board is empty. */
   private final class WorkLoop implements AutoCloseable {
     private final SharedJobs jobs;
     private final BooleanSupplier stopped;
@@ -98,9 +107,11 @@ public final class JobHelper implements PostedJobRunner {
       while (fetched.isPresent()) {
         keepAlive();
         List<String> names = fetched.get().names();
-        // Only some jobs need a new chunk, so a quick fetch says little about the next one.
+        // Only some jobs need a new chunk, so a slow fetch is remembered for a while after quick
+        // ones.
         fetchNanos = Math.max(fetched.get().nanos(), fetchNanos * 3 / 4);
-        // A job that is claimed ahead is lost to idle workers, so the link must make it worth that.
+        // Idle workers cannot take a job that is claimed in advance, so that is done only if
+        // fetching is slow.
         Future<Optional<ClaimedJobs>> prefetch =
             fetchNanos > runNanos / 10 ? claimInBackground() : null;
         if (!names.isEmpty()) {
@@ -123,7 +134,7 @@ public final class JobHelper implements PostedJobRunner {
       return fetcher.submit(() -> claimAndPrefetch(maxJobs));
     }
 
-    /** Empty if nothing is posted any more. */
+    /** Returns empty if no job is posted any more. */
     private Optional<ClaimedJobs> claimAndPrefetch(int maxJobs) {
       long startNanos = nanoTime.getAsLong();
       List<String> posted = board.posted();
@@ -152,6 +163,9 @@ public final class JobHelper implements PostedJobRunner {
       return open;
     }
 
+    /**
+     * Throws if the helper is stopped, and renews its claims in the background when that is due.
+     */
     private void keepAlive() {
       if (stopped.getAsBoolean()) {
         throw new HelpStoppedException();

@@ -15,9 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets the jobs of an attempt done: posts them for helpers, and does each that no other worker has
- * claimed. Then it races the others for their jobs, so a slow or lost helper delays nothing. While
- * Redis fails, it does them all. For the training thread.
+ * The owner's side of a {@link JobBoard}: it posts jobs for helpers, and runs each job that no
+ * other worker has claimed. When none is left, it speculatively runs the jobs of stragglers too,
+ * and the first result counts. So a slow or lost helper delays nothing. While Redis fails, the
+ * owner runs all jobs. Only the training thread uses it.
  */
 public final class JobOwner {
   private static final Logger LOG = LoggerFactory.getLogger(JobOwner.class);
@@ -32,17 +33,17 @@ public final class JobOwner {
   private long startedAt;
   private long renewedAt;
 
-  /** Ends jobs whose result another worker has delivered first. */
+  /** Aborts a speculative run, because another worker has delivered a result first. */
   private static final class OvertakenException extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 
-  /** Follows the work. Each method may throw to stop it. */
+  /** Observes the work. Each method may throw to stop it. */
   public interface Listener {
-    /** Called about every second, or more often. */
+    /** This is called at least about once a second. */
     void step();
 
-    /** This worker is ready for its first job. */
+    /** This is called when this worker is ready for its first job. */
     default void prepared() {}
 
     default void done(String job, String worker) {}
@@ -64,16 +65,16 @@ public final class JobOwner {
   }
 
   /**
-   * Lets helpers begin with jobs that this worker has no time for yet, and notes their results. To
-   * be repeated every few seconds with the jobs that are still missing, because the exchange
-   * forgets.
+   * Posts jobs for which the owner has no time yet, and collects the helpers' results. Call it
+   * every few seconds with the jobs that are still missing, because values in Redis expire.
    */
   void offer(Collection<String> missing) {
     if (missing.isEmpty()) {
       return;
     }
     open.addAll(missing);
-    // Jobs are claimed in their order, and each question crosses the link.
+    // Jobs are claimed in order and each check costs a request, so stop at the first unfinished
+    // job.
     for (String job : jobsToPost()) {
       if (collectResults(List.of(job)) > 0) {
         break;
@@ -84,11 +85,11 @@ public final class JobOwner {
     startedAt = nanoTime.getAsLong();
   }
 
-  /** Returns when the results of these jobs are stored. */
+  /** Returns when the results of all these jobs are stored. */
   public void finish(Collection<String> missing) {
     open.addAll(missing);
     try {
-      // Helpers prepare at the same time.
+      // Posting first lets the helpers load their data while the owner loads its own.
       post();
       jobs.prepare(this::step);
       listener.prepared();
@@ -114,7 +115,8 @@ public final class JobOwner {
     open.addAll(wanted);
     while (open.size() == wanted.size()) {
       step();
-      // A result makes further jobs possible, which helpers can do while this worker is busy.
+      // Return on the first result, because it allows further jobs that helpers can do while the
+      // owner is busy.
       if (collectResults(jobsToPost()) == wanted.size()
           && !runUnclaimedJobs()
           && open.size() == wanted.size()) {
@@ -128,7 +130,7 @@ public final class JobOwner {
     tally.writeToLedger(nanoTime.getAsLong() - startedAt);
   }
 
-  /** For other requests of the attempt, which are to pause together with those of this owner. */
+  /** Lets the attempt's other requests to Redis share this backoff. */
   ExchangeBackoff backoff() {
     return backoff;
   }
@@ -146,7 +148,9 @@ public final class JobOwner {
     return open.stream().limit(JobBoard.MAX_POSTED_JOBS).toList();
   }
 
-  /** Notes what others have done, and does the first free jobs. Returns whether there was one. */
+  /**
+   * Collects finished results, and runs the first unclaimed jobs. Returns whether there were any.
+   */
   private boolean runUnclaimedJobs() {
     List<String> claimed = new ArrayList<>();
     int wanted = jobs.parallelism();
@@ -170,13 +174,13 @@ public final class JobOwner {
     return backoff.query(() -> board.claim(job)).orElse(true);
   }
 
-  /** Those that the others have begun last. */
+  /** Returns the jobs that other workers began last, and so will probably finish last. */
   private List<String> lastPostedJobs() {
     List<String> posted = jobsToPost();
     return posted.subList(Math.max(0, posted.size() - jobs.parallelism()), posted.size());
   }
 
-  /** Returns how many of these jobs are still open. */
+  /** Collects the stored results of these jobs, and returns how many of them are still open. */
   private long collectResults(List<String> names) {
     for (String job : names) {
       if (open.contains(job)) {

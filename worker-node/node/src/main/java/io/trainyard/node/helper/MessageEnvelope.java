@@ -10,12 +10,13 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A message with a payload. A list gets its JSON, a zero byte, the payload's id and length, and the
- * first piece, which is all for most networks. Further pieces have keys of their own.
+ * A message with a binary payload, which may be empty. The packet in the receiver's Redis list
+ * holds the message as JSON, a zero byte, the payload's id and length, and the payload's first
+ * piece. That piece is enough for most networks, and further pieces get keys of their own.
  */
 @SuppressWarnings("ArrayRecordComponent")
 record MessageEnvelope(HelperMessage message, byte[] payload) {
-  /** Takes 2 s at 2 Mbit/s, which is within the timeout of a request. */
+  /** A piece takes 2 s at 2 Mbit/s, which is within the timeout of a request. */
   private static final int PIECE_BYTES = 500_000;
 
   void send(WorkerExchange exchange, String list) {
@@ -24,7 +25,7 @@ record MessageEnvelope(HelperMessage message, byte[] payload) {
       exchange.put(
           key(list, id, from),
           Arrays.copyOfRange(payload, from, Math.min(payload.length, from + PIECE_BYTES)));
-      // Answered after the piece has been stored. Queued pieces would time out.
+      // This read returns only after the piece is stored. Pieces that queued up would time out.
       var unused = exchange.get(key(list, id, 0));
     }
     byte[] json = message.encode();
@@ -40,7 +41,10 @@ record MessageEnvelope(HelperMessage message, byte[] payload) {
     exchange.push(list, packet.array());
   }
 
-  /** Also reads a message alone. The payload is empty if Redis has evicted a piece. */
+  /**
+   * Receives an envelope or a bare message. The payload is empty if Redis has evicted a piece of
+   * it.
+   */
   static Optional<MessageEnvelope> receive(WorkerExchange exchange, String list, Duration timeout) {
     return exchange.pop(list, timeout).map(packet -> read(exchange, list, packet));
   }

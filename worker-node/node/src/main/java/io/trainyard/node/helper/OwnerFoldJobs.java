@@ -18,7 +18,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Shares the jobs of an attempt's folds with free workers. For the training thread. */
+/**
+ * Shares the fold jobs of an attempt with helpers. It keeps the start of each open job in the
+ * {@link FoldStore}, and lets a {@link JobOwner} get the jobs done. {@link HelperFoldJobs} is the
+ * helper's side. Only the training thread uses it.
+ */
 public final class OwnerFoldJobs implements FoldWorkers {
   private final FoldStore store;
   private final FoldTrainer trainer;
@@ -32,8 +36,8 @@ public final class OwnerFoldJobs implements FoldWorkers {
   private BooleanSupplier stopped = () -> false;
 
   /**
-   * @param board that of the folds
-   * @param onMeasured receives what each worker has contributed lately
+   * @param board the attempt's board for fold jobs
+   * @param onMeasured receives the recent throughput of each worker
    */
   public OwnerFoldJobs(
       JobBoard board,
@@ -87,7 +91,7 @@ public final class OwnerFoldJobs implements FoldWorkers {
     updateStore();
   }
 
-  /** The jobs as the owner does them: their results stay in its memory. */
+  /** Runs fold jobs on the owner, whose results stay in memory. */
   private final class Jobs implements SharedJobs, JobOwner.Listener {
     @Override
     public boolean contains(String job) {
@@ -128,7 +132,7 @@ public final class OwnerFoldJobs implements FoldWorkers {
 
     @Override
     public void close() {
-      // The learner belongs to the training.
+      // The caller owns the trainer.
     }
 
     @Override

@@ -2,13 +2,13 @@ package io.trainyard.node.helper;
 
 import java.util.function.BooleanSupplier;
 
-/** What a free worker does for a run beside learning shares. For the training thread. */
+/** Runs the {@link SharedJobs} of another worker's attempt. Only the training thread uses it. */
 @FunctionalInterface
 public interface PostedJobRunner {
   /**
-   * Does jobs as long as the run's owner posts any, and returns whether it had posted some.
+   * Runs jobs for as long as the owner posts any, and returns whether there were some.
    *
-   * @throws HelpStoppedException if stopped meanwhile
+   * @throws HelpStoppedException if it is stopped meanwhile
    */
   boolean runPostedJobs(BooleanSupplier stopped);
 }

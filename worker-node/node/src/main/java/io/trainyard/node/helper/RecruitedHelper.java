@@ -11,45 +11,63 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A helper that has loaded the dataset, as the owner knows it: its parameters, its open share and
- * its speed. Times are monotonic nanoseconds. Not thread-safe.
+ * The owner's record of one adaptive helper that has loaded the dataset: a replica of its
+ * parameters, its open task, and its measured speed and link. A new helper first trains trial
+ * rounds, and gets real shards once it {@link #isMeasured}. Times are monotonic nanoseconds. Not
+ * thread-safe.
  */
 final class RecruitedHelper {
-  /** The first fills its moments and compiles its code; each makes its parameters more exact. */
+  /**
+   * The first trial warms up the helper's optimizer state and JIT compiler. Each trial also reduces
+   * the quantization error of its parameters.
+   */
   private static final int INITIAL_TRIALS = 2;
 
   private static final long MIN_TRIAL_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
   private static final long INITIAL_TRIAL_TIMEOUT_NANOS = Duration.ofMinutes(1).toNanos();
   private static final long TIMEOUT_MARGIN_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** A new process needs about so long to reach its speed. */
+  /**
+   * A helper may be useless for this long before it is released, because a new process needs about
+   * that long to reach its full speed.
+   */
   private static final long PROBATION_NANOS = Duration.ofSeconds(6).toNanos();
 
   private final String worker;
+
+  /** The owner's parameters as the helper knows them, which is the sum of all deltas sent to it. */
   private @Nullable FloatArray replica;
+
   private StepTimeAverage stepTime = new StepTimeAverage();
+
+  /** The estimated time that the messages of one round take in both directions. */
   private double linkNanos;
+
   private int resultCount;
   private long lastResultAt;
   private long lastUsefulAt;
   private double recentSavingNanos;
   private boolean hadShard;
   private @Nullable Task task;
+
+  /** The work of a replaced task, which the helper finishes before it starts the open one. */
   private double obsoleteSteps;
+
   private long sequence;
   private @Nullable HelperResult result;
 
   /**
-   * A share that the helper learns.
+   * A shard that has been sent to the helper.
    *
-   * @param steps its work, in steps on whole batches
-   * @param trial whether it only measures the helper, so that nobody waits for it
+   * @param steps the amount of work, in steps on whole batches
+   * @param trial whether it only measures the helper, so that nobody waits for it or uses its
+   *     result
    */
   record Task(Round round, int shard, double steps, boolean trial, long sentAt) {}
 
   RecruitedHelper(String worker, long now) {
     this.worker = worker;
-    // Late answers to an earlier object for this worker must not match.
+    // Starting at the current time keeps late results from before a release from matching.
     this.sequence = now;
   }
 
@@ -57,7 +75,10 @@ final class RecruitedHelper {
     return worker;
   }
 
-  /** Returns the message for a task. What its rounding loses is a part of the next one. */
+  /**
+   * Opens a task and returns its message. The delta is taken against the replica, so the
+   * quantization error of one message is part of the next (error feedback).
+   */
   MessageEnvelope assign(Task next, FloatArray parameters) {
     boolean reset = replica == null;
     if (replica == null) {
@@ -66,7 +87,8 @@ final class RecruitedHelper {
     }
     QuantizedDelta delta = QuantizedDelta.between(replica, parameters);
     delta.addTo(replica);
-    // After steering, the helper first ends the share that it had begun ahead.
+    // A task is still open if the helper started a round ahead, and steering has changed that
+    // round.
     obsoleteSteps = task == null ? 0 : task.steps();
     task = next;
     result = null;
@@ -77,7 +99,8 @@ final class RecruitedHelper {
   }
 
   /**
-   * The answer has arrived between two times, because the owner does not listen while it computes.
+   * Closes the open task and updates the estimates of speed and link. Only bounds of the arrival
+   * time are known, because the owner does not read messages while it computes.
    */
   void acceptResult(
       HelperMessage.AdaptiveShardResult message,
@@ -96,7 +119,8 @@ final class RecruitedHelper {
       stepTime = new StepTimeAverage();
       linkNanos = minLinkNanos + (maxLinkNanos - minLinkNanos) / 4;
     } else {
-      // The estimate falls until the owner has to wait, and thereby learns the exact time.
+      // The estimate keeps falling until the owner has to wait, which reveals the exact arrival
+      // time.
       linkNanos +=
           0.3 * (Math.max(minLinkNanos, Math.min(maxLinkNanos, 0.9 * linkNanos)) - linkNanos);
       double relativeSize = done.round().fraction(done.shard()) / done.round().fraction(0);
@@ -120,7 +144,7 @@ final class RecruitedHelper {
     return taken;
   }
 
-  /** When the open share is late. */
+  /** Returns the time after which the result of the open task is late. */
   long deadline() {
     Task open = task().orElseThrow();
     return open.sentAt()
@@ -128,7 +152,10 @@ final class RecruitedHelper {
         + TIMEOUT_MARGIN_NANOS;
   }
 
-  /** Whether its trial is long overdue. Nothing is known about the time of the first ones. */
+  /**
+   * Returns whether a trial is long overdue. The first trials have a fixed timeout, because the
+   * helper's speed is still unknown.
+   */
   boolean hasTrialTimedOut(long now) {
     return task != null
         && task.trial()
@@ -146,12 +173,19 @@ final class RecruitedHelper {
     return hadShard;
   }
 
-  /** The exact time of an answer matters only on a link that is quick enough for shares. */
+  /**
+   * Returns whether the owner should read messages often. The exact arrival time matters only on a
+   * link that is fast enough for shards.
+   */
   boolean expectsResultSoon() {
     return task != null && linkNanos < TIMEOUT_MARGIN_NANOS;
   }
 
-  /** Trials leave a slow link time for other messages. One that met an outage says little. */
+  /**
+   * Returns whether a helper without a shard should be measured again. The interval leaves a slow
+   * link time for other messages. It is capped, because a trial during an outage overestimates the
+   * link's delay.
+   */
   boolean needsTrial(long now) {
     long interval =
         Math.max(MIN_TRIAL_INTERVAL_NANOS, Math.min(Math.round(linkNanos), PROBATION_NANOS));
@@ -167,12 +201,18 @@ final class RecruitedHelper {
     return bytes * 8e3 / Math.max(1e6, linkNanos);
   }
 
-  /** Rounds can gain less than planned, above all on a link that stalls. */
+  /**
+   * Records the time that the helper saved in a round. It can be less than planned or negative,
+   * especially on a link that stalls.
+   */
   void addSaving(double nanos) {
     recentSavingNanos = 0.8 * recentSavingNanos + nanos;
   }
 
-  /** Returns false once it has not been worth its share for a while. */
+  /**
+   * Returns false if the helper should be released: for the whole probation time, the planner has
+   * had no use for it, or its rounds have lost time.
+   */
   boolean reviewUsefulness(boolean inPlan, long now) {
     if (inPlan && recentSavingNanos >= 0) {
       lastUsefulAt = now;

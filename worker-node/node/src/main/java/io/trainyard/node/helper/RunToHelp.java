@@ -9,16 +9,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** An attempt of another worker that a free worker can help with. */
+/** An attempt of another worker that an idle worker can help with. */
 public record RunToHelp(String runId, int attempt, RunSpec spec, String datasetId) {
 
   /**
-   * Chooses a run for a free worker; the free workers spread over the running runs.
+   * Chooses a run for an idle worker, so that the idle workers spread over the running runs.
    *
-   * @param current the run that it helps with now, which it keeps as long as possible
    * @param neighbourWorksFor see {@link ColocatedWorkers#anotherWorksFor}. Threads use cores better
-   *     than a further worker, so such a computer helps only runs that ask for a number of workers
-   * @return empty if no other worker's run can use it
+   *     than a second worker does, so a worker with a busy neighbour helps only runs with {@code
+   *     --workers}.
+   * @param current the run that the worker helps with now, which it keeps for as long as possible
+   * @return empty if no run can use this worker
    */
   public static Optional<RunToHelp> choose(
       RunRegistry registry,
@@ -41,7 +42,8 @@ public record RunToHelp(String runId, int attempt, RunSpec spec, String datasetI
     if (candidates.isEmpty() || current.filter(candidates::contains).isPresent()) {
       return candidates.isEmpty() ? Optional.empty() : current;
     }
-    // Workers know different sets of other workers, so their ranks would not spread them.
+    // The hash spreads the workers. Their positions in a list would not, because each knows a
+    // different set of workers.
     return Optional.of(candidates.get(Math.floorMod(workerId.hashCode(), candidates.size())));
   }
 

@@ -15,7 +15,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Learns the shares that the owner of an attempt sends, and answers. For the training thread. */
+/**
+ * Does what the owner asks of a helper that has loaded the dataset: it trains shards, predicts
+ * items, and sends the results back. Only the training thread uses it.
+ */
 final class ShardHelper {
   private final HelperTraining training;
   private final String workerId;
@@ -23,7 +26,10 @@ final class ShardHelper {
   private final ExchangeKeys keys;
   private final LongSupplier nanoTime;
 
-  /** The sum of the owner's changes, which is close to its parameters. */
+  /**
+   * The sum of the owner's deltas, which equals the replica in the owner's {@link RecruitedHelper}.
+   * The network differs from it by the quantization error that this helper has not sent yet.
+   */
   private @Nullable FloatArray replica;
 
   private long lastSequence;
@@ -58,7 +64,10 @@ final class ShardHelper {
     }
   }
 
-  /** Does not answer after a lost or incomplete message, so that the owner starts afresh. */
+  /**
+   * Applies the owner's delta, trains the shard, and sends this helper's delta. After a lost or
+   * incomplete message it sends nothing, so the owner times out and later resets this helper.
+   */
   void trainAdaptiveShard(
       HelperMessage.TrainAdaptiveShard request, QuantizedDelta ownerDelta, BooleanSupplier stopped)
       throws IOException {
@@ -83,7 +92,9 @@ final class ShardHelper {
         .ifPresent(metrics -> sendDelta(start, metrics, nanoTime.getAsLong() - startNanos));
   }
 
-  /** Replaces the parameters, so no share can follow. */
+  /**
+   * Predicts items with the final model. That overwrites the parameters, so no shard can follow.
+   */
   void predict(HelperMessage.Predict request, BooleanSupplier stopped) throws IOException {
     NetworkState live = training.network().liveState();
     if (!keys.finalParameters(live.parameters().length()).fetch(exchange, live.parameters()::put)) {
@@ -107,7 +118,8 @@ final class ShardHelper {
             new HelperMessage.AdaptiveShardResult(workerId, lastSequence, metrics, nanos),
             delta.bytes())
         .send(exchange, keys.ownerInbox());
-    // What the rounding has lost stays in the network, and so goes out with the next change.
+    // Error feedback: the quantization error stays in the network, and goes out with the next
+    // delta.
     delta.subtractFrom(trained);
   }
 
@@ -115,7 +127,8 @@ final class ShardHelper {
     NetworkState live = training.network().liveState();
     live.parameters().clear();
     live.optimizerState().clear();
-    // Adam corrects for empty moments only at low iteration counts; 0 would mean a new network.
+    // Adam's bias correction makes up for empty moments only at low iteration counts. The count is
+    // 1, because 0 would mean a new network.
     training.network().restore(new NetworkState(live.parameters(), live.optimizerState(), 1, 0));
     if (replica == null) {
       replica = FloatArray.allocate(live.parameters().length());
@@ -125,8 +138,8 @@ final class ShardHelper {
   }
 
   /**
-   * Returns false if the round is over, or Redis has evicted a part of its network. The network is
-   * then a mixture until the next round replaces it.
+   * Loads the state from which the round starts. Returns false if the round is over or Redis has
+   * evicted a piece. The network is then partly overwritten until the next round replaces it.
    */
   private boolean fetchStart(HelperMessage.TrainFixedShard request, TrainableNetwork network) {
     NetworkState live = network.liveState();
@@ -148,7 +161,8 @@ final class ShardHelper {
     AveragedState result = new AveragedState(trained);
     if ((long) result.length() * request.round().shardCount() + moments
         > ExchangeArray.MAX_FLOATS) {
-      // Redis has no room for both. A helper that has not read the start by now is late anyway.
+      // Redis has no room for both the start and the results. A helper that has not read the start
+      // by now is late anyway.
       ExchangeArray.delete(
           exchange,
           Stream.of(

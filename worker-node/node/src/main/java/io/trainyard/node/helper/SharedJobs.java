@@ -5,43 +5,46 @@ import java.util.Optional;
 
 /**
  * Pieces of a run's work that any worker can do, in any order. Each job stores its result, and
- * doing it twice does no harm. Jobs with the same name have the same result, also in different
- * runs. For the training thread.
+ * running it twice does no harm. Jobs with the same name have the same result, even in different
+ * runs. The training thread calls the methods, except as noted at {@link #prefetch}.
  */
 public interface SharedJobs extends AutoCloseable {
-  /** False for a job that a worker of another version has named. */
+  /** Returns false for an unknown job, which a worker of another version may have posted. */
   boolean contains(String job);
 
-  /** The worker whose result of the job is stored; empty if there is none. */
+  /** Returns the worker whose result of the job is stored, or empty if there is no result yet. */
   Optional<String> doneBy(String job);
 
   /**
-   * Loads what the jobs need, unless it is loaded.
+   * Loads what the jobs need, unless it is already loaded.
    *
-   * @param keepAlive called several times a second; throws to stop
+   * @param keepAlive must be called several times a second; it renews claims, and throws to stop
+   *     the work
    */
   void prepare(Runnable keepAlive);
 
   /**
-   * Gets what these jobs will read, so that {@link #run} does not wait for the network. A helper
-   * calls this, {@link #contains} and {@link #doneBy} on another thread, also while other jobs run.
+   * Fetches the input of these jobs, so that {@link #run} does not wait for the link. A helper
+   * calls this method, {@link #contains} and {@link #doneBy} on a background thread, even while
+   * other jobs run.
    */
   default void prefetch(List<String> jobs) {}
 
-  /** The same for jobs that take about equally long. */
+  /** Returns a key that is the same for jobs that take about equally long. */
   default String kindOf(String job) {
     return "";
   }
 
-  /** How many jobs this worker takes at a time, after {@link #prepare}. */
+  /** Returns how many jobs this worker runs at a time. It is valid after {@link #prepare}. */
   default int parallelism() {
     return 1;
   }
 
   /**
-   * Does jobs and stores their results.
+   * Runs jobs and stores their results.
    *
-   * @param keepAlive called about every second; throws to stop
+   * @param keepAlive must be called about once a second; it renews claims, and throws to stop the
+   *     work
    */
   void run(List<String> jobs, Runnable keepAlive);
 

@@ -16,7 +16,10 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Grows the trees of an attempt. A helper stores them in Redis; the owner keeps its own. */
+/**
+ * Grows the trees of an attempt, on its owner or on a helper. A helper stores its trees in Redis,
+ * and the owner collects all trees in memory.
+ */
 public final class TreeJobs implements SharedJobs {
   private static final String WORKER_SUFFIX = ":worker";
 
@@ -26,21 +29,27 @@ public final class TreeJobs implements SharedJobs {
   private final Map<String, TreeTrainer.Job> jobs = new LinkedHashMap<>();
   private final Map<TreeTrainer.Job, TreeEnsemble> grown = new HashMap<>();
   private @Nullable TreeTrainer trainer;
+
+  /** This is null on a helper. */
   private @Nullable JobOwner owner;
 
-  /** The loader loads the dataset, and meanwhile calls the step that it is given. */
+  /**
+   * @param loader loads the dataset, and meanwhile calls the keep-alive that it is given
+   */
   public TreeJobs(JobBoard board, Function<Runnable, TreeTrainer> loader, LongSupplier nanoTime) {
     this.board = board;
     this.loader = loader;
     this.nanoTime = nanoTime;
   }
 
-  /** For the owner: see {@link JobOwner#offer}. */
+  /**
+   * Lets helpers start before the owner does; see {@link JobOwner#offer}. Only the owner calls it.
+   */
   public void offer(JobOwner.Listener listener, WorkLedger ledger) {
     owner(listener, ledger).offer(missing());
   }
 
-  /** For the owner: gets all jobs done, unless the listener throws. */
+  /** Gets all jobs done, unless the listener throws. Only the owner calls it. */
   public Map<TreeTrainer.Job, TreeEnsemble> finish(JobOwner.Listener listener, WorkLedger ledger) {
     JobOwner finishing = owner(listener, ledger);
     try {

@@ -6,38 +6,39 @@ import io.trainyard.engine.train.parallel.ShardLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many workers can learn a run.
+ * How many workers can train a run together, including its owner.
  *
- * @param fixed whether the user has chosen the number
+ * @param fixed whether the user has chosen the number with {@code --workers}
  */
 public record WorkerLimit(int max, boolean fixed) {
   private static final WorkerLimit ONE = new WorkerLimit(1, false);
 
-  /** A round ends with its epoch, so an epoch needs the iterations of one. */
+  /** A round cannot cross the end of an epoch, so shorter epochs are trained without helpers. */
   private static final int MIN_ITERATIONS_PER_EPOCH = 20;
 
   /**
-   * Parameters times learned items: a table with less work takes only seconds. Its loss is then
-   * still falling, and falls more slowly with several workers, whose networks drift apart within a
-   * round.
+   * A table with fewer parameters × items × epochs takes only seconds, and is trained without
+   * helpers. Its loss is still falling at the end, and would fall more slowly with several workers,
+   * whose networks drift apart within a round.
    */
   private static final double MIN_WORK_OF_TABLE = 1e11;
 
-  /** The owner keeps the parameters as each helper knows them: 256 MB for all. */
+  /** The owner keeps a replica of the parameters for each helper, in at most 256 MB together. */
   private static final long MAX_REPLICATED_PARAMETERS = 64_000_000;
 
   /**
    * Returns the limit for a training.
    *
-   * @param requested the submitted number of workers; null for as many as offer their help
+   * @param requested the value of {@code --workers}; null for as many as offer their help
    */
   public static WorkerLimit of(@Nullable Integer requested, TrainingJob job) {
-    // The results of all helpers are in Redis at the same time: three of the largest network.
+    // The results of all helpers are in Redis at the same time. Three fit for the largest network.
     long maxByRedisMemory =
         1 + ExchangeArray.MAX_FLOATS / AveragedState.maxLength(job.layout().parameterCount());
     int batchSize = job.hyperparameters().batchSize();
     if (requested != null) {
-      // Each worker needs an item of a batch; a share without items would only slow learning down.
+      // Each worker needs at least one item of a batch, because an empty shard would only slow the
+      // training down.
       long maxByItems = Math.min(batchSize, job.training().items());
       return new WorkerLimit(
           (int) Math.min(requested, Math.min(maxByItems, maxByRedisMemory)), true);

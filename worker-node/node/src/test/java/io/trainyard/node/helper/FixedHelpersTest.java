@@ -112,7 +112,7 @@ class FixedHelpersTest {
     return helpers;
   }
 
-  /** The first parameter of a share's result. */
+  /** The first parameter of a shard's result. */
   private static Optional<Float> parameter(FixedHelpers helpers, int shard) {
     FloatArray result = FloatArray.allocate(3);
     return helpers

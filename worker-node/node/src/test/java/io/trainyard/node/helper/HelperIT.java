@@ -80,7 +80,7 @@ class HelperIT {
       HelperSession helper = helper("helped", offers);
       helperThread.execute(helper);
 
-      // The helper needs an answer of the owner before it is ready.
+      // The helper needs a reply from the owner before it is ready.
       assertThat(train("helped", redis, epoch -> offers.awaitOffer(epoch > 1))).isEqualTo(alone);
       helper.stop();
     }
@@ -143,7 +143,7 @@ class HelperIT {
     return System.nanoTime() + clockReads.incrementAndGet() * Duration.ofMillis(20).toNanos();
   }
 
-  /** Trains with two shares; returns the hash of the parameters. */
+  /** Trains with two shards; returns the hash of the parameters. */
   private String train(String runId, RedisSettings redis, IntConsumer afterEpoch)
       throws IOException {
     TrainingListener listener =

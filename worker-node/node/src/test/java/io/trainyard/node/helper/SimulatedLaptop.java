@@ -126,7 +126,7 @@ final class SimulatedLaptop implements WorkerExchange {
     return local.claim(key, holder, time);
   }
 
-  /** Tells how many items are read for learning. */
+  /** Tells how many items are read for training. */
   record Timed(SplitData data, IntConsumer read) implements SplitData {
     @Override
     public long items() {

@@ -5,37 +5,39 @@ import io.trainyard.engine.model.TrainableNetwork;
 import java.util.List;
 
 /**
- * Helpers whose shares follow their measured speed. They exchange only parameters, and those
- * rounded, so the result of a training depends on who learns which share.
+ * Helpers whose shard sizes follow their measured speed. They exchange only a {@link
+ * QuantizedDelta} of the parameters and keep their own optimizer state, so the trained model
+ * depends on which worker got which shard.
  */
 public interface AdaptiveHelperWorkers extends HelperWorkers {
-  /** Called before each round, after {@link #sharesOfNextRound}. */
+  /** Chooses the length and the shards of a round. It follows {@link #shardCountOfNextRound}. */
   Sharding planRound(NextRound next, TrainableNetwork network);
 
-  /** Called after each whole batch that the owner has learned. */
+  /** Reports the duration of a whole batch on which the owner has trained without helpers. */
   void batchTrainedAlone(long nanos, long typicalStepNanos);
 
-  /** Called in a round with helpers, before the first {@link #awaitResult}. */
+  /** Reports the owner's shard of the current round, before the first {@link #awaitResult}. */
   void ownerShardTrained(OwnerShard ownerShard);
 
-  /** Whether the owner should learn a further batch, instead of waiting for results. */
+  /** Returns whether the owner should train on one more batch instead of waiting for results. */
   boolean hasTimeForExtraBatch();
 
   /**
-   * No round follows, so the helpers are free for the run's other jobs.
+   * Reports that no round follows, so the helpers are free for the run's other work.
    *
-   * @param finalParameters the parameters of the model; valid during the call
+   * @param finalParameters the parameters of the model, which are valid only during the call
    */
   void trainingEnded(FloatArray finalParameters, int epochs);
 
   /**
-   * Where the next round starts.
+   * What is known about a round before it is planned.
    *
-   * @param alone the round if nobody helps
-   * @param learned the iterations so far, over all epochs
-   * @param left the most iterations that the round can have
-   * @param busyNanos how much later than the helpers the owner will begin
-   * @param mergesSteps whether a shared round would; see {@link StepMerging}
+   * @param singleBatch the round as it would be without helpers
+   * @param iterationsDone the iterations so far, over all epochs
+   * @param iterationsLeft the most iterations that the round can have
+   * @param ownerDelayNanos how much later than the helpers the owner will begin, because it
+   *     validates first
+   * @param mergesSteps whether a round with helpers would use {@link StepMerging}
    */
   record NextRound(
       Round singleBatch,
@@ -44,16 +46,18 @@ public interface AdaptiveHelperWorkers extends HelperWorkers {
       long ownerDelayNanos,
       boolean mergesSteps) {}
 
-  /** The length of a round, and its {@link Round#shardWeights}. */
+  /** The length of a round and its {@link Round#shardWeights}. */
   record Sharding(int iterations, List<Integer> shardWeights) {
     public static final Sharding ALONE = new Sharding(1, List.of(1));
   }
 
   /**
-   * The owner's share of a round, against which those of the helpers are checked.
+   * The owner's shard of a round, against which the helpers' results are checked.
    *
-   * @param start the parameters before the round; valid until it ends
-   * @param distance how far the share has moved them
+   * @param startParameters the parameters before the round, which are valid until it ends
+   * @param deltaNorm the Euclidean distance by which the shard has moved the parameters
+   * @param nanos how long the shard took
+   * @param typicalStepNanos the median duration of its iterations
    */
   record OwnerShard(
       FloatArray startParameters,

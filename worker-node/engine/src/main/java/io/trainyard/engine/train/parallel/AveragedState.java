@@ -3,10 +3,13 @@ package io.trainyard.engine.train.parallel;
 import io.trainyard.engine.model.NetworkState;
 
 /**
- * What the shares of a round average: the parameters, and after them the optimizer's momentum. Most
- * of the last ten gradients is still in the momentum, so without it the helpers' items would count
- * less than the owner's. Large networks lack the memory for it, and have longer rounds. Adam's mean
- * squares are alike in all shares.
+ * The part of a network's state that a round averages, as one sequence of floats: the parameters,
+ * followed by the optimizer's momentum (Adam's first moment).
+ *
+ * <p>The momentum still holds most of the last ten gradients, so without it the helpers' items
+ * would count less than the owner's. Large networks leave it out: they lack the memory, and their
+ * rounds are longer. Adam's second moment is similar in all shards and is never averaged. Adaptive
+ * helpers keep their whole optimizer state, so only their parameters are averaged.
  */
 public record AveragedState(NetworkState state) {
   public int length() {
@@ -15,14 +18,14 @@ public record AveragedState(NetworkState state) {
         Math.min(maxLength(parameterCount), parameterCount + state.optimizerState().length());
   }
 
-  /** How many a network with these parameters has at most. */
+  /** Returns the largest possible {@link #length} for a network with this many parameters. */
   public static long maxLength(long parameterCount) {
     return parameterCount <= RoundLength.LARGE_NETWORK_PARAMETERS
         ? 2 * parameterCount
         : parameterCount;
   }
 
-  /** Copies numbers from a position on to the start of an array. */
+  /** Copies {@code length} floats, starting at {@code from}, to the start of the destination. */
   public void get(int from, float[] destination, int length) {
     int parameterCount = state.parameters().length();
     if (from >= parameterCount) {

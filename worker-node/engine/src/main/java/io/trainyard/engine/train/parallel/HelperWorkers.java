@@ -6,11 +6,12 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Other workers that learn shares of a training. They may fail or answer late at any time: the
- * training then learns their shares itself. Called on the learning thread.
+ * The other workers that train shards of a run, as its owner sees them. A helper may fail or be
+ * late at any time, and the owner then trains that shard itself. Only the training thread calls
+ * these methods.
  */
 public interface HelperWorkers {
-  /** No other workers: the training learns every batch as a whole. */
+  /** Stands for a run without helpers, whose owner trains on every batch as a whole. */
   HelperWorkers NONE =
       new HelperWorkers() {
         @Override
@@ -31,43 +32,46 @@ public interface HelperWorkers {
       };
 
   /**
-   * Called before each round.
+   * Returns the number of shards for the next round, including the owner's.
    *
-   * @param previousCount the number of shares of the last round, also if that was in an earlier
-   *     attempt; 0 before the first
+   * @param previousCount the number of shards in the last round, even if that was in an earlier
+   *     attempt; 0 before the first round
    */
   int shardCountOfNextRound(int previousCount);
 
   /**
-   * Offers the shares from 1 on to the helpers; results of earlier rounds are dropped from now on.
+   * Sends shards 1 to n to helpers. From now on, results of earlier rounds are dropped.
    *
-   * @param network only valid during this call
-   * @return the last share that a helper learns; 0 if none does
+   * @param network the state from which the round starts, which is valid only during the call
+   * @return n, the number of helpers that got a shard; the owner trains all other shards
    */
   int startRound(Round round, NetworkState network);
 
   /**
-   * Waits for the result of a share of the current round.
+   * Waits for a helper's result in the current round.
    *
-   * @param stopped asked at least once a second; if true, the waiting ends
-   * @param sink receives those after the share's last iteration, in order
-   * @return empty if the result is late or incomplete, in which case the first parameters may have
-   *     been passed on
+   * @param stopped is polled at least once a second, and ends the wait if it returns true
+   * @param sink receives the helper's trained parameters, in order
+   * @return empty if the result is late or unusable; the sink may then have received the first
+   *     blocks
    */
   Optional<ShardMetrics> awaitResult(
       int shard, Duration timeout, BooleanSupplier stopped, ParameterSink sink);
 
-  /** Called after each round with several shares. */
+  /** Reports the end of a round that had several shards. */
   default void roundDone(RoundTimes times) {}
 
-  /** Receives parameters in blocks, because a large network has no room for further copies. */
+  /**
+   * Receives parameters in blocks, because there is no memory for another copy of a large network.
+   */
   @FunctionalInterface
   interface ParameterSink {
     /**
-     * Takes the next block.
+     * Receives the next block.
      *
      * @param offset the position of the block among all parameters
-     * @param length of the block, at most {@link io.trainyard.engine.archive.FloatArray#BLOCK}
+     * @param length the number of floats, at most {@link
+     *     io.trainyard.engine.archive.FloatArray#BLOCK}
      */
     void accept(int offset, float[] block, int length);
   }
@@ -75,7 +79,8 @@ public interface HelperWorkers {
   /**
    * The duration of a round.
    *
-   * @param exchangeNanos of it, for copying, sending, waiting and averaging
+   * @param exchangeNanos the part of {@code nanos} that went into copying, sending, waiting and
+   *     averaging
    */
   record RoundTimes(Round round, long nanos, long exchangeNanos) {}
 }

@@ -13,9 +13,16 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/** The owner's work in one round with several shares, after the helpers have got theirs. */
+/**
+ * The owner's side of one round with several shards, after the helpers have received theirs. The
+ * owner trains its own shard, collects the helpers' results, trains any shard whose result is
+ * missing, and averages the parameters.
+ */
 final class LocalSgdRound {
-  /** A helper may take twice as long as the owner needed to send and learn a share, plus this. */
+  /**
+   * This is added to the timeout for helpers, which is about twice the time that the owner needed
+   * to send and train a shard.
+   */
   private static final Duration TIMEOUT_MARGIN = Duration.ofMillis(500);
 
   private static final int NO_SHARD = -1;
@@ -28,12 +35,19 @@ final class LocalSgdRound {
   private final ShardMetrics[] metrics;
   private final List<BatchMetrics> extraBatches = new ArrayList<>();
   private long extraBatchNanos;
+
+  /** The shard whose result the owner's network holds now. */
   private int shardInNetwork = NO_SHARD;
+
   private long trainingNanos;
   private long slowestShardNanos;
   private long suspendedNanos;
 
-  /** The start is a copy of the network before the round. */
+  /**
+   * What the owner trains with.
+   *
+   * @param start a copy of the network's state before the round
+   */
   record Owner(
       TrainableNetwork network,
       ShardTrainer trainer,
@@ -55,9 +69,12 @@ final class LocalSgdRound {
   }
 
   /**
-   * Leaves the mean of all shares in the network; returns false if stopped.
+   * Runs the round and leaves the average of all shards in the network.
    *
-   * @param helperCount the last share that a helper learns
+   * @param helperCount the number of helpers, which train shards 1 to {@code helperCount}
+   * @param sendingNanos how long it took to send them their shards
+   * @param following the single batches after the round, with which the owner may fill waiting time
+   * @return false if the training was stopped
    */
   boolean train(int helperCount, long sendingNanos, Iterator<Round> following) throws IOException {
     owner.averager().reset();
@@ -87,7 +104,7 @@ final class LocalSgdRound {
     return extraBatches;
   }
 
-  /** Without the further batches. */
+  /** Returns the duration of the round, without extra batches and without suspensions. */
   RoundTimes timesSince(long startNanos) {
     long nanos = ticker.getAsLong() - startNanos - suspendedNanos - extraBatchNanos;
     return new RoundTimes(round, nanos, Math.max(0, nanos - trainingNanos));
@@ -108,7 +125,11 @@ final class LocalSgdRound {
     return true;
   }
 
-  /** Nobody else learns these batches, so their change counts in full. */
+  /**
+   * Trains on the batches after the round while helpers are still busy. No other worker sees these
+   * batches, so their update is added with weight 1: the parameters before them are subtracted from
+   * the average, and those after them are added.
+   */
   private boolean trainExtraBatches(AdaptiveHelperWorkers adaptive, Iterator<Round> following)
       throws IOException {
     while (following.hasNext() && adaptive.hasTimeForExtraBatch()) {
@@ -140,9 +161,12 @@ final class LocalSgdRound {
   }
 
   /**
-   * Adds the shares from the last to the first, whoever learns them. The first one thus stays in
-   * the network, with those of its moments that are not averaged. After a late helper's share it is
-   * learned again, because setting it aside would take 12 bytes a parameter.
+   * Adds the shards from the last to the first, whoever trains them, so that the floating-point sum
+   * is reproducible.
+   *
+   * <p>The owner's shard comes last, and so leaves its second moments in the network. If the owner
+   * had to train a straggler's shard in between, it trains its own again, because setting that
+   * aside would take 12 bytes per parameter.
    */
   private boolean averageInFixedOrder(int helperCount, long sendingNanos) throws IOException {
     for (int shard = round.shardCount() - 1; shard > helperCount; shard--) {
@@ -153,6 +177,7 @@ final class LocalSgdRound {
     return trainLocally(0) && collectHelperResults(helperCount, sendingNanos) && addLocally(0);
   }
 
+  /** Adds a shard to the average, and first trains it unless the network holds its result. */
   private boolean addLocally(int shard) throws IOException {
     if (shardInNetwork != shard && !trainLocally(shard)) {
       return false;
@@ -166,6 +191,7 @@ final class LocalSgdRound {
     owner.averager().finishShard(owner.network().liveState());
   }
 
+  /** Adds the helpers' shards to the average. The owner trains a shard whose result is missing. */
   private boolean collectHelperResults(int helperCount, long sendingNanos) throws IOException {
     long deadline =
         ticker.getAsLong() + 2 * sendingNanos + slowestShardNanos + TIMEOUT_MARGIN.toNanos();
@@ -198,7 +224,10 @@ final class LocalSgdRound {
     return trained.isPresent();
   }
 
-  /** Passes the question on, and excludes the time for which it suspends the training. */
+  /**
+   * Checks for a stop request. The check blocks while the training is suspended, so its time is
+   * counted separately.
+   */
   private boolean isStopped() {
     long startNanos = ticker.getAsLong();
     boolean stop = stopped.getAsBoolean();

@@ -5,15 +5,18 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Measures how fast the owner of a run would be alone. Half a batch takes more than half the time,
- * the more so on many threads, so it learns a few whole batches now and then. Not thread-safe.
+ * Estimates how long the owner of a run needs for a whole batch, and which part of that time is
+ * fixed. Half a batch takes more than half the time, especially on many threads. To measure that,
+ * the owner now and then trains on a few whole batches, which is called a probe. Not thread-safe.
  */
 public final class OwnerSpeed {
   private static final int PROBE_STEPS = 3;
   private static final int STEPS_BETWEEN_PROBES = 600;
   private static final double MAX_FIXED_COST = 0.9;
 
-  /** The time of a larger share differs from that of a whole batch by little more than noise. */
+  /**
+   * A larger shard takes so nearly as long as a whole batch that the difference is mostly noise.
+   */
   private static final double MAX_INFORMATIVE_FRACTION = 0.65;
 
   private final int batchSize;
@@ -37,6 +40,10 @@ public final class OwnerSpeed {
     }
   }
 
+  /**
+   * Records the owner's shard of a round. Directly after a probe, it also yields a sample of the
+   * fixed cost, by solving {@link ShardPlanner#relativeCost} for it.
+   */
   public void recordShard(Round round, AdaptiveHelperWorkers.OwnerShard ownerShard) {
     double fraction = round.fraction(0);
     if (wholeBatchNanos.size() == PROBE_STEPS && fraction <= MAX_INFORMATIVE_FRACTION) {
@@ -48,14 +55,14 @@ public final class OwnerSpeed {
     stepTime.add(round.iterations() * planner().relativeCost(fraction), ownerShard.nanos());
   }
 
-  /** Takes the time that went into one helper's round, without the waiting. */
+  /** Records the time that the owner spends on one helper in one round, apart from waiting. */
   public void recordHelperOverhead(double nanos) {
     addSample(helperOverheads, nanos, 5);
   }
 
   /**
-   * Whether the owner should learn the next batch alone. It would not while helpers could begin
-   * ahead.
+   * Returns whether the owner should train on the next batch alone. A probe is postponed while
+   * helpers could start ahead of the owner, because they would be idle.
    */
   public boolean needsProbe(boolean helpersCanStartAhead) {
     return Double.isNaN(stepTime.nanos())

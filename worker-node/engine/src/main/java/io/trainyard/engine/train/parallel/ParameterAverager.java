@@ -6,8 +6,8 @@ import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
 
 /**
- * Averages the {@link AveragedState} of a round's shares in one array, as they arrive. Not
- * thread-safe.
+ * Computes the weighted average of the {@link AveragedState} of a round's shards. Each shard is
+ * added to one running sum as it arrives, so that no further copy is needed. Not thread-safe.
  */
 final class ParameterAverager implements HelperWorkers.ParameterSink {
   private final FloatArray sum;
@@ -24,6 +24,7 @@ final class ParameterAverager implements HelperWorkers.ParameterSink {
     sum.clear();
   }
 
+  /** Starts to add a shard whose weight in the average is {@code fraction}. */
   void startShard(double fraction) {
     weight = (float) fraction;
     addedCount = 0;
@@ -40,9 +41,7 @@ final class ParameterAverager implements HelperWorkers.ParameterSink {
   }
 
   /**
-   * Ends a share.
-   *
-   * @param shardState only those of its numbers are read that have not arrived in blocks
+   * Adds the rest of the shard from this state: all floats that {@link #accept} has not received.
    */
   void finishShard(NetworkState shardState) {
     AveragedState averaged = new AveragedState(shardState);
@@ -53,7 +52,7 @@ final class ParameterAverager implements HelperWorkers.ParameterSink {
     }
   }
 
-  /** Replaces the numbers of a network by the mean, once all shares have ended. */
+  /** Writes the average into a network, after all shards have been added. */
   void writeTo(NetworkState network) {
     int parameterCount = network.parameters().length();
     copy(0, network.parameters(), parameterCount);

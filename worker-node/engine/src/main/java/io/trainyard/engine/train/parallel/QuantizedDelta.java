@@ -7,8 +7,11 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The difference between two sets of parameters, with 4 bits for each number. A group of 64 takes
- * 36 bytes: its step as a float, and for each number a multiple of the step from -7 to 7.
+ * The difference between two parameter vectors, quantized to 4 bits per parameter.
+ *
+ * <p>A group of 64 values takes 36 bytes: a float {@code scale = max(abs(value)) / 7}, and for each
+ * value the level {@code round(value / scale)}, from -7 to 7, stored with 7 added. Senders carry
+ * the quantization error over into their next delta (error feedback), so it does not accumulate.
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record QuantizedDelta(byte[] bytes) {
@@ -16,7 +19,7 @@ public record QuantizedDelta(byte[] bytes) {
   private static final int GROUP_BYTES = Float.BYTES + GROUP_SIZE / 2;
   private static final int MAX_LEVEL = 7;
 
-  /** A difference that is not finite makes the {@link #norm} so, too. */
+  /** Quantizes {@code to - from}. If a difference is not finite, neither is the {@link #norm}. */
   public static QuantizedDelta between(FloatArray from, FloatArray to) {
     QuantizedDelta delta = new QuantizedDelta(new byte[bytesFor(from.length())]);
     float[] before = new float[BLOCK];
@@ -48,12 +51,12 @@ public record QuantizedDelta(byte[] bytes) {
     apply(parameters, -1, parameters::put);
   }
 
-  /** Passes on the changed parameters, and leaves the given ones as they are. */
+  /** Passes {@code parameters + delta} to the sink, and leaves the parameters unchanged. */
   public void streamSum(FloatArray parameters, HelperWorkers.ParameterSink sink) {
     apply(parameters, 1, sink);
   }
 
-  /** The Euclidean length. */
+  /** Returns the Euclidean norm of the dequantized delta. */
   public double norm() {
     double sumOfSquares = 0;
     for (int byteOffset = 0; byteOffset < bytes.length; byteOffset += GROUP_BYTES) {
@@ -81,7 +84,8 @@ public record QuantizedDelta(byte[] bytes) {
   }
 
   private void quantizeGroup(int byteOffset, float[] values, int from) {
-    // The bits of positive floats have their order, with NaN last, and are faster to compare.
+    // The bit patterns of positive floats are ordered like their values, with NaN last, and are
+    // faster to compare.
     int maxAbsBits = 0;
     for (int i = from; i < from + GROUP_SIZE; i++) {
       maxAbsBits = Math.max(maxAbsBits, Float.floatToRawIntBits(values[i]) & Integer.MAX_VALUE);

@@ -5,15 +5,18 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Consecutive iterations of one epoch in which several workers learn at the same time, each its
- * share of the items. All start from the same network; at the end of the round, their parameters
- * are averaged. With one share, a round is one iteration of ordinary learning.
+ * One round of local SGD: consecutive iterations of an epoch in which each worker trains on its own
+ * shard of the items. All workers start from the same network, and their parameters are averaged at
+ * the end. Shard 0 is the owner's. A round with a single shard is one ordinary iteration.
  *
- * @param epoch counts from 1
- * @param firstIteration within the epoch, counts from 0
- * @param shardWeights the sizes of the shares in relation to each other; the owner has the first
- * @param learningRates one for each iteration; they do not depend on the number of shares
- * @param mergesSteps whether a share is learned in fewer steps; see {@link StepMerging}
+ * <p>A round is sent to helpers as JSON.
+ *
+ * @param epoch the epoch, counted from 1
+ * @param firstIteration the first iteration within the epoch, counted from 0
+ * @param shardWeights the relative sizes of the shards
+ * @param learningRates the learning rate of each iteration, which does not depend on the number of
+ *     shards
+ * @param mergesSteps whether the workers use {@link StepMerging}
  */
 public record Round(
     int epoch,
@@ -36,7 +39,7 @@ public record Round(
     }
   }
 
-  /** A round with equal shares. */
+  /** Creates a round with equal shards. */
   public Round(int epoch, long firstIteration, int shardCount, List<Double> learningRates) {
     this(
         epoch,
@@ -50,7 +53,7 @@ public record Round(
     return shardWeights.size();
   }
 
-  /** The part of the items that a share has, above 0 and up to 1. */
+  /** Returns the fraction of the items that belongs to a shard, above 0 and up to 1. */
   public double fraction(int shard) {
     return (double) shardWeights.get(shard) / weightBefore(shardCount());
   }
@@ -60,12 +63,14 @@ public record Round(
   }
 
   /**
-   * The first item of a share. The share ends where the next one starts, and may be empty.
+   * Returns the index of a shard's first item. A shard ends where the next one starts, and may be
+   * empty.
    *
-   * @param items of a batch, or with merged steps of the round
+   * @param items the size of the batch, or with merged steps the number of items in the round
    */
   int shardStart(int items, int shard) {
-    // Rounded up, so that the first share, whose moments the optimizer keeps, is never empty.
+    // Rounding up keeps the owner's shard from being empty. That matters because its optimizer
+    // state is kept.
     long totalWeight = weightBefore(shardCount());
     return Math.toIntExact((items * weightBefore(shard) + totalWeight - 1) / totalWeight);
   }

@@ -3,23 +3,30 @@ package io.trainyard.engine.train.parallel;
 import io.trainyard.engine.model.NetworkLayout;
 
 /**
- * The iterations of a round. They depend on the job alone, never on measured time, because the
- * result of a training depends on them. Costs are for one parameter, in units of the time that one
- * use of it takes in learning an item.
+ * Chooses the number of iterations in a round with equal shards. The number depends only on the job
+ * and never on measured time, because the trained model must be reproducible.
+ *
+ * <p>All costs are per parameter. Their unit is the time that training spends on one multiply-add
+ * of the forward pass.
  */
 public final class RoundLength {
-  /** Smaller networks are exchanged in milliseconds; the architecture fixes their rounds. */
+  /**
+   * Networks up to this size are exchanged in milliseconds, so their architecture fixes the length.
+   */
   static final long LARGE_NETWORK_PARAMETERS = 3_000_000;
 
-  /** The exchange is to take about a tenth of a round. */
+  /** With this cost, exchanging the network takes about a tenth of a round. */
   private static final double TARGET_ROUND_COST = 3_300;
 
   private static final double OPTIMIZER_COST = 10;
 
-  /** Enough where an iteration of a large network takes long beside its exchange. */
+  /** So few iterations are enough if each takes long compared with the exchange. */
   private static final int MIN_ITERATIONS = 10;
 
-  /** The workers' networks drift apart, and the curve and requests wait for the end of a round. */
+  /**
+   * In longer rounds, the workers' networks drift apart, and the loss curve and the user's requests
+   * wait too long for the round's end.
+   */
   private static final int MAX_ITERATIONS = 100;
 
   private RoundLength() {}

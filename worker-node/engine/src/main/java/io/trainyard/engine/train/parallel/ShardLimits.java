@@ -3,15 +3,17 @@ package io.trainyard.engine.train.parallel;
 import io.trainyard.engine.train.TrainingJob;
 
 /**
- * How finely the batches of a training can be shared among workers.
+ * How finely the batches of a training can be divided among workers.
  *
- * @param minShardItems of a share; the gradient of fewer is mostly noise
- * @param minItemsPerWorker a batch needs so many, or small steps take longer than they save
- * @param roundIterations those of a round with equal shares, and the fewest that are worth any
- *     round
- * @param trialIterations measure a new helper
- * @param minRoundSeconds the least, because helpers wait while the owner ends its batch and adds
- *     the results, and for who ends last
+ * @param minShardItems the fewest items of a batch in one shard; the gradient of fewer is mostly
+ *     noise
+ * @param minItemsPerWorker the items that a batch must have for each worker; smaller steps cost
+ *     more time than they save
+ * @param roundIterations the length of a round with equal shards, and the shortest length that
+ *     adaptive rounds aim for
+ * @param trialIterations the length of a trial round, which measures a helper's speed
+ * @param minRoundSeconds the shortest duration that adaptive rounds aim for, because in each round
+ *     the helpers wait for the slowest worker and for the owner's averaging
  */
 public record ShardLimits(
     int minShardItems,
@@ -19,7 +21,7 @@ public record ShardLimits(
     int roundIterations,
     int trialIterations,
     double minRoundSeconds) {
-  /** One item takes as long as a whole batch of other networks. */
+  /** In fine-tuning, one item takes as long as a whole batch of other networks. */
   private static final ShardLimits FINE_TUNING = new ShardLimits(2, 3, 8, 2, 6);
 
   public static ShardLimits of(TrainingJob job, int shardCount) {

@@ -6,15 +6,15 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The training loss and score of each iteration of one share, measured before its step. They are
- * arrays, because they travel with each result.
+ * The training loss and score of each iteration of one shard, measured before the optimizer step.
+ * They are plain arrays, because they are sent as JSON with every result.
  *
- * @param scores NaN where none was measured
- * @param metric of the scores; null if there are none
+ * @param scores the scores, with NaN where none was measured
+ * @param metric what the scores measure; null if there are none
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record ShardMetrics(double[] losses, double[] scores, @Nullable ScoreMetric metric) {
-  /** The metrics of a share without scores. */
+  /** Creates metrics without scores. */
   public static ShardMetrics ofLosses(double[] losses) {
     double[] scores = new double[losses.length];
     Arrays.fill(scores, Double.NaN);

@@ -10,12 +10,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Chooses the helpers, the shares and the length of a round, so that all results are there when the
- * owner ends its own share. The owner thus computes while the messages travel. Times are in
- * nanoseconds.
+ * Chooses the helpers, the shard sizes and the length of a round, so that the helpers' results
+ * arrive just when the owner finishes its own shard. The owner thus computes while the messages
+ * travel.
  *
- * @param fixedCost of a step's time, which a smaller share does not shorten; below 1
- * @param helperOverheadNanos what each helper costs the owner in each round
+ * <p>A worker is expected to finish after {@code delayNanos + iterations * stepNanos *
+ * relativeCost(fraction)}, where {@code fraction} is its part of each batch.
+ *
+ * @param fixedCost the fraction of a step's time that a smaller shard does not shorten; below 1
+ * @param helperOverheadNanos the time that the owner spends on each helper in each round
  */
 public record ShardPlanner(
     int batchSize, double fixedCost, double helperOverheadNanos, ShardLimits limits) {
@@ -25,24 +28,36 @@ public record ShardPlanner(
   /** With {@link StepMerging}, iterations are so quick that a slow link needs more of them. */
   public static final int MAX_MERGED_ITERATIONS = 500;
 
-  /** Of a round; about as much as the speed of a busy computer varies. */
+  /**
+   * The owner plans to finish early by this fraction of a round, which is about how much the speed
+   * of a busy computer varies.
+   */
   private static final double SLACK_FRACTION = 0.2;
 
-  /** An owner with less of a batch adds little, but holds up all others when it is late. */
+  /** An owner with a smaller fraction of a batch adds little, but delays everyone if it is late. */
   private static final double SMALL_OWNER_FRACTION = 0.45;
 
-  /** A smaller gain is within the error of the measurements. */
+  /**
+   * A helper must speed up the round by this factor. A smaller gain is within the measurement
+   * error.
+   */
   private static final double MIN_SPEEDUP = 1.03;
 
   /**
-   * A worker as it was measured.
+   * The measured times of a worker.
    *
-   * @param step its time for a whole batch
-   * @param delay for a helper, both ways of a round's messages; for the owner, its other work
+   * @param stepNanos its time for a whole batch
+   * @param delayNanos for a helper, the time that a round's messages take in both directions; for
+   *     the owner, the time of its other work before it begins
    */
   public record WorkerTiming(String worker, double stepNanos, double delayNanos) {}
 
-  /** The workers, the owner first, and the time of an iteration with them. */
+  /**
+   * A possible round.
+   *
+   * @param workers the worker of each shard, starting with the owner
+   * @param stepNanos the expected time per iteration with these workers
+   */
   public record Plan(List<WorkerTiming> workers, Sharding sharding, double stepNanos) {
     public boolean uses(String worker) {
       return workers.stream().anyMatch(timing -> timing.worker().equals(worker));
@@ -50,9 +65,10 @@ public record ShardPlanner(
   }
 
   /**
-   * Takes the fastest helpers first, and each only if it shortens the round.
+   * Adds helpers greedily, the fastest first. A helper is used only if it shortens the round and no
+   * shard becomes too small.
    *
-   * @param iterationsLeft the iterations that are to be cut into equal rounds
+   * @param iterationsLeft the iterations that are to be cut into rounds of equal length
    */
   public Plan plan(
       WorkerTiming owner, List<WorkerTiming> helpers, long iterationsLeft, int maxIterations) {
@@ -77,8 +93,9 @@ public record ShardPlanner(
   }
 
   /**
-   * The owner can use spare time for the following batches, but a helper cannot. So if there are
-   * any, the owner's share ends early. A small share ends earlier still.
+   * Shrinks the owner's shard so that it finishes early. The owner can fill spare time with the
+   * batches after the round, if there are any, whereas a helper would be idle. An owner with a
+   * small shard finishes earlier still.
    */
   public Sharding withOwnerSlack(Plan plan, long iterationsLeft) {
     int iterations = plan.sharding().iterations();
@@ -100,14 +117,14 @@ public record ShardPlanner(
     return new Sharding(iterations, shardSizes(workers, iterations));
   }
 
-  /** The time for this part of a batch, in relation to that for a whole one. */
+  /** Returns the time for this fraction of a batch, divided by the time for a whole batch. */
   public double relativeCost(double fraction) {
     return fixedCost + (1 - fixedCost) * fraction;
   }
 
   /**
-   * A helper loses a tenth of a round to its link, the owner half to other work and 2 % to each
-   * helper.
+   * Returns a length at which a helper spends at most 10 % of the round on its messages, and the
+   * owner at most 50 % on other work and 2 % on each helper.
    */
   private double preferredIterations(List<WorkerTiming> workers) {
     double slowestLinkNanos =
@@ -138,7 +155,8 @@ public record ShardPlanner(
   }
 
   /**
-   * The items of a batch with which all end together. However slow the owner is, it keeps a few.
+   * Returns how many items of a batch each worker needs so that all finish together. The owner
+   * keeps a few items, however slow it is.
    */
   private List<Integer> shardSizes(List<WorkerTiming> workers, int iterations) {
     double lostSteps =
@@ -160,10 +178,15 @@ public record ShardPlanner(
         .toList();
   }
 
+  /**
+   * Returns the work of all shards in one iteration, in whole-batch steps. Each worker pays the
+   * fixed cost.
+   */
   private double costPerIteration(List<WorkerTiming> workers) {
     return workers.size() * relativeCost(1.0 / workers.size());
   }
 
+  /** Returns how many whole-batch steps the workers do together in a nanosecond. */
   private static double throughput(List<WorkerTiming> workers) {
     return workers.stream().mapToDouble(timing -> 1 / timing.stepNanos()).sum();
   }

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One step of the optimizer within a worker's share of a round.
+ * One optimizer step within a worker's shard of a round.
  *
- * @param fromIteration the first of the round's iterations that it stands for
- * @param toIteration the iteration after the last of them
- * @param firstItem in the order of the epoch
- * @param items 0 if a batch has fewer items than there are shares
- * @param stepsPerBatch how many such steps have the items of a whole batch
+ * @param fromIteration the first iteration of the round that the step stands for
+ * @param toIteration the iteration after the last one that it stands for
+ * @param firstItem the position of its first item in the shuffled epoch
+ * @param items the number of its items; 0 if a batch has fewer items than there are shards
+ * @param stepsPerBatch how many steps of this size make up a whole batch
  */
 record ShardStep(
     int fromIteration,
@@ -20,7 +20,7 @@ record ShardStep(
     double learningRate,
     double stepsPerBatch) {
 
-  /** The steps of a share, in their order. */
+  /** Returns the steps of a shard, in order. */
   static List<ShardStep> of(Round round, int shard, int batchSize, long epochItems) {
     return round.mergesSteps() && round.iterations() > 1
         ? merged(round, shard, batchSize, epochItems)
@@ -42,7 +42,11 @@ record ShardStep(
     return steps;
   }
 
-  /** Consecutive items in equal steps, each of at most one batch and two iterations. */
+  /**
+   * Cuts a shard of consecutive items into equal steps. Each has at most one batch of items and
+   * stands for at most two iterations. The learning rate rises by the factor by which there are
+   * fewer steps.
+   */
   private static List<ShardStep> merged(Round round, int shard, int batchSize, long epochItems) {
     int iterations = round.iterations();
     long first = round.firstIteration() * batchSize;

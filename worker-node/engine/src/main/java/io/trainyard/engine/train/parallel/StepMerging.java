@@ -8,26 +8,34 @@ import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.TrainingJob;
 
 /**
- * Decides whether a worker learns its share in fewer steps, at a higher rate. About half of an
- * MLP's step does not depend on the number of items, so smaller steps would gain little. The limits
- * are those within which the accuracy was measured; see docs/decisions/0043-adaptive-shares.md.
+ * Decides whether workers train their shards in fewer, larger steps at a higher learning rate.
+ * About half of an MLP's step time does not depend on the number of items, so a part of every batch
+ * would gain little. The limits are those within which the accuracy was measured; see
+ * docs/decisions/0043-adaptive-shares.md.
  */
 public final class StepMerging {
   private static final double MAX_LEARNING_RATE = 0.005;
   private static final int MAX_BATCH_SIZE = 128;
 
-  /** Adam moves each weight by about the rate, so the sum of a unit moves more with more inputs. */
+  /**
+   * Adam moves each weight by about the learning rate, so a unit with more inputs changes more in a
+   * step.
+   */
   private static final double MAX_RATE_TIMES_INPUTS = 4;
 
-  /** Adam's first steps make a spike in the loss, which would look like an explosion if doubled. */
+  /**
+   * Adam's first steps cause a spike in the loss, which would look like divergence at twice the
+   * rate.
+   */
   private static final int WARMUP_ITERATIONS = 50;
 
   private StepMerging() {}
 
   /**
-   * Streamed items do not suit, because a share of consecutive ones would lie in a few chunks.
+   * Returns whether the next round may merge steps. A streamed dataset never may, because a shard
+   * of consecutive items would come from only a few chunks.
    *
-   * @param hyperparameters as they are after steering
+   * @param hyperparameters the current values, after steering
    * @param iterationsDone the iterations so far, over all epochs
    */
   public static boolean isAllowed(

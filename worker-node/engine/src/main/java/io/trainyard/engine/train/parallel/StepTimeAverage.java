@@ -1,7 +1,8 @@
 package io.trainyard.engine.train.parallel;
 
 /**
- * A worker's mean time for a whole batch, in which the last seconds count most. Not thread-safe.
+ * An exponential moving average of a worker's time for a whole batch, in which the last seconds
+ * count most. Not thread-safe.
  */
 public final class StepTimeAverage {
   private static final double TIME_CONSTANT_NANOS = 1.5e9;
@@ -9,14 +10,14 @@ public final class StepTimeAverage {
   private double decayedSteps;
   private double decayedNanos;
 
-  /** A step on a share counts with its {@link ShardPlanner#relativeCost}. */
+  /** Adds a measurement. A step on a shard counts as {@link ShardPlanner#relativeCost} steps. */
   public void add(double newSteps, long newNanos) {
     double decay = Math.exp(-newNanos / TIME_CONSTANT_NANOS);
     decayedSteps = decay * decayedSteps + newSteps;
     decayedNanos = decay * decayedNanos + Math.max(1, newNanos);
   }
 
-  /** NaN before the first measurement. */
+  /** Returns the average, or NaN before the first measurement. */
   public double nanos() {
     return decayedNanos / decayedSteps;
   }

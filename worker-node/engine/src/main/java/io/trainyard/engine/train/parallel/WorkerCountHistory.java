@@ -4,23 +4,21 @@ import io.trainyard.contract.run.WorkerCountChange;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How many workers learn each round, and when their number changed. Not thread-safe. */
+/** Records at which iterations the number of a run's workers changed. Not thread-safe. */
 public final class WorkerCountHistory {
   private final HelperWorkers helpers;
   private final List<WorkerCountChange> changes;
 
-  /**
-   * @param earlierChanges the changes in earlier attempts
-   */
+  /** Continues the history of the run's earlier attempts. */
   public WorkerCountHistory(HelperWorkers helpers, List<WorkerCountChange> earlierChanges) {
     this.helpers = helpers;
     this.changes = new ArrayList<>(earlierChanges);
   }
 
   /**
-   * Decides with how many workers the next round is learned.
+   * Asks the helpers how many workers train the next round, and records that number.
    *
-   * @param iterationsDone iterations learned so far, over all epochs and attempts
+   * @param iterationsDone the iterations so far, over all epochs and attempts
    */
   public int chooseForNextRound(long iterationsDone) {
     int workerCount = helpers.shardCountOfNextRound(iterationsDone == 0 ? 0 : current());
@@ -28,9 +26,9 @@ public final class WorkerCountHistory {
     return workerCount;
   }
 
-  /** Notes how many workers learn the iterations after the learned ones. */
+  /** Records the number of workers for the iterations after {@code iterationsDone}. */
   public void record(long iterationsDone, int workerCount) {
-    // A round that was stopped has learned nothing with its number.
+    // If a round was stopped, its number of workers never took effect.
     changes.removeIf(change -> change.iteration() > iterationsDone);
     if (workerCount != current()) {
       changes.add(new WorkerCountChange(iterationsDone + 1, workerCount));
@@ -41,7 +39,7 @@ public final class WorkerCountHistory {
     return changes.isEmpty() ? 1 : changes.get(changes.size() - 1).workers();
   }
 
-  /** Each change of the number; empty if it was always one. */
+  /** Returns the changes, which are empty if the run always had one worker. */
   public List<WorkerCountChange> changes() {
     return List.copyOf(changes);
   }

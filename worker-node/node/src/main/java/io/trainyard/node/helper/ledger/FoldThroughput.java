@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-/** Sums up what each worker has contributed to the latest jobs of folds. Not thread-safe. */
+/** Measures each worker's items per second over the latest fold jobs. Not thread-safe. */
 public final class FoldThroughput {
-  /** As many as there can be folds, so that each worker has done one of them. */
+  /**
+   * The window has as many jobs as there can be folds, so that it contains a job of every worker.
+   */
   private static final int WINDOW_JOBS = 20;
 
   private static final double NANOS_PER_SECOND = 1e9;
@@ -22,7 +24,7 @@ public final class FoldThroughput {
   private long lastResultAt;
   private long exchangeNanos;
 
-  /** The durations are those since the result before. */
+  /** A finished job, whose durations count from the previous result. */
   private record Job(String worker, long items, long nanos, long exchangeNanos) {}
 
   public FoldThroughput(LongSupplier nanoTime) {
@@ -30,12 +32,12 @@ public final class FoldThroughput {
     this.lastResultAt = nanoTime.getAsLong();
   }
 
-  /** The owner has exchanged networks from that time until now. */
+  /** Records that the owner has been exchanging networks from the given time until now. */
   public void addExchangeSince(long since) {
     exchangeNanos += nanoTime.getAsLong() - since;
   }
 
-  /** Takes results that have come together; the first one counts the time of all. */
+  /** Adds results that arrived together. The elapsed time is attributed to the first of them. */
   public RunWorkers add(List<FoldResult.Report> reports) {
     long now = nanoTime.getAsLong();
     for (FoldResult.Report report : reports) {

@@ -1,20 +1,29 @@
 package io.trainyard.node.helper.ledger;
 
-/** Why the owner of a run stops giving shares to a helper for a while. */
+/**
+ * Why the owner of a run stops giving shards to a helper for a while. The names of the constants
+ * are stored in the run's result.
+ */
 public enum HelperReleaseReason {
   /** The helper would shorten the run if its link were faster. */
   SLOW_LINK,
+  /** The run is no faster with the helper, and a faster link would not change that. */
   NO_GAIN,
   /** Its result did not arrive in time. */
   LATE,
-  /** A part of its result is missing. */
+  /** A piece of its result is missing. */
   INCOMPLETE,
+  /** Its delta or its loss contains NaN or infinity. */
   NOT_FINITE,
+  /** Its training loss is far above the owner's. */
   HIGH_LOSS,
-  /** Its result moves the parameters much further than training does. */
+  /** Its delta moves the parameters much further than training does. */
   LARGE_CHANGE;
 
-  /** Whether the owner had to learn the helper's share itself. */
+  /**
+   * Returns whether the helper failed to deliver a usable result, so that the owner had to train
+   * its shard.
+   */
   public boolean isFailure() {
     return this != SLOW_LINK && this != NO_GAIN;
   }

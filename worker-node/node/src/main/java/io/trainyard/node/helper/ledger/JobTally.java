@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Values the jobs of helpers by the time that the owner needed for jobs of their kind. Not
- * thread-safe.
+ * Counts who did which shared jobs, and values each job at the time that the owner needed for jobs
+ * of the same kind. Not thread-safe.
  */
 public final class JobTally {
   private final WorkLedger ledger;
@@ -29,12 +29,16 @@ public final class JobTally {
     ownerNanosByKind.merge(kind, nanos, Double::sum);
   }
 
-  /** Helpers have worked for so long while the owner did something else. */
+  /** Adds time in which only helpers worked on the jobs, while the owner did something else. */
   public void addTimeAhead(long nanos) {
     nanosAhead += nanos;
   }
 
-  /** Enters the jobs in the ledger, with the time that all of them have taken. */
+  /**
+   * Credits the counted jobs to their workers, and the time saved to the helpers.
+   *
+   * @param elapsedNanos how long the owner spent on getting all jobs done
+   */
   public void writeToLedger(long elapsedNanos) {
     Map<String, Double> work = new HashMap<>();
     counts.forEach(
@@ -50,7 +54,10 @@ public final class JobTally {
     counts.clear();
   }
 
-  /** A kind that only helpers have done gets an even part of the whole time. */
+  /**
+   * Returns the value of one job. If the owner did no job of this kind, it is the total time
+   * divided by the number of jobs.
+   */
   private double nanosOf(String kind, long elapsedNanos) {
     Integer ownerCount = counts.get(new KindAndWorker(kind, ledger.owner()));
     return ownerCount == null

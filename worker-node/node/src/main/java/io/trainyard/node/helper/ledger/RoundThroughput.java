@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Sums up what each worker contributes: of the first round, and then about once a second. Not
- * thread-safe.
+ * Measures each worker's items per second in rounds of local SGD. It reports after the first round,
+ * and then about once a second. Not thread-safe.
  */
 public final class RoundThroughput {
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
@@ -21,12 +21,7 @@ public final class RoundThroughput {
   private long exchangeNanos;
   private boolean reported;
 
-  /**
-   * Adds a round.
-   *
-   * @param workerByShard who learned each share
-   * @return the figures since the last ones, if they are due
-   */
+  /** Adds a round, and returns the throughput since the last report if a report is due. */
   public Optional<RunWorkers> add(
       RoundTimes times, Map<Integer, String> workerByShard, int batchSize) {
     double roundItems = (double) batchSize * times.round().iterations();
@@ -55,7 +50,7 @@ public final class RoundThroughput {
     return Optional.of(report);
   }
 
-  /** Adds a batch that the owner has learned while it waited. */
+  /** Adds a batch on which the owner trained while it waited for helpers. */
   public void addExtraBatch(String owner, int batchSize, long batchNanos) {
     itemsByWorker.merge(owner, (double) batchSize, Double::sum);
     nanos += batchNanos;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds up what each computer does in an attempt. Work is measured in the nanoseconds that the owner
- * would need for it. Not thread-safe.
+ * would have needed for it. Not thread-safe.
  */
 public final class WorkLedger {
   private final String owner;
@@ -35,7 +35,7 @@ public final class WorkLedger {
   }
 
   /**
-   * @param computerOf asked once for each worker
+   * @param computerOf maps a worker to its computer, and is called once for each worker
    * @param log receives a sentence when a helper is released, and when it is back
    */
   public WorkLedger(String owner, UnaryOperator<String> computerOf, Consumer<String> log) {
@@ -49,7 +49,7 @@ public final class WorkLedger {
     return owner;
   }
 
-  /** Lists the computer of a worker, even if it comes to do nothing. */
+  /** Lists the computer of a worker, even if it never does any work. */
   public void register(String worker) {
     var unused = entry(worker);
   }
@@ -63,7 +63,7 @@ public final class WorkLedger {
     }
   }
 
-  /** Negative if the helper has delayed the run. */
+  /** Adds time that a helper has saved, which is negative if it has delayed the run. */
   public void addSaving(String worker, double nanos) {
     Entry entry = entry(worker);
     if (!entry.equals(entry(owner))) {
@@ -83,14 +83,14 @@ public final class WorkLedger {
     }
   }
 
-  /** The owner's first; empty if there is no other. */
+  /** Returns the owner's computer first, or an empty list if no other computer took part. */
   public List<ComputerWork> computers() {
     return byComputer.size() == 1
         ? List.of()
         : byComputer.values().stream().map(this::view).toList();
   }
 
-  /** The work of all computers. */
+  /** Returns the work of all computers together. */
   public double seconds() {
     return byComputer.values().stream().mapToDouble(entry -> entry.workNanos).sum() / 1e9;
   }

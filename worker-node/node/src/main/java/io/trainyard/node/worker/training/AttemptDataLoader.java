@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads what an attempt trains on: its dataset, or the embeddings of it, which it first has
- * computed if they are missing. For the training thread.
+ * Loads what an attempt trains on: its dataset, or the dataset's embeddings. Missing embeddings are
+ * computed first, together with helpers. Only the training thread uses it.
  */
 record AttemptDataLoader(
     AttemptSpec attemptSpec,

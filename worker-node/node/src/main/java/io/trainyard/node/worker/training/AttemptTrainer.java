@@ -21,7 +21,10 @@ import io.trainyard.store.cache.WorkerExchange;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Trains the job of an attempt together with the workers that may help. Blocking. */
+/**
+ * Runs the training loop of an attempt with the right kind of helpers: none, {@link FixedHelpers},
+ * {@link AdaptiveHelpers}, or helpers for folds. It blocks until the training ends.
+ */
 record AttemptTrainer(
     AttemptSpec attemptSpec,
     EngineTrainingBackend.TrainingResources resources,
@@ -106,7 +109,10 @@ record AttemptTrainer(
     return limit;
   }
 
-  /** The number stays without helpers, too: it decides how a batch is shared, and so the bits. */
+  /**
+   * Returns the value of {@code --workers}. It applies even where no helper can exist, because it
+   * decides how batches are sharded, and so the exact model.
+   */
   private @Nullable Integer requestedWorkers() {
     Integer requested = attemptSpec.spec().workers();
     if (requested != null && requested > 1 && !resources.exchange().reachesOthers()) {

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Grows the trees of an attempt: helpers from the start, and the owner between the last epoch and
- * the test. No checkpoint has them: a later attempt grows the same ones again. For the training
- * thread.
+ * Grows the trees of an attempt. Helpers begin at once, and the owner grows the rest between the
+ * last epoch and the test. Checkpoints do not contain trees, so a later attempt grows the same ones
+ * again. Only the training thread uses it.
  */
 final class AttemptTrees implements JobOwner.Listener, AutoCloseable {
   private static final long OFFER_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
@@ -50,7 +50,7 @@ final class AttemptTrees implements JobOwner.Listener, AutoCloseable {
     this.control = control;
   }
 
-  /** Lets helpers grow trees while this worker trains. To be called every few seconds. */
+  /** Lets helpers grow trees while this worker trains. Call it every few seconds. */
   void offer() {
     if (shared && System.nanoTime() - offeredAt >= OFFER_INTERVAL_NANOS) {
       jobs.offer(this, ledger);
@@ -59,7 +59,8 @@ final class AttemptTrees implements JobOwner.Listener, AutoCloseable {
   }
 
   /**
-   * Returns early if the attempt is to stop, which the training then notices and saves its state.
+   * Grows the missing trees. On a stop request it returns early, so that the training loop notices
+   * the request and saves its state.
    */
   void grow() {
     if (!job.hyperparameters().trees()) {

@@ -9,8 +9,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time in which a thread had something to compute, itself or through {@link ComputeThreads}.
- * Its processor time would be far less on a busy computer, where it seems to wait. Thread-safe.
+ * Measures the time in which a thread had something to compute, itself or through {@link
+ * ComputeThreads}. CPU time would not do: on a loaded computer it is far lower, so the thread would
+ * seem to be waiting. Thread-safe.
  */
 final class BusyTime {
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
@@ -23,7 +24,7 @@ final class BusyTime {
     this.nanoTime = nanoTime;
   }
 
-  /** Takes a thread that is about to start, and returns it. */
+  /** Starts to measure a thread that is about to start, and returns it. */
   Thread watch(Thread thread) {
     if (threads.isThreadContentionMonitoringSupported()) {
       threads.setThreadContentionMonitoringEnabled(true);
@@ -32,7 +33,7 @@ final class BusyTime {
     return thread;
   }
 
-  /** Only the difference between two calls has a meaning. */
+  /** Returns a running total. Only the difference between two calls has a meaning. */
   long nanos() {
     Watched thread = watched;
     ThreadInfo info = thread == null ? null : threads.getThreadInfo(thread.threadId());

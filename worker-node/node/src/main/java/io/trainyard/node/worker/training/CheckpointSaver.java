@@ -27,17 +27,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves the checkpoints of one attempt: copies the state on the training thread, then encodes,
- * stores and verifies it on a background thread. A failed save does not stop the training. Used by
- * the training thread.
+ * Saves the checkpoints of one attempt. It copies the state on the training thread, and then
+ * encodes, stores and verifies the copy on a background thread. A failed save does not stop the
+ * training. Only the training thread calls it.
  */
 final class CheckpointSaver {
   private static final Logger LOG = LoggerFactory.getLogger(CheckpointSaver.class);
 
-  /** Delays the first checkpoint of folds, which is large, until there is something to lose. */
+  /**
+   * A checkpoint of folds is large. Assuming this cost delays the first one until there is enough
+   * work to lose.
+   */
   private static final Duration ASSUMED_COST_WITH_FOLDS = Duration.ofMillis(500);
 
-  /** The same over Wi-Fi, where a checkpoint of a short run would hold up its model. */
+  /**
+   * A joined computer may be on Wi-Fi, where an early checkpoint would delay the model of a short
+   * run.
+   */
   private static final Duration ASSUMED_COST_WHEN_JOINED = Duration.ofMillis(1500);
 
   private final AttemptSpec attemptSpec;
@@ -98,7 +104,7 @@ final class CheckpointSaver {
     } catch (InvalidCheckpointException e) {
       LOG.info("no checkpoint, because the training diverges: {}", e.getMessage());
     } catch (TrainyardException e) {
-      // The store does not answer. Users read this line in the log of the run.
+      // The store does not respond. Users read this line in the log of the run.
       failures.increment();
       LOG.atWarn()
           .addKeyValue("runId", attemptSpec.runId())
@@ -118,8 +124,8 @@ final class CheckpointSaver {
   }
 
   /**
-   * Saves a checkpoint before the training ends. Blocks until it is stored; retries while the store
-   * is unavailable, until an immediate stop is requested.
+   * Saves a checkpoint before the training ends, and blocks until it is stored. While the store is
+   * unavailable, it retries until an immediate stop is requested.
    */
   void saveNow(RunningTraining training, TrainingControl control) {
     saveNow(training.progress(), training::copyState, control);
@@ -155,7 +161,8 @@ final class CheckpointSaver {
   }
 
   private void store(TrainingSnapshot copy, boolean epochEnded, long start) {
-    // An attempt that resumes from this checkpoint does not repeat the points before it.
+    // Metrics go out first, because an attempt that resumes from this checkpoint will not repeat
+    // them.
     resources.telemetry().sendNow();
     TrainingCheckpoint checkpoint =
         TrainingCheckpoint.of(attemptSpec.runId(), attemptSpec.attempt(), provenance, copy);

@@ -8,13 +8,13 @@ import io.trainyard.node.worker.AttemptSpec;
 import java.math.BigDecimal;
 import java.util.Optional;
 
-/** Tells the user of a diverged run the cause, and the command with which to go on. */
+/** Tells the user why a run diverged, and with which command to go on. */
 final class DivergenceAdvice {
   private DivergenceAdvice() {}
 
   /**
-   * @param storedIteration the iteration of the network that the run's newest checkpoint has, if it
-   *     is the best one
+   * @param storedIteration the iteration of the best network, if that was stored as the run's
+   *     newest checkpoint
    */
   static RunError of(
       AttemptSpec attempt, TrainingOutcome.Diverged diverged, Optional<Long> storedIteration) {

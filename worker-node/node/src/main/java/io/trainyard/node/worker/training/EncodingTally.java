@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
-/** Counts what the workers have encoded for one attempt. Not thread-safe. */
+/** Counts the items that each worker has encoded for one attempt. Not thread-safe. */
 final class EncodingTally {
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -27,7 +27,7 @@ final class EncodingTally {
     this.measuredSince = startedAt;
   }
 
-  /** The time until now went into loading the encoder, and says nothing about the speed. */
+  /** Restarts the speed measurement, so that it excludes the time for loading the encoder. */
   void encoderLoaded() {
     measuredSince = nanoTime.getAsLong();
   }
@@ -46,7 +46,7 @@ final class EncodingTally {
         encoded == 0 ? null : (Long) (long) Math.ceil(seconds * left / encoded));
   }
 
-  /** The log line before the work. */
+  /** Returns the log line that announces the encoding. */
   String plan() {
     if (missing == 0) {
       return "the embeddings of all " + total + " items are stored already";
@@ -59,7 +59,7 @@ final class EncodingTally {
             : "; the embeddings of " + (total - missing) + " more are stored already");
   }
 
-  /** The log line after the work. */
+  /** Returns the log line that sums up the encoding. */
   String result() {
     return String.format(
         Locale.ROOT,

@@ -31,7 +31,10 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Trains with the engine, one run at a time. */
+/**
+ * Trains one run at a time with the engine. While the worker has no run, the same thread helps with
+ * another worker's run.
+ */
 public final class EngineTrainingBackend implements TrainingBackend, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EngineTrainingBackend.class);
 
@@ -48,7 +51,7 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
    * What all trainings of this worker share.
    *
    * @param background stores checkpoints while the training continues
-   * @param exchange connects the workers that learn a run together
+   * @param exchange connects the workers that train a run together
    */
   public record TrainingResources(
       String workerId,
@@ -126,7 +129,9 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
     return session;
   }
 
-  /** A training that still runs ends with the process. A helper tells the owner that it leaves. */
+  /**
+   * Lets a helper tell its owner that it leaves. A training that still runs ends with the process.
+   */
   @Override
   public void close() {
     boolean helping = currentHelp.isActive();

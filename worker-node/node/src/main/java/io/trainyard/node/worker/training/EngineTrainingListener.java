@@ -23,7 +23,7 @@ record EngineTrainingListener(
     AttemptTrees trees,
     Runnable beforeTest)
     implements TrainingListener {
-  /** Of more epochs, the log has only every tenth while they are quick. */
+  /** If a run has more epochs than this and they are quick, only every tenth is logged. */
   private static final int MANY_EPOCHS = 30;
 
   @Override
@@ -37,7 +37,10 @@ record EngineTrainingListener(
     trees.offer();
   }
 
-  /** Also called for steering that is replayed after a resume; the journal already has those. */
+  /**
+   * This is also called for steering that is replayed after a resume, which the journal already
+   * contains.
+   */
   @Override
   public void steeringApplied(AppliedSteering steering) {
     reporter.info(
@@ -108,7 +111,10 @@ record EngineTrainingListener(
             report.itemsPerSecond()));
   }
 
-  /** Where the curve ends; an attempt that resumed with the validation has no point yet. */
+  /**
+   * Formats the last point of the loss curve. An attempt that resumed just before a validation has
+   * none yet.
+   */
   private String lastLoss() {
     Double loss = reporter.progress().loss();
     return loss == null ? "" : String.format(Locale.ROOT, "loss %.4f, ", loss);

@@ -34,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The training of one attempt in the engine. {@link #run} runs on the training thread; any thread
- * may call the other methods.
+ * Executes one attempt, from finding its starting state to storing its model. {@link #run} executes
+ * on the training thread, and any thread may call the other methods.
  */
 final class EngineTrainingSession implements TrainingSession, Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(EngineTrainingSession.class);
@@ -209,7 +209,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
             : 0);
   }
 
-  /** What to train, and the state to start from. */
+  /** What an attempt trains, and the state from which it starts. */
   private record Prepared(
       ModelProvenance provenance, DatasetManifest manifest, StartingState startingState) {}
 
@@ -356,7 +356,9 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
         DivergenceAdvice.of(attemptSpec, diverged, stored), diverged.iteration());
   }
 
-  /** A run that has failed keeps only its newest checkpoint, so the best network becomes that. */
+  /**
+   * Stores the best network as a checkpoint, because a failed run keeps only its newest checkpoint.
+   */
   private boolean store(TrainingOutcome.KeptNetwork kept, CheckpointSaver saver) {
     reporter.enterPhase(RunProgress.Phase.SAVING);
     try {

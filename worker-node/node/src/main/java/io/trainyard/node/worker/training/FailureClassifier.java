@@ -20,7 +20,7 @@ final class FailureClassifier {
 
   private FailureClassifier() {}
 
-  /** Whether another attempt would fail in the same way. */
+  /** Returns whether another attempt would fail in the same way. */
   static boolean isPermanent(Throwable failure) {
     return failure instanceof CorruptDatasetException
         || failure instanceof UnsupportedShapeException

@@ -38,14 +38,19 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an attempt that fine-tunes does before and after its training loop. For the training thread.
+ * The work before and after the training loop of an attempt that fine-tunes an encoder. Before, it
+ * trains the head on the frozen encoder. After, it trains a baseline with the frozen encoder, and
+ * keeps the better model. Only the training thread uses it.
  */
 final class FineTuning implements ModelMaker, AutoCloseable {
   private final ModelProvenance submitted;
   private final DatasetManifest manifest;
   private final TrainingJob frozenJob;
 
-  /** False if the kept network validates at least as well as one that beat the frozen encoder. */
+  /**
+   * This is false for a continued run that keeps its best epoch. Its network then validates at
+   * least as well as one that has already beaten the baseline.
+   */
   private final boolean mayKeepFrozen;
 
   private final FineTuningData data;
@@ -54,7 +59,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
   private final TrainingControl control;
   private final Stopwatch comparisonTime = new Stopwatch(System::nanoTime, 0);
 
-  /** What a run without fine-tuning would give. */
+  /** The model that the run would give without fine-tuning. */
   private @Nullable Finished baseline;
 
   private Optional<Finding> cutTexts = Optional.empty();
@@ -81,15 +86,15 @@ final class FineTuning implements ModelMaker, AutoCloseable {
     this.control = control;
   }
 
-  /** Says in the log, and later in the result, how many texts are too long for the encoder. */
+  /** Reports in the log, and later in the result, how many texts are too long for the encoder. */
   void noteCutTexts(WeightsSource weights) throws IOException {
     cutTexts = data.cutTexts(submitted, weights, control::step);
     cutTexts.ifPresent(finding -> reporter.info(finding.text()));
   }
 
   /**
-   * A random head would first distort the encoder (Kumar et al., 2022), so a new run starts with a
-   * trained one.
+   * Creates the fine-tuning job. A random head would first distort the encoder (Kumar et al.,
+   * 2022), so a new run starts with a head that was trained on the frozen encoder.
    */
   TrainingJob job(UnaryOperator<TrainingJob> resume) throws IOException {
     TrainingJob job =
@@ -145,7 +150,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
     comparisonTime.stop();
   }
 
-  /** Returns the better of the two models. */
+  /** Returns the fine-tuned model or the baseline, whichever is better. */
   @Override
   public ModelSaver.Candidate make(Finished tuned, TrainingPredictions helperPredictions)
       throws IOException {

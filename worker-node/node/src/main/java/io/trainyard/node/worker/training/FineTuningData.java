@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * What the owner or a helper of a fine-tuning has opened: the items on its disk, and the encoder.
- * For one thread.
+ * Not thread-safe.
  */
 record FineTuningData(ItemFile items, TunableEncoder encoder, int batchSize)
     implements AutoCloseable {
@@ -48,7 +48,10 @@ record FineTuningData(ItemFile items, TunableEncoder encoder, int batchSize)
         endsRun);
   }
 
-  /** The step may throw to stop. */
+  /**
+   * Copies the items to this worker's disk and loads the encoder. The keep-alive may throw to stop
+   * that.
+   */
   static FineTuningData open(
       ModelProvenance run,
       EngineTrainingBackend.TrainingResources resources,
@@ -79,12 +82,15 @@ record FineTuningData(ItemFile items, TunableEncoder encoder, int batchSize)
     return run.embedding().flatMap(SplitEncoder::of).orElseThrow();
   }
 
-  /** The items for a network {@link Network#fineTuning} the encoder. */
+  /**
+   * Returns the items as their positions in the item file, from which the encoder reads their
+   * content.
+   */
   SplitData positions(Split split) {
     return items.view(split, items.items(split), batchSize, position -> new float[] {position});
   }
 
-  /** Empty unless the items have texts that are longer than the encoder reads. */
+  /** Returns a finding if some texts are longer than the encoder can read. */
   Optional<Finding> cutTexts(ModelProvenance run, WeightsSource weights, Runnable keepAlive)
       throws IOException {
     Encoder used = encoderOf(run).encoder();
@@ -109,7 +115,7 @@ record FineTuningData(ItemFile items, TunableEncoder encoder, int batchSize)
     return FinalItems.of(encoder, items, run.classes());
   }
 
-  /** The first items as the head receives them from the encoder with its last parameters. */
+  /** Returns the embeddings of the first items, computed with the encoder's current parameters. */
   SplitData embeddings(Split split, int maxItems, Runnable keepAlive) {
     int count = Math.min(maxItems, items.items(split));
     int end = items.start(split) + count;

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Marks the result of a run for which the master could not get the encoder that it wanted. */
+/**
+ * Adds a finding to the result of a run for which the master could not get the encoder that it had
+ * chosen.
+ */
 final class MissingEncoderFinding {
   private MissingEncoderFinding() {}
 

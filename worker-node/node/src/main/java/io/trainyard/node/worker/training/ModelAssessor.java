@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Safeguards and assesses the model of an attempt before it is stored. For the training thread. */
+/**
+ * Calibrates and assesses the model of an attempt before it is stored. Only the training thread
+ * uses it.
+ */
 record ModelAssessor(
     ValidationLossCurve curve,
     WeightsSource weights,
@@ -37,7 +40,11 @@ record ModelAssessor(
 
   private static final Logger LOG = LoggerFactory.getLogger(ModelAssessor.class);
 
-  /** A model that is ready to be stored. Only numbers have errors. */
+  /**
+   * A model that is ready to be stored.
+   *
+   * @param testErrors is null except for regression
+   */
   record Assessed(
       TrainedModel model,
       Optional<Assessment> assessment,
@@ -81,7 +88,10 @@ record ModelAssessor(
         test.errors());
   }
 
-  /** The model as it is if that fails; its predictions then have no mark. */
+  /**
+   * Adds the calibration and the detection of unfamiliar items. If that fails, the model is
+   * returned unchanged.
+   */
   static TrainedModel calibrate(
       TrainedModel model,
       TrainingJob job,
@@ -97,7 +107,10 @@ record ModelAssessor(
     }
   }
 
-  /** Empty if that fails: the hours of a training are worth more than their assessment. */
+  /**
+   * Returns empty if the assessment fails, because that must not cost a model that took hours to
+   * train.
+   */
   private Optional<Assessor.Result> assessHeldOut(
       TrainedModel model,
       TrainingJob job,
@@ -116,11 +129,18 @@ record ModelAssessor(
     }
   }
 
-  /** Findings depend on the epochs that this attempt has seen, so they stay out of the file. */
+  /**
+   * Adds the assessment to the model file, without its findings, which depend on the epochs that
+   * this attempt has seen.
+   */
   static TrainedModel attach(TrainedModel model, Assessment assessment) {
     return model.withAssessment(Json.bytes(assessment.withFindings(List.of())));
   }
 
+  /**
+   * Counts a step and throws only on an immediate stop, so that a finished model is still saved
+   * after a milder request.
+   */
   static void step(TrainingControl control) {
     control.countStep();
     if (control.stopMode() == TrainingControl.StopMode.IMMEDIATE) {

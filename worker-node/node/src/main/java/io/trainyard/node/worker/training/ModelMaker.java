@@ -9,19 +9,19 @@ import io.trainyard.node.helper.HelperPredictions;
 import java.io.IOException;
 import java.util.function.UnaryOperator;
 
-/** Turns the end of an attempt's training into its model. For the training thread. */
+/** Builds the model of an attempt from its finished training. Only the training thread uses it. */
 interface ModelMaker {
-  /** What helpers can answer after the last epoch. */
+  /** Returns what helpers should predict after the last epoch. */
   HelperPredictions.Wanted wantedPredictions();
 
-  /** Work that needs no helper belongs here, because they have just begun to answer. */
+  /** Does work that needs no helper, while the helpers compute their predictions. */
   default void beforeTest(HelperPredictions helperPredictions) {}
 
-  /** The caller releases the model. */
+  /** Builds the model, which the caller must release. */
   ModelSaver.Candidate make(Finished finished, TrainingPredictions helperPredictions)
       throws IOException;
 
-  /** The model is what the job has trained. */
+  /** Uses the trained networks and trees as they are. */
   record Plain(ModelProvenance submitted, TrainingJob job) implements ModelMaker {
     @Override
     public HelperPredictions.Wanted wantedPredictions() {

@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the model of a finished training and creates the run's result. Blocking. */
+/**
+ * Stores the model of a finished training and creates the run's result. It blocks until the model
+ * is stored.
+ */
 record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -36,9 +39,9 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
   /**
    * A model that is to be assessed and stored.
    *
-   * @param job has the items as its networks receive them
-   * @param choiceSeconds went into choosing it, which counts as testing
-   * @param completion adds what only the run knows to the assessment
+   * @param job provides the items in the form in which the model's networks receive them
+   * @param choiceSeconds the time spent on choosing this model, which counts as testing
+   * @param completion adds to the assessment what only the run knows
    */
   record Candidate(
       TrainedModel model,
@@ -55,7 +58,7 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
         .withMargin(finished.margin());
   }
 
-  /** Stores the model; retries while the store is unavailable. */
+  /** Assesses and stores the model, and retries while the store is unavailable. */
   RunResult save(
       AttemptSpec attemptSpec, Candidate candidate, double loadSeconds, TrainingControl control)
       throws IOException {
@@ -104,7 +107,10 @@ record ModelSaver(VerifiedBlobs blobs, ModelAssessor assessor) {
         .withAnswers(answersId);
   }
 
-  /** Version 0.2.0 would refuse a model with one more entry, and a blob of a new kind. */
+  /**
+   * Stores the held-out predictions as a separate blob of an existing kind. Version 0.2.0 would
+   * refuse both a model file with another entry and a blob of a new kind.
+   */
   private String storeAnswers(
       byte[] answers, Map<String, String> attributes, TrainingControl control) {
     return control

@@ -8,7 +8,10 @@ import io.trainyard.contract.score.Remedy;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Marks the result of a continuation that has kept the network of the run before it. */
+/**
+ * Adds a finding to the result of a continued run in which no epoch beat the network that it
+ * started from.
+ */
 final class NoBetterEpochFinding {
   private NoBetterEpochFinding() {}
 
@@ -29,7 +32,10 @@ final class NoBetterEpochFinding {
             .toList());
   }
 
-  /** The continuation completes an epoch that was not validated. */
+  /**
+   * A checkpoint without a validation score lies within an epoch, which the continued run
+   * completes.
+   */
   private static int firstNewEpoch(Checkpoint start) {
     return start.validationScore() == null ? start.epoch() : start.epoch() + 1;
   }

@@ -35,11 +35,14 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/** Opens the dataset of a run, as it is or encoded, for its owner and its helpers. */
+/**
+ * Opens the dataset of a run or its embeddings, for the run's owner and for its helpers. It also
+ * assembles the kinds of shared job that a helper can do.
+ */
 record RunDatasets(EngineTrainingBackend.TrainingResources resources)
     implements HelperDataset.Loader {
 
-  /** Reads nothing yet. */
+  /** Opens the embeddings of a dataset, without reading any yet. */
   EncodedDataset encoded(
       DatasetManifest manifest, Embedding embedding, ChunkReadRetryPolicy retry) {
     return new EncodedDataset(
@@ -62,7 +65,7 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
   PostedJobRunner jobRunner(RunToHelp run) {
     JobBoard board = board(run.runId(), run.attempt());
     List<PostedJobRunner> runners = new ArrayList<>(List.of(encodingHelper(run)));
-    // Trees come before folds, whose networks must cross the link.
+    // Helpers prefer trees to folds, whose networks must cross the link.
     if (run.spec().hyperparameters().trees()) {
       Function<Runnable, TreeTrainer> loader = keepAlive -> new TreeTrainer(job(run, keepAlive));
       runners.add(

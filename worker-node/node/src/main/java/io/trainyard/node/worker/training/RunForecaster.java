@@ -8,14 +8,17 @@ import io.trainyard.node.embedding.BackgroundEncoder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The pretrained forecaster of one run, loaded at its first use. For the training thread. */
+/**
+ * The pretrained forecaster of one run, which is loaded at its first use. Only the training thread
+ * uses it.
+ */
 final class RunForecaster implements AutoCloseable {
   private final WeightsSource weights;
   private final Runnable keepAlive;
   private @Nullable BackgroundEncoder<Chronos> loading;
 
   /**
-   * @param keepAlive called while it waits; throws to stop
+   * @param keepAlive is called while the forecaster loads, and may throw to stop the wait
    */
   RunForecaster(WeightsSource weights, Runnable keepAlive) {
     this.weights = weights;

@@ -17,8 +17,8 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes the progress of the current run in this node's metrics; {@link #close} removes them, so
- * that their number stays constant.
+ * Publishes the progress of the current run as gauges in this node's metrics. {@link #close}
+ * removes them, so that their number does not grow with each run.
  */
 final class RunMeters implements AutoCloseable {
   private final MeterRegistry meters;
@@ -46,7 +46,10 @@ final class RunMeters implements AutoCloseable {
             register(MetricNames.RUN_SPEED, tags, reporter, RunMeters::speed));
   }
 
-  /** These counters stay, because they grow with the computers and not with the runs. */
+  /**
+   * Adds each computer's work to counters. These are never removed, because their number grows only
+   * with the computers.
+   */
   void count(WorkLedger ledger) {
     for (ComputerWork work : ledger.computers()) {
       Tags tags = Tags.of(MetricNames.COMPUTER, work.computer());
@@ -57,7 +60,7 @@ final class RunMeters implements AutoCloseable {
     }
   }
 
-  /** Zero unless the run is training. */
+  /** Returns the items per second, or 0 outside the training phase. */
   private static double speed(RunReporter reporter) {
     RunProgress now = reporter.progress();
     return now.phase() == RunProgress.Phase.TRAINING ? orNaN(now.imagesPerSecond()) : 0;

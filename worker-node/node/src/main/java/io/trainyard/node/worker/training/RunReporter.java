@@ -23,8 +23,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Reports what an attempt does: metrics to Kafka, lines to the log, progress to the heartbeat.
- * Called by the training thread; any thread may call {@link #progress} and {@link #score}.
+ * Reports what an attempt does: metrics go to Kafka, lines to the log, and progress to the
+ * heartbeat. The training thread calls it, but any thread may call {@link #progress} and {@link
+ * #score}.
  */
 final class RunReporter {
   private static final Logger LOG = LoggerFactory.getLogger("run");
@@ -72,12 +73,12 @@ final class RunReporter {
     return progress.withThreads(ComputeThreads.shared().allowed());
   }
 
-  /** Validation score after the last epoch; null before the first validation. */
+  /** Returns the validation score of the last epoch, or null before the first validation. */
   @Nullable Score score() {
     return score;
   }
 
-  /** The attempt resumes from a checkpoint. */
+  /** Sets the progress to that of the state from which the attempt starts. */
   void startFrom(int epochsDone, long iteration) {
     RunProgress previous = progress;
     setProgress(
@@ -102,7 +103,7 @@ final class RunReporter {
         previous.imagesPerSecond());
   }
 
-  /** Shown until the attempt enters a phase. */
+  /** Shows the progress of the encoding, until the attempt enters its next phase. */
   void encoding(EncodingProgress encoded) {
     progress = progress.withEncoding(encoded);
   }
@@ -134,13 +135,16 @@ final class RunReporter {
             Score.errorOf(score));
   }
 
-  /** What each worker contributes; the next progress and the next metric contain it. */
+  /** Records the throughput of each worker, for the next progress and the next metric. */
   void workersMeasured(RunWorkers measured) {
     workers = measured.count() == 1 ? null : measured;
     unsentWorkers = workers;
   }
 
-  /** The same for shares that follow the workers' speed, which the log mentions once. */
+  /**
+   * Records the throughput of adaptive helpers, and logs once that the model is not reproducible
+   * with them.
+   */
   void workersAdapted(RunWorkers measured) {
     if (!adaptiveNoteLogged && measured.count() > 1) {
       adaptiveNoteLogged = true;
@@ -150,7 +154,7 @@ final class RunReporter {
     workersMeasured(measured);
   }
 
-  /** The progress and the metric have the same numbers. */
+  /** Updates the progress, and sends a metric with the same values. */
   void iterationDone(IterationReport report) {
     setProgress(
         RunProgress.Phase.TRAINING,
@@ -183,12 +187,12 @@ final class RunReporter {
     unsentWorkers = null;
   }
 
-  /** Enough for a chart; all digits would make each metric longer. */
+  /** Rounds to four decimals, which is enough for a chart and keeps each metric short. */
   private static @Nullable Double rounded(@Nullable Double value) {
     return value == null ? null : Math.round(value * 1e4) / 1e4;
   }
 
-  /** For the log, such as {@code accuracy 98.71 %}. */
+  /** Formats a score for the log, such as {@code accuracy 98.71 %}. */
   static String text(Score score) {
     return score.metric().isShare()
         ? String.format(Locale.ROOT, "%s %.2f %%", score.metric().word(), 100 * score.value())
@@ -215,7 +219,7 @@ final class RunReporter {
             Score.errorOf(score)));
   }
 
-  /** The epoch and the iteration done are the last ones, although more were planned. */
+  /** Shortens the planned epochs and iterations to those that were done, and logs the reason. */
   void stoppedEarly(EarlyStopReport stop) {
     RunProgress previous = progress;
     setProgress(

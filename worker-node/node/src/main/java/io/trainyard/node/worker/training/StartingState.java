@@ -11,8 +11,8 @@ import java.util.function.BiFunction;
 /**
  * The state from which an attempt starts to train.
  *
- * @param iteration iterations already done
- * @param setUp makes the job start from this state and repeat the recorded steering
+ * @param iteration the number of iterations that are already done
+ * @param setUp makes a job start from this state and repeat the recorded steering
  */
 record StartingState(
     long iteration,
@@ -23,7 +23,7 @@ record StartingState(
     return new StartingState(0, 0, TrainingJob::withRecordedSteering);
   }
 
-  /** A checkpoint of this run. */
+  /** Resumes from a checkpoint of the same run. */
   static StartingState resumed(TrainingSnapshot state) {
     return new StartingState(
         state.progress().iteration(),
@@ -31,7 +31,7 @@ record StartingState(
         (job, steering) -> job.resumingFrom(state, steering));
   }
 
-  /** The state in which another run has ended. */
+  /** Continues from the state in which another run ended. */
   static StartingState continued(TrainingSnapshot state) {
     return new StartingState(
         state.progress().iteration(),

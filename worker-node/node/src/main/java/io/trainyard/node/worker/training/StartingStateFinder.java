@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the state from which an attempt starts: the run's newest valid checkpoint, else the
- * checkpoint or model that the run was submitted with, else a new network. Reads Cassandra
- * directly, not the cache. Blocking; throws if the store is unavailable. Thread-safe.
+ * checkpoint or model that the run was submitted with, else a new network. It reads the blob store
+ * directly, without the cache. It blocks, and throws if the store is unavailable. Thread-safe.
  */
 record StartingStateFinder(BlobStore blobs) {
   private static final Logger LOG = LoggerFactory.getLogger(StartingStateFinder.class);
@@ -88,14 +88,17 @@ record StartingStateFinder(BlobStore blobs) {
     return StartingState.continued(checkpoint.state().forNewTraining());
   }
 
-  /** Two encoders can give equally many numbers, which the layout does not tell apart. */
+  /** Comparing layouts is not enough, because two encoders can have the same embedding size. */
   private static void requireSameEncoder(ModelProvenance start, ModelProvenance submitted) {
     if (!Encoder.of(start.hyperparameters()).equals(Encoder.of(submitted.hyperparameters()))) {
       throw new InvalidCheckpointException("has learned with another encoder than the run's");
     }
   }
 
-  /** With other folds, the networks would have learned the items that are held out. */
+  /**
+   * With other folds, the networks would already have been trained on the items that are now held
+   * out.
+   */
   private static void requireSameFolds(ModelProvenance start, ModelProvenance submitted) {
     int folds = submitted.hyperparameters().folds();
     boolean sameItems =
@@ -106,7 +109,10 @@ record StartingStateFinder(BlobStore blobs) {
     }
   }
 
-  /** A model of several networks has no moments. */
+  /**
+   * Joins the parameters of all folds. The file of a model with several networks has no optimizer
+   * state.
+   */
   private static NetworkState readFolds(Path file, ModelProvenance model) throws IOException {
     List<FloatArray> parameters = new ArrayList<>();
     for (int fold = 0; fold < model.networkCount(); fold++) {

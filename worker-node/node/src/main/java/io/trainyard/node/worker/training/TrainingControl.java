@@ -18,12 +18,16 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes requests from the worker, which never waits, to the training thread. Thread-safe. */
+/**
+ * Passes requests to start, stop or steer from the worker to the training thread, without ever
+ * blocking the worker. It also counts the training thread's steps, from which the worker sees that
+ * the attempt makes progress. Thread-safe.
+ */
 final class TrainingControl {
   private static final Logger LOG = LoggerFactory.getLogger(TrainingControl.class);
   private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** How to stop; a later constant overrides an earlier one. */
+  /** How the training should stop. A later constant overrides an earlier one. */
   enum StopMode {
     NONE,
     AFTER_SAVE,
@@ -40,7 +44,8 @@ final class TrainingControl {
   private volatile List<HyperparameterRequest> pendingSteering = List.of();
 
   /**
-   * @param mayTrain called before every step, so it must be fast
+   * @param mayTrain suspends the training while it returns false. It is called before every step,
+   *     so it must be fast.
    */
   TrainingControl(BooleanSupplier mayTrain) {
     this.mayTrain = mayTrain;
@@ -129,7 +134,7 @@ final class TrainingControl {
     }
   }
 
-  /** Called before every step: waits while the training is suspended. */
+  /** Waits while the training is suspended, and then returns whether it should stop. */
   boolean isStopRequested() {
     if (stopMode == StopMode.NONE && !mayTrain.getAsBoolean()) {
       awaitStopOr(mayTrain);
@@ -149,13 +154,17 @@ final class TrainingControl {
   }
 
   /**
-   * Calls a store until it answers; throws {@link TrainingStoppedException} on any stop request.
+   * Repeats a request until the store responds, and throws {@link TrainingStoppedException} on any
+   * stop request.
    */
   <T> T retryUntilStop(Supplier<T> request) {
     return retry(request, StopMode.AFTER_SAVE);
   }
 
-  /** The same for work that is still to be done after a stop request, unless that is immediate. */
+  /**
+   * Repeats a request until the store responds, and gives up only on an immediate stop. It is meant
+   * for saving.
+   */
   <T> T retryUntilImmediateStop(Supplier<T> request) {
     return retry(request, StopMode.IMMEDIATE);
   }

@@ -9,21 +9,24 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The threads on which a worker computes for a run, whatever the phase. The time of the whole
- * process would not do: heartbeats and clients use the processor even while a training hangs.
+ * Measures the CPU time of the threads on which a worker computes for a run. The time of the whole
+ * process would not do, because heartbeats and clients use the processor even while a training
+ * hangs.
  */
 final class TrainingThreads {
   static final String RUN = "run";
 
-  /** Native libraries compute on the calling thread, too, so their own threads are not needed. */
+  /**
+   * Native libraries also compute on the calling thread, so their own threads need not be listed.
+   */
   private static final Set<String> NAMES = Set.of(RUN, "compute", "chunk-fetch");
 
   private Map<Long, Long> nanosByThread = Map.of();
   private long nanos;
 
   /**
-   * Their processor time so far, which never falls: a thread that has ended keeps what was counted
-   * for it. Zero if the JVM cannot measure it.
+   * Returns the total so far, or zero if the JVM cannot measure it. The total never falls, even
+   * when a thread ends.
    */
   synchronized Duration cpuTime() {
     Map<Long, Long> now = measure();

@@ -17,12 +17,12 @@ final class UnsuitableWorkerException extends TrainyardException {
     this.endsRun = endsRun;
   }
 
-  /** False if the run has a checkpoint, from which another worker may resume. */
+  /** Returns false if the run has a checkpoint, from which another worker may resume. */
   boolean endsRun() {
     return endsRun;
   }
 
-  /** Throws unless so many bytes fit beside the folder's reserve. */
+  /** Throws unless this many bytes fit on the disk in addition to the folder's reserve. */
   static void checkDisk(TemporaryFolder disk, long bytes, String worker, boolean endsRun)
       throws IOException {
     long needed = bytes + disk.reserveBytes();

@@ -5,7 +5,10 @@ import io.trainyard.node.metrics.LoadMeter;
 import io.trainyard.store.cache.LinkMeter;
 import java.util.function.LongSupplier;
 
-/** Tells how the training thread has spent the time since the last question. Not thread-safe. */
+/**
+ * Measures which fractions of the time since the last measurement the training thread spent on
+ * computing and on exchanging data. Not thread-safe.
+ */
 final class UtilizationMeter {
   private final LongSupplier busyNanos;
   private final LinkMeter link;
@@ -14,7 +17,9 @@ final class UtilizationMeter {
   private long lastBusyNanos;
   private long lastExchangeNanos;
 
-  /** Takes the {@link BusyTime} of that thread. */
+  /**
+   * @param busyNanos supplies the {@link BusyTime} of the training thread
+   */
   UtilizationMeter(LongSupplier busyNanos, LinkMeter link, LongSupplier nanoTime) {
     this.busyNanos = busyNanos;
     this.link = link;
@@ -22,7 +27,7 @@ final class UtilizationMeter {
     this.measuredAt = nanoTime.getAsLong();
   }
 
-  /** An exchange in the background of computing costs no time, and so does not count. */
+  /** Exchanges that overlap with computing cost no time, and so are not counted. */
   Computer.Work measure() {
     long now = nanoTime.getAsLong();
     long busyNow = busyNanos.getAsLong();
