@@ -14,7 +14,7 @@ public final class ClusterOrder implements ClassOrderer {
   static final int WHILE_EMPTY = 1;
 
   /** For the class that leaves a shared cluster unusable. */
-  static final int LAST = Integer.MAX_VALUE;
+  public static final int LAST = Integer.MAX_VALUE;
 
   private static final Comparator<ClassDescriptor> BY_CLUSTER =
       Comparator.comparing(

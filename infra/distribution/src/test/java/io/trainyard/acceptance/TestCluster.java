@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * previous one, because a small computer cannot run two. An embedded mode can idle beside it.
  */
 public final class TestCluster implements AutoCloseable {
+  /** The threads of the nodes, unless a test sets others. */
+  public static final int THREADS = Integer.getInteger("test.threads", 2);
+
   private static final Path ROOT = Path.of("").toAbsolutePath();
 
   private static @Nullable TestCluster running;
@@ -205,7 +208,7 @@ public final class TestCluster implements AutoCloseable {
     }
     Map<String, String> environment = new HashMap<>(settings);
     // With more, a worker leaves helpers no folds, and tests would differ between computers.
-    environment.putIfAbsent("TRAINYARD_THREADS", System.getProperty("test.threads", "2"));
+    environment.putIfAbsent("TRAINYARD_THREADS", Integer.toString(THREADS));
     environment.putIfAbsent(RealWeights.FOLDER_VARIABLE, RealWeights.FOLDER);
     environment.put("TRAINYARD_HOME", home.toString());
     environment.put("NO_COLOR", "1");

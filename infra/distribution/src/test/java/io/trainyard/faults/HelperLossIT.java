@@ -2,6 +2,8 @@ package io.trainyard.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.acceptance.ClassPosition;
+import io.trainyard.acceptance.ClusterOrder;
 import io.trainyard.acceptance.OwnCluster;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunResult;
@@ -23,7 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Three workers train a run together while one of them, or a service, fails. */
-@OwnCluster
+@OwnCluster(HelperCluster.NAME)
+@ClassPosition(ClusterOrder.LAST)
 @Tag("fault")
 @Tag("helpers")
 class HelperLossIT extends ThreeWorkersTest {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.trainyard.acceptance.OwnCluster;
-import io.trainyard.acceptance.TestCluster;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
@@ -32,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * the shared cluster hold no data in memory, which folds need. Each worker stands for a computer
  * with one core, so the second helps unasked.
  */
-@OwnCluster
+@OwnCluster(HelperCluster.NAME)
 @Tag("fault")
 @Tag("helpers")
 class JobLossIT extends FaultTest {
@@ -58,13 +57,9 @@ class JobLossIT extends FaultTest {
     super(ownCluster);
   }
 
-  /** The start of the next cluster stops it, or the end of the tests. */
   @BeforeAll
   static void startCluster() {
-    ownCluster =
-        new FaultTestCluster(
-            TestCluster.start(
-                Map.of("TRAINYARD_PORTS", "any", "TRAINYARD_THREADS", "1"), "--workers", "1"));
+    ownCluster = new FaultTestCluster(HelperCluster.withThreads(1));
   }
 
   @BeforeEach

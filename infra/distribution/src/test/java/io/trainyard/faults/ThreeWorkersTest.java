@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Starts a cluster with three workers, and runs that all of them train. */
+/** Provides a cluster with three workers, and starts runs that all of them train. */
 abstract class ThreeWorkersTest {
   static final int WORKERS = 3;
 
@@ -50,13 +50,17 @@ abstract class ThreeWorkersTest {
 
   @BeforeAll
   static void trainWithoutFaults() throws IOException {
-    cluster = TestCluster.start(Map.of("TRAINYARD_PORTS", "any"), "--workers", "" + WORKERS);
+    cluster = HelperCluster.withThreads(TestCluster.THREADS);
     processes = new ClusterProcesses(cluster.home());
+    for (int workers = 1; workers < WORKERS; workers++) {
+      cluster.succeed("worker", "add");
+    }
     URI master = URI.create(cluster.services(ServiceKind.MASTER).get(0));
     String token = TrainyardHome.open(cluster.home()).token().secret();
     client = new TrainyardClient(ClientConfig.of(List.of(master), token));
     observed = new Observed(cluster, processes, client, token);
     cluster.storeSmallDigits();
+    awaitAllWorkers();
     undisturbed =
         ReferenceRun.lasting(
             Duration.ofSeconds(6),
@@ -73,7 +77,11 @@ abstract class ThreeWorkersTest {
   }
 
   @BeforeEach
-  void awaitAllWorkers() {
+  void awaitRecovery() {
+    awaitAllWorkers();
+  }
+
+  static void awaitAllWorkers() {
     processes.awaitAllUp();
     await("all slots are free")
         .atMost(TIMEOUT)
