@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.charset.CodePages;
 import io.trainyard.data.picture.file.ForeignFormat;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
@@ -18,6 +19,8 @@ import java.util.Iterator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -26,6 +29,11 @@ import org.jspecify.annotations.Nullable;
 
 /** An untrusted zip archive, opened only if its directory fits into memory. Not thread-safe. */
 public final class UntrustedZipFile implements Closeable {
+  /** The code page of Windows in western Europe. It can decode any bytes. */
+  private static final Charset FALLBACK_CHARSET = Charset.forName("IBM850");
+
+  private static final int MAX_EXAMINED_NAMES = 2_000;
+
   static final int MAX_ENTRIES = 500_000;
   private static final long MAX_DIRECTORY_BYTES = 32L << 20;
   private static final int START_BYTES = 1000;
@@ -67,12 +75,12 @@ public final class UntrustedZipFile implements Closeable {
   private static UntrustedZipFile openWithCodePage(DatasetFile file) throws IOException {
     Charset names;
     try (ZipFile undecoded = openZip(file, ISO_8859_1)) {
-      names = ZipNameCharset.of(undecoded);
+      names = charsetOfNames(undecoded);
     }
     try {
       return new UntrustedZipFile(file, new ZipFile(file.path().toFile(), names), names);
     } catch (ZipException | IllegalArgumentException e) {
-      names = ZipNameCharset.FALLBACK;
+      names = FALLBACK_CHARSET;
       return new UntrustedZipFile(file, openZip(file, names), names);
     }
   }
@@ -151,5 +159,26 @@ public final class UntrustedZipFile implements Closeable {
   @Override
   public void close() throws IOException {
     zip.close();
+  }
+
+  /**
+   * Finds the code page of a zip file without UTF-8, by its names that are not plain ASCII.
+   *
+   * @param zip opened with ISO 8859-1, so that each character of a name is one of its bytes
+   */
+  private static Charset charsetOfNames(ZipFile zip) {
+    String names =
+        zip.stream()
+            .flatMap(entry -> Stream.of(entry.getName().split("/")))
+            .filter(UntrustedZipFile::hasUndecodedBytes)
+            .distinct()
+            .limit(MAX_EXAMINED_NAMES)
+            .collect(Collectors.joining("\n"));
+    return Charset.forName(CodePages.ofFileNames(names.getBytes(ISO_8859_1)));
+  }
+
+  private static boolean hasUndecodedBytes(String name) {
+    int highest = name.chars().max().orElse(0);
+    return highest >= 0x80 && highest <= 0xFF;
   }
 }

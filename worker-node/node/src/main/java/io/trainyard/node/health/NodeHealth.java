@@ -1,7 +1,9 @@
 package io.trainyard.node.health;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.contract.cluster.Health;
+import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.service.HealthProbe;
 import io.trainyard.store.HealthCheck;
 import io.trainyard.store.NamedThreads;
@@ -60,7 +62,7 @@ public final class NodeHealth implements HealthProbe, AutoCloseable {
 
   /** Publishes the results as metrics. */
   public NodeHealth bindTo(MeterRegistry meters) {
-    HealthMeters.register(this, checks.stream().map(HealthCheck::name).toList(), meters);
+    registerMeters(this, checks.stream().map(HealthCheck::name).toList(), meters);
     return this;
   }
 
@@ -103,5 +105,39 @@ public final class NodeHealth implements HealthProbe, AutoCloseable {
 
   private static Health.State overallEffect(HealthCheck check, Health.State state) {
     return state == Health.State.DOWN && !check.essential() ? Health.State.DEGRADED : state;
+  }
+
+  /**
+   * Publishes the health as metrics. Reading one blocks like the check that /health shows.
+   *
+   * @param dependencies the names of the checks
+   */
+  static void registerMeters(HealthProbe probe, List<String> dependencies, MeterRegistry meters) {
+    Gauge.builder(MetricNames.HEALTH_STATE, probe, health -> gaugeValue(health.check().status()))
+        .strongReference(true)
+        .register(meters);
+    for (String name : dependencies) {
+      Gauge.builder(
+              MetricNames.DEPENDENCY_STATE, probe, health -> dependencyState(health.check(), name))
+          .tag(MetricNames.DEPENDENCY, name)
+          .strongReference(true)
+          .register(meters);
+    }
+  }
+
+  private static double dependencyState(Health health, String dependency) {
+    return health.dependencies().stream()
+        .filter(found -> found.name().equals(dependency))
+        .mapToDouble(found -> gaugeValue(found.status()))
+        .findFirst()
+        .orElse(Double.NaN);
+  }
+
+  private static double gaugeValue(Health.State state) {
+    return switch (state) {
+      case UP -> 0;
+      case DEGRADED -> 1;
+      case DOWN -> 2;
+    };
   }
 }

@@ -13,6 +13,7 @@ import io.trainyard.store.log.LogRecord;
 import io.trainyard.store.log.Partition;
 import io.trainyard.store.log.RecordLog;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -44,17 +45,22 @@ public final class TelemetryArchiver implements AutoCloseable {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
   private static final List<Partition> PARTITIONS = Partition.allOf(Topics.METRICS, Topics.LOGS);
 
+  /** This many polls take about two seconds during a run. */
+  private static final int MAX_PENDING_POLLS = 10;
+
   private final LogReader reader;
-  private final HistoryWriter writer;
+  private final HistorySink sink;
+  private final Predicate<String> removed;
   private final TelemetryDecoder decoder;
   private final Counter written;
   private final AtomicLong lag = new AtomicLong();
   private final StoredTelemetryWaiters waiters = new StoredTelemetryWaiters();
   private final Map<Partition, Long> storedOffsets = new ConcurrentHashMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
-  private final PendingTelemetry pending = new PendingTelemetry();
+  private final List<LogRecord> pending = new ArrayList<>();
   private final Thread thread;
   private Duration retryDelay = FIRST_RETRY_DELAY;
+  private int pendingPolls;
 
   /**
    * @param lineFilter excludes log lines that do not count
@@ -68,7 +74,8 @@ public final class TelemetryArchiver implements AutoCloseable {
       MeterRegistry meters) {
     // With the pending ones, as many records as fit into the time limit of a write.
     this.reader = log.groupReader("history", RecordLog.HISTORY_GROUP, HistorySink.MAX_BATCH / 2);
-    this.writer = new HistoryWriter(sink, removed);
+    this.sink = sink;
+    this.removed = removed;
     this.decoder =
         new TelemetryDecoder(
             lineFilter, meters.counter(MetricNames.RECORDS_SKIPPED, "reader", "history"));
@@ -123,7 +130,7 @@ public final class TelemetryArchiver implements AutoCloseable {
     reader.assign(PARTITIONS);
     while (!isClosed()) {
       try {
-        if (pending.add(reader.poll(POLL)) || !waiters.isEmpty()) {
+        if (gather(reader.poll(POLL)) || !waiters.isEmpty()) {
           storePending();
         }
       } catch (LogException.Interrupted e) {
@@ -137,8 +144,24 @@ public final class TelemetryArchiver implements AutoCloseable {
     reader.close();
   }
 
+  /**
+   * Adds the records of a poll, and returns whether it is time to write all pending ones. Metrics
+   * are gathered, because each write takes processor time from the training. A log line, which also
+   * ends each run, is written at once.
+   */
+  private boolean gather(List<LogRecord> polled) {
+    pending.addAll(polled);
+    return ++pendingPolls >= MAX_PENDING_POLLS
+        || polled.isEmpty()
+        || pending.size() >= HistorySink.MAX_BATCH / 2
+        || polled.stream().anyMatch(record -> record.partition().topic() == Topics.LOGS);
+  }
+
   private void storePending() {
-    store(pending.take());
+    List<LogRecord> records = List.copyOf(pending);
+    pending.clear();
+    pendingPolls = 0;
+    store(records);
     measureLag();
     if (!isClosed()) {
       PARTITIONS.forEach(p -> storedOffsets.put(p, reader.position(p)));
@@ -168,7 +191,7 @@ public final class TelemetryArchiver implements AutoCloseable {
 
   private boolean write(TelemetryDecoder.TelemetryBatch batch) {
     try {
-      writer.write(batch);
+      sink.write(batch, removed);
       return true;
     } catch (InterruptedException e) {
       throw new LogException.Interrupted(e);

@@ -1,17 +1,28 @@
 package io.trainyard.node.master;
 
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.item.SplitAssignment;
+import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.node.choice.DatasetCompatibility;
 import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.service.Datasets;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Finds the dataset of a submission. Blocking; safe for use by any thread. */
 record DatasetFinder(Datasets datasets) {
+  private static final List<Integer> MNIST_SHAPE = List.of(28, 28);
+  private static final List<String> MNIST_LABELS =
+      IntStream.range(0, 10).mapToObj(String::valueOf).toList();
 
   /** Finds a dataset that is stored. */
   TrainingData require(String ref) {
@@ -56,9 +67,46 @@ record DatasetFinder(Datasets datasets) {
       boolean unavailable = e.code() != ErrorCode.DATASET_NOT_FOUND;
       if (ref.equals(TaskRequest.DEFAULT_DATASET) || (unavailable && !needed)) {
         return new Found(
-            Optional.empty(), unavailable ? Optional.empty() : Optional.of(ExpectedMnist.data()));
+            Optional.empty(), unavailable ? Optional.empty() : Optional.of(expectedMnist()));
       }
       throw e;
     }
+  }
+
+  /** Returns what MNIST will be once it is stored, so that runs that wait for it can be checked. */
+  private static TrainingData expectedMnist() {
+    SplitAssignment splits = SplitAssignment.withValidation(SyntheticDigits.TRAINING_ITEMS);
+    DatasetManifest manifest =
+        DatasetManifest.ofPictures(
+            MNIST_SHAPE,
+            MNIST_LABELS,
+            false,
+            new DatasetSplit(splits.size(Split.TRAINING), List.of()),
+            new DatasetSplit(splits.size(Split.VALIDATION), List.of()),
+            new DatasetSplit(SyntheticDigits.TEST_ITEMS, List.of()));
+    return new TrainingData(mnistView(manifest), manifest);
+  }
+
+  private static DatasetView mnistView(DatasetManifest manifest) {
+    String name = TaskRequest.DEFAULT_DATASET;
+    return new DatasetView(
+        name,
+        name,
+        name,
+        false,
+        Instant.EPOCH,
+        MNIST_SHAPE,
+        MNIST_LABELS.size(),
+        MNIST_LABELS,
+        manifest.training().items(),
+        manifest.validation().items(),
+        manifest.test().items(),
+        0,
+        0,
+        0,
+        0,
+        List.of(),
+        manifest.kind(),
+        List.of());
   }
 }

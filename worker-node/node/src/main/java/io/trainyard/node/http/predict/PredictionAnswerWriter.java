@@ -14,6 +14,9 @@ import io.trainyard.node.service.Predictor.Items;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import io.trainyard.node.service.Predictor.ReadItem;
 import io.trainyard.node.service.UploadedFile;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerResponse;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -25,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * Classifies the items of a request and writes the answer. Blocking.
@@ -138,5 +142,27 @@ record PredictionAnswerWriter(
       ascii.append(c > '~' ? String.format("\\u%04x", (int) c) : Character.toString(c));
     }
     return ascii.toString();
+  }
+
+  /** The headers of an answer whose body is complete. Event loop only. */
+  record AnswerHead(Map<String, String> headers) {
+    Future<Void> sendWith(Path body, HttpServerResponse response) {
+      return send(response, () -> response.sendFile(body.toString()));
+    }
+
+    Future<Void> sendWith(byte[] body, HttpServerResponse response) {
+      return send(response, () -> response.end(Buffer.buffer(body)));
+    }
+
+    private Future<Void> send(HttpServerResponse response, Supplier<Future<Void>> body) {
+      headers.forEach(response::putHeader);
+      return body.get()
+          .recover(
+              failure ->
+                  Future.failedFuture(
+                      response.closed()
+                          ? new ClientDisconnectedException("The client closed the connection.")
+                          : failure));
+    }
   }
 }

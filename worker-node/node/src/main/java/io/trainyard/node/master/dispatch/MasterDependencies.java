@@ -1,7 +1,9 @@
 package io.trainyard.node.master.dispatch;
 
+import io.trainyard.contract.telemetry.Task;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.time.MonotonicTimer;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 
@@ -20,4 +22,28 @@ public record MasterDependencies(
     DatasetReadiness datasets,
     WeightsReadiness weights,
     DoubleSupplier jitter,
-    BooleanSupplier workerIsStarting) {}
+    BooleanSupplier workerIsStarting) {
+
+  /** Sends tasks to the worker that reads a partition of the tasks topic. */
+  @FunctionalInterface
+  public interface TaskSender {
+
+    /** Sends a task without blocking. The future fails if the outcome is unknown. */
+    CompletableFuture<?> send(int partition, Task task);
+  }
+
+  /** Sends the master's probes to the heartbeats topic. */
+  @FunctionalInterface
+  public interface ProbeSender {
+
+    /**
+     * Sends a probe without blocking. The future completes, normally or not, when the outcome is
+     * known.
+     *
+     * @param masterId unique to this process
+     * @param number increases by one
+     * @param appliedOffset the last journal offset that this master has applied
+     */
+    CompletableFuture<?> send(String masterId, long number, long appliedOffset);
+  }
+}

@@ -1,5 +1,6 @@
 package io.trainyard.node.master.dispatch;
 
+import io.trainyard.node.master.dispatch.MasterDependencies.ProbeSender;
 import io.trainyard.node.time.MonotonicTimer;
 import java.time.Duration;
 import java.util.function.LongConsumer;

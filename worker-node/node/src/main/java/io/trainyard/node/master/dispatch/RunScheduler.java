@@ -7,6 +7,7 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.telemetry.Task;
 import io.trainyard.node.master.WorkerRegistry;
+import io.trainyard.node.master.dispatch.MasterDependencies.TaskSender;
 import io.trainyard.node.run.JournalEntry;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;

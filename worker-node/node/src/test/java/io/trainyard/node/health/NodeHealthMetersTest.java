@@ -9,13 +9,13 @@ import io.trainyard.node.metrics.MetricNames;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class HealthMetersTest {
+class NodeHealthMetersTest {
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private State found = State.UP;
 
   @Test
   void metricsShowTheSameHealthAsTheRoute() {
-    HealthMeters.register(this::health, List.of("redis", "kafka"), registry);
+    NodeHealth.registerMeters(this::health, List.of("redis", "kafka"), registry);
 
     assertThat(state()).isZero();
     found = State.DEGRADED;

@@ -14,12 +14,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 
-class HistoryWriterTest {
+class HistorySinkTest {
   private static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
 
   private final Set<String> removed = new HashSet<>();
   private final Rows rows = new Rows();
-  private final HistoryWriter writer = new HistoryWriter(rows.sink(), removed::contains);
+  private final HistorySink sink = rows.sink();
 
   private static TelemetryDecoder.TelemetryBatch batch(String... runs) {
     List<Metric> points = new ArrayList<>();
@@ -35,7 +35,7 @@ class HistoryWriterTest {
   void writesNothingOfARemovedRun() throws Exception {
     removed.add("gone");
 
-    writer.write(batch("gone", "kept"));
+    sink.write(batch("gone", "kept"), removed::contains);
 
     assertThat(rows.kept).containsExactlyInAnyOrder("point of kept", "line of kept");
   }
@@ -44,7 +44,7 @@ class HistoryWriterTest {
   void deletesARunThatIsRemovedDuringTheWrite() throws Exception {
     rows.meanwhile = () -> removed.add("gone");
 
-    writer.write(batch("gone", "kept"));
+    sink.write(batch("gone", "kept"), removed::contains);
 
     assertThat(rows.kept).containsExactlyInAnyOrder("point of kept", "line of kept");
   }
@@ -52,12 +52,13 @@ class HistoryWriterTest {
   @Test
   void deletesWhatAFailedWriteStoredOfARemovedRun() throws Exception {
     rows.outage = true;
-    assertThatThrownBy(() -> writer.write(batch("gone"))).isInstanceOf(ExecutionException.class);
+    assertThatThrownBy(() -> sink.write(batch("gone"), removed::contains))
+        .isInstanceOf(ExecutionException.class);
     assertThat(rows.kept).containsExactly("point of gone");
     removed.add("gone");
     rows.outage = false;
 
-    writer.write(batch("gone"));
+    sink.write(batch("gone"), removed::contains);
 
     assertThat(rows.kept).isEmpty();
   }
