@@ -48,8 +48,8 @@ public final class Main {
         System.out.println(new NativeRuntime(System.getenv()).warmUp());
         return;
       }
-      if (flags.maths()) {
-        System.exit(printMathsReport());
+      if (flags.checkNativeLibraries()) {
+        System.exit(printNativeLibrariesReport());
         return;
       }
       if (flags.checkDatabase().isPresent()) {
@@ -87,7 +87,7 @@ public final class Main {
    * Prints the report with the libraries that do not load, or the reason why there is none, as the
    * last line.
    */
-  private static int printMathsReport() {
+  private static int printNativeLibrariesReport() {
     try {
       // Before ND4J, as in a worker that has not trained yet.
       Map<String, Object> report = new LinkedHashMap<>();

@@ -133,7 +133,7 @@ final class MasterStores {
 
   /** Creates the predictions, whose thread loads the maths library when the first one is made. */
   PredictionService predictions() {
-    ExecutorService mathsThread = nodeResources.threads("predictions", 1);
+    ExecutorService nativeThread = nodeResources.threads("predictions", 1);
     ScheduledExecutorService encoderThread = nodeResources.scheduler("encoder");
     return new PredictionService(
         shared.journal()::registry,
@@ -144,7 +144,7 @@ final class MasterStores {
             encoderThread),
         catalog::manifest,
         new StoredTestData(shared.cache(), shared.blobs().embeddings()),
-        mathsThread,
+        nativeThread,
         System::nanoTime);
   }
 

@@ -42,7 +42,8 @@ record DoctorText(Style style, boolean unicode, int width) {
     if (report.checks().stream()
         .anyMatch(
             found ->
-                found.check().equals(DoctorFinding.MATHS) && found.status() != CheckStatus.OK)) {
+                found.check().equals(DoctorFinding.NATIVE_LIBRARIES)
+                    && found.status() != CheckStatus.OK)) {
       return "It is not known whether this computer can train. Run `trainyard doctor` again.";
     }
     String rest =

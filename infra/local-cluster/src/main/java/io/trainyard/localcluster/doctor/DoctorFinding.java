@@ -18,7 +18,7 @@ public record DoctorFinding(
     String found,
     @Nullable String remedy) {
   /** Unless this check is OK, nothing says that the computer can train. */
-  public static final String MATHS = "Maths";
+  public static final String NATIVE_LIBRARIES = "Maths";
 
   public static DoctorFinding ok(String check, String found) {
     return new DoctorFinding(check, CheckStatus.OK, found, null);

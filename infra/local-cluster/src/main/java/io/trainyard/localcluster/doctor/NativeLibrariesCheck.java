@@ -17,7 +17,7 @@ import java.util.List;
  * separate process loads them, because an unsupported instruction ends the process.
  */
 record NativeLibrariesCheck(NativeCheckLaunchConfig launch) {
-  static final String NAME = DoctorFinding.MATHS;
+  static final String NAME = DoctorFinding.NATIVE_LIBRARIES;
   private static final String TREES = "Trees";
   private static final String ENCODERS = "Encoders";
 

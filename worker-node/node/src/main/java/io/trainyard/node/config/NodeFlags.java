@@ -36,7 +36,7 @@ public final class NodeFlags {
   @Option(
       names = "--maths",
       description = "load the maths library, print its state as one line of JSON, then exit")
-  private boolean maths;
+  private boolean checkNativeLibraries;
 
   @Option(
       names = "--move",
@@ -89,8 +89,8 @@ public final class NodeFlags {
   }
 
   /** Whether the process only loads the maths library and prints its state. */
-  public boolean maths() {
-    return maths;
+  public boolean checkNativeLibraries() {
+    return checkNativeLibraries;
   }
 
   /** The direction, if the process only copies the data. */

@@ -70,7 +70,7 @@ public final class PredictionService implements Predictor {
    * Creates the service.
    *
    * @param manifests finds the manifest of a dataset by its id, or throws DATASET_NOT_FOUND
-   * @param mathsThread the only thread that uses the maths library, which keeps much memory for
+   * @param nativeThread the only thread that uses the maths library, which keeps much memory for
    *     each thread
    */
   public PredictionService(
@@ -79,11 +79,11 @@ public final class PredictionService implements Predictor {
       LoadedEncoder encoder,
       Function<String, DatasetManifest> manifests,
       TestData testData,
-      Executor mathsThread,
+      Executor nativeThread,
       LongSupplier nanoTime) {
     this(
         registry,
-        new StoredNetworks(loader, encoder, mathsThread),
+        new StoredNetworks(loader, encoder, nativeThread),
         manifests,
         testData,
         nanoTime,

@@ -4,11 +4,11 @@ import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.Embedding;
-import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.kind.InferenceModel;
 import io.trainyard.engine.model.HeapModel;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.PredictingModel;
+import io.trainyard.engine.novelty.NoveltyDetector;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -27,19 +27,19 @@ final class StoredNetworks {
 
   private final StoredModelLoader loader;
   private final LoadedEncoder encoder;
-  private final Executor mathsThread;
+  private final Executor nativeThread;
   private final ModelCache cache = new ModelCache();
 
   /**
    * Creates the object.
    *
-   * @param mathsThread the only thread that uses the maths library, which keeps much memory for
+   * @param nativeThread the only thread that uses the maths library, which keeps much memory for
    *     each thread
    */
-  StoredNetworks(StoredModelLoader loader, LoadedEncoder encoder, Executor mathsThread) {
+  StoredNetworks(StoredModelLoader loader, LoadedEncoder encoder, Executor nativeThread) {
     this.loader = loader;
     this.encoder = encoder;
-    this.mathsThread = mathsThread;
+    this.nativeThread = nativeThread;
   }
 
   /**
@@ -52,7 +52,7 @@ final class StoredNetworks {
     if (known != null) {
       return opened(file, known, true);
     }
-    return onMathsThread(
+    return onNativeThread(
         () -> {
           Optional<OpenModel> found = tryOpen(file);
           return found.isPresent()
@@ -98,7 +98,7 @@ final class StoredNetworks {
     if (model.inHeap() != null) {
       return model.inHeap().predict(items);
     }
-    return onMathsThread(
+    return onNativeThread(
         () ->
             // Predictions with other models may have removed it from memory.
             load(model.file())
@@ -142,7 +142,7 @@ final class StoredNetworks {
     return fresh;
   }
 
-  private <T> T onMathsThread(Callable<T> work) {
-    return PredictionThread.call(mathsThread, work, cache::clear);
+  private <T> T onNativeThread(Callable<T> work) {
+    return PredictionThread.call(nativeThread, work, cache::clear);
   }
 }
