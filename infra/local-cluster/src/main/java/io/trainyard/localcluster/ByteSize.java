@@ -8,7 +8,7 @@ public final class ByteSize {
 
   private ByteSize() {}
 
-  /** With decimal units and about three significant figures: {@code 54.9 MB}. */
+  /** Formats with decimal units and about three significant figures: {@code 54.9 MB}. */
   public static String text(long bytes) {
     if (bytes < 1000) {
       return bytes + " B";

@@ -14,7 +14,7 @@ public final class NothingChangedException extends LocalClusterException {
     initCause(cause);
   }
 
-  /** Only what went wrong, for a client that words the consequences itself. */
+  /** Returns only what went wrong, for a client that words the consequences itself. */
   public String reason() {
     return reason;
   }

@@ -10,7 +10,6 @@ public record Service(ServiceKind kind, int number) {
     }
   }
 
-  /** The service with this {@link #name}. */
   public static Service named(String name) {
     int dash = name.lastIndexOf('-');
     String kind = dash < 0 ? name : name.substring(0, dash);

@@ -26,7 +26,6 @@ public record ServiceEndpoints(
     return required(internalPorts, service);
   }
 
-  /** Adds a service without an internal port. */
   public ServiceEndpoints with(Service service, int port) {
     Map<Service, Integer> more = new LinkedHashMap<>(clientPorts);
     more.put(service, port);
@@ -44,7 +43,7 @@ public record ServiceEndpoints(
     return service.host() + ":" + port(service);
   }
 
-  /** With {@code http://} for nodes and {@code redis://} for Redis. */
+  /** Returns the address, with {@code http://} for nodes and {@code redis://} for Redis. */
   public String address(Service service) {
     return switch (service.kind()) {
       case MASTER, WORKER -> "http://" + hostPort(service);
@@ -69,17 +68,16 @@ public record ServiceEndpoints(
     return "dc1";
   }
 
-  /** How many copies Cassandra keeps of each blob. */
   public int replicationFactor() {
     return isEmbedded() ? 1 : Math.min(2, servicesOf(ServiceKind.CASSANDRA).size());
   }
 
-  /** Whether there are only nodes, which keep their state in a folder. */
+  /** Returns whether there are only nodes, which keep their state in a folder. */
   public boolean isEmbedded() {
     return clientPorts.keySet().stream().allMatch(service -> service.kind().isNode());
   }
 
-  /** Empty in the embedded mode. */
+  /** Returns empty in the embedded mode. */
   public String redisUri() {
     return String.join(",", addresses(ServiceKind.REDIS));
   }

@@ -15,7 +15,6 @@ public enum ServiceKind {
   /** Connects this computer with the cluster of another one. */
   TUNNEL;
 
-  /** The lower-case name that users and JSON see. */
   @JsonValue
   public String label() {
     return name().toLowerCase(Locale.ROOT);

@@ -18,7 +18,6 @@ public record ServiceLogin(String user, String password) {
       "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"%s\""
           + " password=\"%s\"%s;";
 
-  /** The settings that a Kafka client needs to log in. */
   public Map<String, String> kafkaClient() {
     Map<String, String> settings = new LinkedHashMap<>();
     settings.put("security.protocol", "SASL_PLAINTEXT");

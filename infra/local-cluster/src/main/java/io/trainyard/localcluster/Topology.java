@@ -30,12 +30,11 @@ public record Topology(String name, int brokers, int cassandraNodes, int masters
     return new Topology(EMBEDDED, 0, 0, 1, 0);
   }
 
-  /** Those that keep data on this computer, in the order in which a home prefers them. */
+  /** Returns the topologies that keep data on this computer, the preferred one first. */
   public static List<Topology> withOwnData() {
     return List.of(embedded(), standard(), full());
   }
 
-  /** One service of each kind, but two workers. */
   public static Topology standard() {
     return new Topology("default", 1, 1, 1, 2);
   }
@@ -58,12 +57,12 @@ public record Topology(String name, int brokers, int cassandraNodes, int masters
     return name.equals(EMBEDDED);
   }
 
-  /** Whether it has Kafka, Cassandra and Redis on this computer. */
+  /** Returns whether it has Kafka, Cassandra and Redis on this computer. */
   public boolean isCluster() {
     return !isEmbedded() && !isJoined();
   }
 
-  /** For the middle of a sentence. */
+  /** Returns words that fit into the middle of a sentence. */
   public String description() {
     return isEmbedded() ? "the embedded mode" : "the " + name + " local cluster";
   }
@@ -76,12 +75,11 @@ public record Topology(String name, int brokers, int cassandraNodes, int masters
     return new Topology(name, brokers, cassandraNodes, 0, 0);
   }
 
-  /** How many copies Cassandra keeps of each blob. */
   public int replicationFactor() {
     return isEmbedded() ? 1 : Math.min(2, cassandraNodes);
   }
 
-  /** In the order in which status output lists them. */
+  /** Returns the services in the order in which {@code status} lists them. */
   public List<Service> services() {
     List<Service> services = new ArrayList<>();
     add(services, ServiceKind.MASTER, masters);

@@ -79,18 +79,15 @@ public final class DataKinds {
     throw new IllegalStateException("no reader takes what is sent as " + upload.sentAs());
   }
 
-  /** The kind of a model. */
   public static DataKind of(Preparation preparation) {
     return preparation.match(new Kinds(List.of()));
   }
 
-  /** The kind of a stored dataset. */
   public static DataKind of(DatasetManifest manifest) {
     return orPlain(preparationOf(manifest), manifest.itemShape(), manifest.labels())
         .match(new Kinds(Objects.requireNonNullElse(manifest.features(), List.of())));
   }
 
-  /** The kind of a dataset that was read. */
   public static DataKind of(ParsedDataset dataset) {
     List<Integer> shape = dataset.training().itemShape().dimensions();
     return orPlain(dataset.preparation(), shape, dataset.balance().names())

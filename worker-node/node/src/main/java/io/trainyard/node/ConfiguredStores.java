@@ -61,7 +61,7 @@ final class ConfiguredStores {
     return ClusterStores.open(settings, START_TIMEOUT, clock, meters);
   }
 
-  /** The folder with the maths library's files, if one is set; other libraries go beside them. */
+  /** The folder with the native libraries of training, if one is set; others go beside them. */
   static Optional<Path> nativesFolder() {
     return Optional.ofNullable(System.getProperty("org.bytedeco.javacpp.cachedir")).map(Path::of);
   }

@@ -7,7 +7,7 @@ import java.lang.management.ManagementFactory;
 final class DefaultThreads {
   private static final long BYTES_OF_NODE = 1400L << 20;
 
-  /** While it encodes. */
+  /** The memory that a thread needs while it encodes. */
   private static final long BYTES_OF_THREAD = 100L << 20;
 
   private DefaultThreads() {}

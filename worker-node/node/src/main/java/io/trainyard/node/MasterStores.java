@@ -131,7 +131,7 @@ final class MasterStores {
     return shared.journal().registry().removed().contains(runId);
   }
 
-  /** Creates the predictions, whose thread loads the maths library when the first one is made. */
+  /** Creates the predictions, whose thread loads the native libraries at the first one. */
   PredictionService predictions() {
     ExecutorService nativeThread = nodeResources.threads("predictions", 1);
     ScheduledExecutorService encoderThread = nodeResources.scheduler("encoder");
@@ -245,7 +245,7 @@ final class MasterStores {
         shared.clock());
   }
 
-  /** Empty if the dataset with this id is no longer stored. */
+  /** Returns empty if the dataset with this id is no longer stored. */
   Optional<VersionChain> versions(String id) {
     return VersionChain.find(
         id, catalog::manifest, blob -> Checksums.toArray(shared.cache().read(blob).raw()));

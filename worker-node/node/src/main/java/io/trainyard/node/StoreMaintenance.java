@@ -19,7 +19,7 @@ final class StoreMaintenance implements AutoCloseable {
   /** After the start of the node, and before the end of one that lives only for a short visit. */
   private static final Duration EARLY_DELAY = Duration.ofSeconds(20);
 
-  /** By then, all replicas of a cluster that has just started are up. */
+  /** After this delay, all replicas of a cluster that has just started are up. */
   private static final Duration FIRST_COLLECTION_DELAY = Duration.ofMinutes(5);
 
   private static final Duration COLLECTION_INTERVAL = Duration.ofHours(1);

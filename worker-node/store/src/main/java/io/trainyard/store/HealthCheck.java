@@ -22,7 +22,6 @@ public record HealthCheck(
     void send() throws Exception;
   }
 
-  /** Checks a service that either answers or does not. */
   public static HealthCheck ofPing(String name, boolean essential, String impact, Ping ping) {
     return new HealthCheck(
         name,
@@ -36,7 +35,7 @@ public record HealthCheck(
         });
   }
 
-  /** The same for a service without which runs go on. */
+  /** Checks a service without which runs can continue. */
   public static HealthCheck ofPing(String name, ReasonCode outage, Ping ping) {
     return ofPing(name, false, CodedReason.of(outage).sentence(), ping);
   }

@@ -41,13 +41,13 @@ public interface Stores extends AutoCloseable {
 
   WorkerExchange exchange();
 
-  /** The first one checks the log. */
+  /** Returns the checks of all stores, beginning with that of the log. */
   List<HealthCheck> healthChecks();
 
   /** The number of blobs and datasets with a missing replica. */
   int countUnderReplicated();
 
-  /** Whether answers may lack recent writes, because replicas are down. */
+  /** Returns whether answers may lack recent writes, because replicas are down. */
   boolean isDegraded();
 
   /** What a master repeats every few seconds to restore replicas and count lost blobs. */
@@ -63,7 +63,7 @@ public interface Stores extends AutoCloseable {
     return List.of();
   }
 
-  /** For {@link Health#mode}; nothing may depend on it but descriptions. */
+  /** Returns the text for {@link Health#mode}. Only descriptions may depend on it. */
   @Nullable String mode();
 
   @Override

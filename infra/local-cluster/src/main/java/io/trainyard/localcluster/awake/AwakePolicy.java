@@ -41,7 +41,7 @@ final class AwakePolicy {
     return computer.runId() != null && joinedAs.map(computer.name()::equals).orElse(true);
   }
 
-  /** The master does not answer. */
+  /** Notes that the master does not answer. */
   void observeOutage() {
     Instant now = clock.instant();
     if (mustStayAwake() && now.isBefore(lastWork.plus(MAX_OUTAGE))) {

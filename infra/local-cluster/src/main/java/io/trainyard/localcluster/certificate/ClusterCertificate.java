@@ -30,12 +30,11 @@ public record ClusterCertificate(Path keyStore, Path trustStore) {
   private static final String TYPE = "PKCS12";
   private static final String DAYS = "36500";
 
-  /** The certificate of a local cluster. */
   public static ClusterCertificate of(LocalClusterFolder folder) throws IOException {
     return in(folder.root().resolve(FOLDER), folder.passwordFile());
   }
 
-  /** The next use makes another one. */
+  /** Deletes the certificate; a new one is created when it is next needed. */
   public static void delete(LocalClusterFolder folder) throws IOException {
     PatientFiles.deleteTree(folder.root().resolve(FOLDER));
   }
@@ -55,7 +54,7 @@ public record ClusterCertificate(Path keyStore, Path trustStore) {
     return certificate;
   }
 
-  /** By which other computers recognise the cluster. */
+  /** Returns the fingerprint by which other computers recognise the cluster. */
   public String fingerprint(String password) throws IOException {
     try {
       return Fingerprint.of(

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** The secrets of the default and the full local cluster, which have the same access token. */
 public record LocalSecrets(TrainyardHome home) {
-  /** Whether other computers may have got them since the sharing began. */
+  /** Returns whether other computers may have got them since the sharing began. */
   public boolean areShared() {
     return folders().stream().anyMatch(folder -> Files.exists(folder.sharedClusterFile()));
   }
@@ -33,7 +33,7 @@ public record LocalSecrets(TrainyardHome home) {
     replace(true);
   }
 
-  /** The same, but it can keep the token, which the user's scripts know. */
+  /** Replaces the secrets, but can keep the token, which the user's scripts know. */
   public void replace(boolean alsoToken) throws IOException {
     HomeLock lock = HomeLock.acquire(home.clusterLock());
     try (lock) {

@@ -64,7 +64,7 @@ public record ComposeContainer(
     return status.contains("(health: starting)") ? State.STARTING : State.UP;
   }
 
-  /** Whether the container is up or has completed its task. */
+  /** Returns whether the container is up or has completed its task. */
   public boolean isReady() {
     return state == State.UP || state == State.DONE;
   }

@@ -73,12 +73,11 @@ public record ComposeFolder(Path folder, Path secrets) {
         new ComposeFolder(folder.normalize(), there ? beside : own.toAbsolutePath()));
   }
 
-  /** Whether the secrets are in the folder that the compose file uses by default. */
+  /** Returns whether the secrets are in the folder that the compose file uses by default. */
   boolean hasOwnSecrets() {
     return secrets.equals(folder.resolve("secrets"));
   }
 
-  /** The access token that the first start created. */
   public String token() {
     return read(secrets.resolve("token"), file -> Files.readString(file, US_ASCII).strip());
   }
@@ -106,7 +105,6 @@ public record ComposeFolder(Path folder, Path secrets) {
     return read(clusterFile(), ClusterFile::read);
   }
 
-  /** Whether a cluster was ever started from this folder. */
   public boolean wasStarted() {
     return Files.exists(clusterFile());
   }

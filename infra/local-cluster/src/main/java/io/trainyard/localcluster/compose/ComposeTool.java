@@ -48,7 +48,7 @@ public final class ComposeTool {
                         + " compose, or start a local cluster: trainyard up."));
   }
 
-  /** Whether one of them is installed. Docker's engine need not run. */
+  /** Returns whether one of them is installed. Docker's engine need not run. */
   public static boolean isInstalled() {
     return installedProgram().isPresent();
   }

@@ -87,7 +87,7 @@ public final class Downtime implements AutoCloseable {
     }
   }
 
-  /** Owes the restart that an interrupted predecessor has owed. */
+  /** Takes over the duty to restart Trainyard from a process that was interrupted. */
   private void takeOver() throws IOException, InterruptedException {
     state = DowntimeFile.withoutJob(interrupted.settle().orElse(null));
   }
@@ -130,7 +130,7 @@ public final class Downtime implements AutoCloseable {
     return status.move().isPresent() || status.phase() == LocalClusterPhase.STARTING;
   }
 
-  /** Empty if nothing was stopped. */
+  /** Returns empty if nothing was stopped. */
   public Optional<SupervisorOptions> likeBefore() {
     return Optional.ofNullable(state.restart()).map(restart -> restart.options(home));
   }

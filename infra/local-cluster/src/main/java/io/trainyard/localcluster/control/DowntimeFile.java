@@ -62,7 +62,7 @@ public record DowntimeFile(
     }
   }
 
-  /** Deletes the file if nothing is owed. */
+  /** Writes the file, or deletes it if neither a job nor a restart is pending. */
   void write(TrainyardHome home) throws IOException {
     if (commit().isEmpty() && restart == null) {
       forget(home);

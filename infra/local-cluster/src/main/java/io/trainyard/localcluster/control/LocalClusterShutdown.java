@@ -12,7 +12,7 @@ import java.util.Optional;
  * Thread-safe.
  */
 public final class LocalClusterShutdown {
-  /** Longer than the nodes and then the other services may take, class archives included. */
+  /** This outlasts the shutdown of the nodes and services, with their class archives. */
   private static final Duration TIMEOUT = Duration.ofSeconds(100);
 
   private final SupervisorClient supervisorClient;
@@ -23,7 +23,6 @@ public final class LocalClusterShutdown {
     this.process = supervisorClient.process();
   }
 
-  /** Whether a cluster runs that can be stopped. */
   public boolean isNeeded() {
     return process.isPresent();
   }

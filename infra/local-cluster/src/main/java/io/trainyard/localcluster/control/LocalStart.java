@@ -24,7 +24,7 @@ import java.util.Optional;
 public final class LocalStart {
   private static final Duration STATUS_INTERVAL = Duration.ofSeconds(1);
 
-  /** Another caller may have to download Java. */
+  /** This is long, because another caller may have to download Java first. */
   private static final Duration LONGEST_TURN = Duration.ofMinutes(30);
 
   private static final int EXCERPT_LINES = 12;
@@ -37,7 +37,7 @@ public final class LocalStart {
 
   /** Called on the caller's thread. */
   public interface Listener {
-    /** Only if a cluster must run and this computer lacks the Java for Cassandra. */
+    /** Called only if a cluster must run and this computer lacks the Java for Cassandra. */
     default void downloadingJava(long bytes, long of) {}
 
     /** Says what has become of a backup, a restore or a move that was interrupted. */
@@ -88,7 +88,7 @@ public final class LocalStart {
     return follow();
   }
 
-  /** The same, but it returns as soon as the supervisor runs. */
+  /** Starts Trainyard, but returns as soon as the supervisor runs. */
   public void launch() throws IOException, InterruptedException {
     inTurn(() -> launchIfNeeded(Map.of()));
   }

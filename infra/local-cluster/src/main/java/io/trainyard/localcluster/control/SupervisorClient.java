@@ -43,7 +43,7 @@ public final class SupervisorClient {
   }
 
   /**
-   * Empty if no supervisor runs.
+   * Returns empty if no supervisor runs.
    *
    * @throws LocalClusterException if a supervisor lives but does not answer
    */
@@ -91,7 +91,6 @@ public final class SupervisorClient {
     return send(method, path, timeout).orElseThrow(() -> new LocalClusterException(notRunning));
   }
 
-  /** The supervisor's process. Empty if it does not run. */
   public Optional<ProcessHandle> process() throws IOException {
     return SupervisorFile.readIfRunning(home.supervisorFile())
         .flatMap(f -> f.process().findAlive());

@@ -15,7 +15,7 @@ record SupervisorFile(ProcessIdentity process, int port) {
     PrivateFile.writeJson(file, this);
   }
 
-  /** Empty if there is no such file, or the process that wrote it no longer runs. */
+  /** Returns empty if there is no such file, or the process that wrote it no longer runs. */
   static Optional<SupervisorFile> readIfRunning(Path file) throws IOException {
     try {
       return Optional.of(Json.read(Files.readAllBytes(file), SupervisorFile.class))

@@ -57,7 +57,7 @@ public record SupervisorOptions(
     return topology == null ? HomeMode.of(home).plan() : HomeMode.of(home).plan(topology);
   }
 
-  /** Whether a running supervisor is of the wanted mode, so that it stays. */
+  /** Returns whether a running supervisor is of the wanted mode, so that it stays. */
   public boolean accepts(LocalClusterStatus running) {
     return topology == null || topology.isEmbedded() == running.isEmbedded();
   }

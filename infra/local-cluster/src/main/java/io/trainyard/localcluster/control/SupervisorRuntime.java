@@ -58,7 +58,7 @@ final class SupervisorRuntime implements SupervisorServer.Commands, DataMove.Lis
   private volatile boolean stopping;
   private volatile @Nullable MoveProgress move;
 
-  /** Needs the supervisor's lock, so that the plan stays true. */
+  /** The caller holds the supervisor's lock, so that the plan stays valid. */
   SupervisorRuntime(SupervisorOptions options) {
     this.options = options;
     this.plan = options.plan();
@@ -175,7 +175,7 @@ final class SupervisorRuntime implements SupervisorServer.Commands, DataMove.Lis
     databaseFault().ifPresentOrElse(why -> fail(why, List.of()), () -> failWithLog(failed));
   }
 
-  /** Asked only after a failure, because it takes a process. */
+  /** This is checked only after a failure, because it starts a process. */
   private Optional<String> databaseFault() {
     try {
       return plan.topology().isEmbedded()

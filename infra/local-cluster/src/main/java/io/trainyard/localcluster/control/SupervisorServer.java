@@ -54,12 +54,10 @@ final class SupervisorServer implements AutoCloseable {
 
     void down();
 
-    /** Starts another worker and returns its name. */
     String addWorker() throws IOException;
 
     void removeWorker(String name) throws IOException;
 
-    /** Lets other computers join the cluster. */
     void share() throws IOException;
 
     void stopSharing() throws IOException;

@@ -64,14 +64,13 @@ public final class FileTree {
     }
   }
 
-  /** Each folder before its content. */
+  /** Lists all files and folders, each folder before its content. */
   private static List<Path> list(Path root) throws IOException {
     try (Stream<Path> paths = Files.walk(root)) {
       return paths.toList();
     }
   }
 
-  /** The total size of all files in bytes. */
   public static long size(Path root) throws IOException {
     LongAdder sum = new LongAdder();
     forEachFile(root, (file, bytes) -> sum.add(bytes));

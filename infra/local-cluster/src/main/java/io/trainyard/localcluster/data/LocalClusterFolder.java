@@ -50,7 +50,6 @@ public record LocalClusterFolder(Path root) {
     return root.endsWith("box-" + MOVING);
   }
 
-  /** The data of all services. */
   public Path data() {
     return root.resolve("data");
   }
@@ -116,13 +115,12 @@ public record LocalClusterFolder(Path root) {
     return new ServiceLogin(ServiceLogin.USER, readOrCreate(PASSWORD_FILE));
   }
 
-  /** The file with the password. */
   public Path passwordFile() throws IOException {
     var unused = readOrCreate(PASSWORD_FILE);
     return root.resolve(PASSWORD_FILE);
   }
 
-  /** The next use makes another one. */
+  /** Deletes the password; a new one is created when it is next needed. */
   public void deletePassword() throws IOException {
     PatientFiles.delete(kafkaClientFile());
     PatientFiles.delete(root.resolve(PASSWORD_FILE));
@@ -189,7 +187,7 @@ public record LocalClusterFolder(Path root) {
     return root.resolve("processes.json");
   }
 
-  /** 22 characters, and no dash at the start, because Kafka would read it as an option. */
+  /** Returns 22 characters without a leading dash, which Kafka would read as an option. */
   private static String randomId() {
     UUID uuid = UUID.randomUUID();
     byte[] bytes =

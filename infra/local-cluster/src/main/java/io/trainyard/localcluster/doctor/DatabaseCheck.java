@@ -28,7 +28,7 @@ import java.util.Optional;
 public record DatabaseCheck(TrainyardHome home, Installation installation) {
   static final String NAME = "Database";
 
-  /** It reads the whole file. */
+  /** This is long, because the check reads the whole database. */
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
   DoctorFinding examine() throws IOException {

@@ -40,7 +40,7 @@ enum DockerStatus {
         : STOPPED;
   }
 
-  /** A clause for the middle of a sentence. */
+  /** Returns a clause that fits into the middle of a sentence. */
   String found() {
     return found;
   }

@@ -78,7 +78,7 @@ public final class DoctorChecks {
     return findings;
   }
 
-  /** What only a cluster needs is then no failure. */
+  /** In the embedded mode, missing what only a cluster needs is no failure. */
   private boolean isEmbedded(TrainyardHome home) {
     return chosen == null
         ? HomeMode.of(home).topology().isEmbedded()
@@ -98,7 +98,7 @@ public final class DoctorChecks {
         : Optional.empty();
   }
 
-  /** Empty if the Trainyard folder is not usable; the other checks need it. */
+  /** Returns empty if the Trainyard folder is not usable; the other checks need it. */
   private Optional<TrainyardHome> home() {
     try {
       return Optional.of(TrainyardHome.open(environment).active());
@@ -195,7 +195,6 @@ public final class DoctorChecks {
         .examine(cluster, embedded ? ClusterKind.EMBEDDED : chosen);
   }
 
-  /** The running local cluster, if its supervisor answers. */
   private Optional<LocalClusterStatus> cluster(TrainyardHome home) {
     try {
       return new SupervisorClient(home).status().filter(status -> status.phase().isAlive());

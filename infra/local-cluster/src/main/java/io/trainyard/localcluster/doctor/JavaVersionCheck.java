@@ -44,7 +44,6 @@ final class JavaVersionCheck {
         NAME, java + ", " + program + (other.equals(program) ? "" : "; the services use " + other));
   }
 
-  /** The version without the build number. */
   private static String number(Runtime.Version version) {
     return version.version().stream().map(String::valueOf).reduce((a, b) -> a + "." + b).orElse("");
   }

@@ -15,15 +15,15 @@ import java.util.Optional;
 record MemoryCheck(long total, long available) {
   static final String NAME = "Memory";
 
-  /** The memory of all its processes after a training. */
+  /** The memory that all processes of the default cluster use after a training. */
   private static final long DEFAULT_CLUSTER = 2_400_000_000L;
 
   private static final long FULL_CLUSTER = 3_500_000_000L;
 
-  /** With one worker. */
+  /** The memory that a cluster with one worker uses. */
   private static final long SMALL_CLUSTER = 1_900_000_000L;
 
-  /** A supervisor, a master and a worker that trains. */
+  /** The memory of a supervisor, a master and a worker that trains. */
   private static final long EMBEDDED = 1_000_000_000L;
 
   private static final String LARGEST_PROGRAMS = Shell.HERE.showLargestPrograms();

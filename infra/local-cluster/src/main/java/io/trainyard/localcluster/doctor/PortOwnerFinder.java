@@ -24,7 +24,7 @@ record PortOwnerFinder(Path proc) {
   private static final int STATE = 3;
   private static final int INODE = 9;
 
-  /** Such as {@code python3, pid 4711}. */
+  /** Returns the program that uses the port, such as {@code python3, pid 4711}. */
   static Optional<String> of(int port) {
     Path proc = Path.of("/proc");
     try {

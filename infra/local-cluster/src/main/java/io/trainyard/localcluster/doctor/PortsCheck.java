@@ -98,7 +98,7 @@ record PortsCheck(
         Shell.HERE.unset("TRAINYARD_PORTS"));
   }
 
-  /** {@code 5000 (python3, pid 4711)}. */
+  /** Returns a text such as {@code 5000 (python3, pid 4711)}. */
   private String portAndHolder(PlannedPort plannedPort) {
     return plannedPort.port()
         + holder.apply(plannedPort.port()).map(who -> " (" + who + ")").orElse("");

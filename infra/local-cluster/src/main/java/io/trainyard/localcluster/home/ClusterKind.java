@@ -13,10 +13,9 @@ public enum ClusterKind {
   COMPOSE,
   EMBEDDED;
 
-  /** The environment variable that chooses one. */
   public static final String VARIABLE = "TRAINYARD_CLUSTER";
 
-  /** Empty if the variable is not set, or names none. */
+  /** Returns empty if the variable is not set, or names none. */
   public static Optional<ClusterKind> chosenIn(Map<String, String> environment) {
     String name = environment.getOrDefault(VARIABLE, "").strip();
     return Stream.of(values()).filter(kind -> kind.name().equalsIgnoreCase(name)).findFirst();

@@ -15,7 +15,7 @@ import java.util.UUID;
  * less than 260 characters. That of the package has UTF-8 as its code page.
  */
 public final class NativeFolder {
-  /** The native libraries need the rest of the 260. */
+  /** Windows allows 260 characters in a path, and the libraries' names need the rest. */
   private static final int LONGEST = 120;
 
   private NativeFolder() {}

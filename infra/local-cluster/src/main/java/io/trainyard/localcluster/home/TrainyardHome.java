@@ -24,7 +24,7 @@ public record TrainyardHome(Path folder) {
     return open(namedIn(environment).folder());
   }
 
-  /** The same, but it creates nothing. */
+  /** Returns the home that the environment names, without creating it. */
   public static TrainyardHome namedIn(Map<String, String> environment) {
     String named = environment.getOrDefault("TRAINYARD_HOME", "");
     Path folder =
@@ -146,7 +146,6 @@ public record TrainyardHome(Path folder) {
     return NativeFolder.insteadOf(folder.resolve("cache").resolve("natives"));
   }
 
-  /** The downloaded MNIST files. */
   public Path mnist() {
     return folder.resolve("cache").resolve("mnist");
   }

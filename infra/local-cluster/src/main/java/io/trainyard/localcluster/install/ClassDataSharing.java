@@ -90,7 +90,7 @@ public record ClassDataSharing(Installation installation, Path userFolder) {
     return with(WRITE + userFolder.resolve(name));
   }
 
-  /** Whether a process with this command line writes an archive when it exits. */
+  /** Returns whether a process with this command line writes an archive when it exits. */
   public static boolean isWrittenBy(List<String> command) {
     return command.stream().anyMatch(argument -> argument.startsWith(WRITE));
   }
@@ -99,7 +99,7 @@ public record ClassDataSharing(Installation installation, Path userFolder) {
     return List.of(flag, QUIET.get(0), QUIET.get(1));
   }
 
-  /** Whether an installation has fitting archives for all these kinds. */
+  /** Returns whether an installation has fitting archives for all these kinds. */
   public static boolean isPackagedIn(Installation installation, Set<JvmKind> kinds) {
     ClassDataSharing archive = new ClassDataSharing(installation, Path.of(""));
     return kinds.stream().allMatch(kind -> archive.packaged(kind.file(installation)).isPresent());

@@ -21,7 +21,6 @@ public record ClassPath(Path folder, List<String> entries) {
     entries = List.copyOf(entries);
   }
 
-  /** The value of the JVM's {@code -cp} option. */
   public String text() {
     return String.join(File.pathSeparator, entries);
   }

@@ -27,7 +27,6 @@ public sealed interface Installation {
   /** The folder with the programs of Redis in {@code bin}, and their libraries in {@code lib}. */
   Path redisFolder();
 
-  /** The programs that run in separate JVMs. */
   enum Program {
     CLI,
     DESKTOP,
@@ -37,7 +36,7 @@ public sealed interface Installation {
     /** The gateway and the tunnel are on the command line's class path. */
     GATEWAY;
 
-    /** Whether it exits together with the process that started it. */
+    /** Returns whether it exits together with the process that started it. */
     boolean hasParent() {
       return this != CLI && this != DESKTOP;
     }
@@ -70,7 +69,6 @@ public sealed interface Installation {
                         + " ./mvnw -DskipTests package."));
   }
 
-  /** The jar or folder that this class was loaded from. */
   static Path ownLocation() {
     try {
       return Path.of(
@@ -146,7 +144,7 @@ public sealed interface Installation {
       return new ClassPath(root, all.stream().map(Path::toString).toList());
     }
 
-    /** None, because a JVM cannot archive classes from folders. */
+    /** There are no archives, because a JVM cannot archive classes from folders. */
     @Override
     public Optional<Path> archives() {
       return Optional.empty();

@@ -15,7 +15,6 @@ public record JavaInstallation(Path executable, String version) {
   private static final Pattern VERSION =
       Pattern.compile("^JAVA_VERSION=\"([^\"]+)\"", Pattern.MULTILINE);
 
-  /** The Java that runs this process. */
   public static JavaInstallation ofThisProcess() {
     return new JavaInstallation(CurrentJava.path(), Runtime.version().toString());
   }

@@ -26,7 +26,7 @@ public record NativeLibrariesFolder(Installation installation, Path userFolder) 
         .orElse(userFolder);
   }
 
-  /** Whether an installation has an unpacked library that fits its jars. */
+  /** Returns whether an installation has an unpacked library that fits its jars. */
   public static boolean isPackagedIn(Installation installation) {
     return installation
         .natives()

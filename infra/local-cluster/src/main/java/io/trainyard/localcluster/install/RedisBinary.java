@@ -27,14 +27,13 @@ public final class RedisBinary {
   private static final List<String> NAMES = List.of("redis-server", "valkey-server");
   private static final Pattern VERSION = Pattern.compile("v=(\\d{1,4}\\.\\d{1,4}\\.\\d{1,4})");
 
-  /** Older ones have no access control lists. */
+  /** Older versions have no access control lists. */
   private static final Version OLDEST = Version.parse("6");
 
   private final String searchPath;
   private final Installation installation;
   private final Path copyFolder;
 
-  /** A program that was started successfully. */
   public record Found(Path program, Version version) {}
 
   public RedisBinary(String searchPath, Installation installation, Path binFolder) {

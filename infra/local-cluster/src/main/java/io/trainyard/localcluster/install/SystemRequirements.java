@@ -46,12 +46,10 @@ public final class SystemRequirements {
     return isWindows() ? "" : advice;
   }
 
-  /** Judges a value of os.name. */
   public static boolean isMac(String system) {
     return system.startsWith("Mac");
   }
 
-  /** Judges a value of os.name. */
   public static boolean isWindows(String system) {
     return system.toLowerCase(Locale.ROOT).startsWith("windows");
   }

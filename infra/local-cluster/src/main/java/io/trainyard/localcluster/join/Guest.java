@@ -26,7 +26,7 @@ import java.util.Optional;
  * Makes this computer a member of another one's cluster, or ends that. Starts nothing. Blocking.
  */
 public record Guest(TrainyardHome own) {
-  /** What the other computer has said to the leaving. */
+  /** How the other computer responded when this one left. */
   public enum Farewell {
     HEARD,
     UNREACHABLE,
@@ -85,7 +85,7 @@ public record Guest(TrainyardHome own) {
     }
   }
 
-  /** Empty unless it has joined one. */
+  /** Returns empty unless it has joined one. */
   public Optional<JoinedCluster> cluster() throws IOException {
     JoinedHome joined = new JoinedHome(own);
     return joined.exists()

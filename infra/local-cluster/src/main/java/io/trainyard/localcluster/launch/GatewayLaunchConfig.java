@@ -53,7 +53,7 @@ record GatewayLaunchConfig(LocalClusterConfig config) {
     return services;
   }
 
-  /** Without the flag for short compilation, because encryption would be slow. */
+  /** Leaves out the flag for quick compilation, because encryption would be slow. */
   private List<String> command(Service service, Class<?> main, Record settings) throws IOException {
     Path file = config.folder().config(service, "config.json");
     PrivateFile.writeJson(file, settings);

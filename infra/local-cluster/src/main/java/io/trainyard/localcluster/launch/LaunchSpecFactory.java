@@ -39,7 +39,6 @@ public final class LaunchSpecFactory {
     this.environment = environment;
   }
 
-  /** Prepares all services, in the order of the topology. */
   public List<LaunchSpec> create() throws IOException {
     List<LaunchSpec> launchSpecs = new ArrayList<>();
     for (Service service : config.topology().services()) {

@@ -46,7 +46,6 @@ public record LocalClusterConfig(
         : "";
   }
 
-  /** The same configuration with other endpoints. */
   public LocalClusterConfig with(ServiceEndpoints others) {
     return new LocalClusterConfig(home, folder, topology, others, installation);
   }

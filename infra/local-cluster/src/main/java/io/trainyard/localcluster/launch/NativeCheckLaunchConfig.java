@@ -20,7 +20,7 @@ public record NativeCheckLaunchConfig(TrainyardHome home, Installation installat
     return command(scratch, List.of("--maths"));
   }
 
-  /** The same process for another check of the node program. */
+  /** Returns the command that runs the node program with other arguments. */
   public List<String> command(Path scratch, List<String> arguments) {
     ClassDataSharing archives = new ClassDataSharing(installation, home.classArchives());
     return new JavaCommandLine(scratch, scratch)
@@ -34,7 +34,6 @@ public record NativeCheckLaunchConfig(TrainyardHome home, Installation installat
     return NodeJvmTuning.forThisMachine().environment();
   }
 
-  /** The working folder that the process needs. */
   public Path folder() {
     return classPath().folder();
   }

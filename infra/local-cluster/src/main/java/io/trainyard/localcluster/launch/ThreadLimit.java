@@ -23,7 +23,6 @@ public record ThreadLimit(int threads) {
     }
   }
 
-  /** The limit that the user has saved for this home. */
   public static Optional<ThreadLimit> savedIn(TrainyardHome home) throws IOException {
     Path file = home.threadLimitFile();
     String text = Files.exists(file) ? Files.readString(file).strip() : "";
@@ -32,7 +31,7 @@ public record ThreadLimit(int threads) {
         : Optional.empty();
   }
 
-  /** For all later starts that name no other. */
+  /** Saves the limit for all later starts that do not name one. */
   public void saveIn(TrainyardHome home) throws IOException {
     PrivateFile.write(home.threadLimitFile(), threads + "\n");
   }

@@ -64,7 +64,7 @@ public record HomeMode(TrainyardHome home, BooleanSupplier onNetworkDrive) {
     return Files.exists(home.joinedClusterFile());
   }
 
-  /** The start of what the home has, which moves nothing. */
+  /** Plans a start in the home's current mode, which moves no data. */
   public StartPlan plan() {
     Topology topology = topology();
     return topology.isCluster() && withData().isEmpty()

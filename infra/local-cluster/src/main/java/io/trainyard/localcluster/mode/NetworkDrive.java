@@ -19,7 +19,7 @@ public final class NetworkDrive {
 
   private NetworkDrive() {}
 
-  /** False if the system does not tell, as after a chroot. */
+  /** Returns false if the system does not tell, as after a chroot. */
   public static boolean holds(Path folder) {
     try {
       Path real = folder.toRealPath();

@@ -82,7 +82,7 @@ public record StartPlan(
     }
   }
 
-  /** Without Kafka's indexes, which are large and sparse while it runs. */
+  /** Leaves out Kafka's indexes, which are large and sparse while it runs. */
   private static long size(LocalClusterFolder folder) throws IOException {
     LongAdder sum = new LongAdder();
     FileTree.forEachFile(

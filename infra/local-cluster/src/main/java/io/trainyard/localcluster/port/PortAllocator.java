@@ -95,7 +95,7 @@ public final class PortAllocator {
     return new ServiceEndpoints(client, internalPorts(services, wishes));
   }
 
-  /** For a service without an internal port. Does not use the ports of the other services. */
+  /** Chooses a port for a service without an internal port, avoiding those of the others. */
   public int allocateAdditional(Service service, ServiceEndpoints others) {
     allocated.addAll(others.clientPorts().values());
     allocated.addAll(others.internalPorts().values());

@@ -12,10 +12,9 @@ import java.util.Map;
  * different ones, even if they belong to different users. Thread-safe.
  */
 public interface PortReservations extends AutoCloseable {
-  /** False if the port is in use or another local cluster has reserved it. */
+  /** Returns false if the port is in use or another local cluster has reserved it. */
   boolean reserve(String host, int port);
 
-  /** Reserves any free port. */
   int reserveAny(String host);
 
   void release(String host, int port);

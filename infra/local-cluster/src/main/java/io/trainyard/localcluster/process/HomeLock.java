@@ -34,7 +34,7 @@ public final class HomeLock implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** Not locked yet. Empty if this process holds the lock, or waits for it. */
+  /** Opens the file unlocked. Returns empty if this process holds or awaits the lock. */
   private static synchronized Optional<HomeLock> open(Path file) throws IOException {
     if (OPEN.containsKey(file)) {
       return Optional.empty();
@@ -54,7 +54,7 @@ public final class HomeLock implements AutoCloseable {
     return tryAcquire(file).orElseThrow(() -> alreadyHeld(file));
   }
 
-  /** Empty if the lock is held. */
+  /** Returns empty if the lock is held. */
   public static Optional<HomeLock> tryAcquire(Path file) throws IOException {
     Optional<HomeLock> lock = open(file);
     boolean locked = false;

@@ -35,7 +35,7 @@ public record OrphanProcessCleanup(Duration timeout) {
     return living.size();
   }
 
-  /** Whether all of them have exited within the limit. */
+  /** Returns whether all of them have exited within the limit. */
   public static boolean awaitExits(List<ProcessHandle> processes, Duration limit)
       throws InterruptedException {
     CompletableFuture<?>[] exits =

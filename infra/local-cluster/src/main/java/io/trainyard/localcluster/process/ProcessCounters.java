@@ -32,7 +32,7 @@ public record ProcessCounters(@Nullable Long processorNanos, @Nullable Long byte
     }
   }
 
-  /** The share of all cores since an earlier reading. */
+  /** Returns the fraction of all cores that was used since an earlier reading. */
   public @Nullable Double processorSince(ProcessCounters before, double seconds) {
     Double nanos = rate(before.processorNanos, processorNanos, seconds);
     return nanos == null

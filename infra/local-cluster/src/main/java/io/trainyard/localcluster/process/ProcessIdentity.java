@@ -17,14 +17,12 @@ public record ProcessIdentity(long pid, String started) {
   private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
   private static final int START_TIME_FIELD = 19;
 
-  /** Empty if no such process runs. */
   public static Optional<ProcessIdentity> of(long pid) {
     return ProcessHandle.of(pid)
         .flatMap(ProcessIdentity::startOf)
         .map(started -> new ProcessIdentity(pid, started));
   }
 
-  /** The process, if it still runs. */
   public Optional<ProcessHandle> findAlive() {
     return ProcessHandle.of(pid)
         .filter(ProcessHandle::isAlive)

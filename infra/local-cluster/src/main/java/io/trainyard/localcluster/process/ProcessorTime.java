@@ -24,7 +24,7 @@ final class ProcessorTime {
 
   private ProcessorTime() {}
 
-  /** Empty if the process has exited. On macOS, Java knows it only for its own process. */
+  /** Returns empty if the process has exited. On macOS, Java knows it only for its own process. */
   static Optional<Duration> of(ProcessHandle process) {
     return SystemRequirements.isMac(System.getProperty("os.name"))
         ? fromPs(process.pid())

@@ -16,7 +16,6 @@ public interface ServiceProcess {
   /** The processor time used so far. Empty if the system does not report it. */
   Optional<Duration> cpuTime();
 
-  /** Asks the process to shut down normally. */
   void terminate();
 
   void kill();

@@ -22,7 +22,7 @@ public record StartLog(Path path, long offset) {
   /** The JVM prints these at every start, before the program can say anything. */
   private static final Pattern JVM_NOTICE = Pattern.compile("^(WARNING: |(NOTE: )?Picked up )");
 
-  /** For a process that is about to start. */
+  /** Marks the current end of the log, for a process that is about to start. */
   public static StartLog fromNowOn(Path path) {
     return new StartLog(path, path.toFile().length());
   }

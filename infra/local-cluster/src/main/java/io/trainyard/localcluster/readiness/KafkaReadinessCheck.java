@@ -71,7 +71,7 @@ record KafkaReadinessCheck(
     return new byte[] {0, 5, 'P', 'L', 'A', 'I', 'N'};
   }
 
-  /** No topics, and all three flags off. */
+  /** Returns a request body with no topics and all three flags off. */
   private static byte[] allBrokers() {
     return new byte[Integer.BYTES + 3];
   }

@@ -33,7 +33,8 @@ final class ServiceConnection {
   }
 
   /**
-   * False if nothing or another user's program listens, the answer is wrong, or it takes too long.
+   * Returns false if nothing or another user's program listens, the answer is wrong, or it takes
+   * too long.
    *
    * @param login comes first on a new connection
    */
@@ -50,7 +51,7 @@ final class ServiceConnection {
     return right;
   }
 
-  /** The next check connects again. */
+  /** Closes the connection; the next check opens a new one. */
   void close() {
     close(kept.getAndSet(null));
   }

@@ -19,12 +19,12 @@ import java.util.Map;
  * network keeps only about two threads busy. For one thread; no I/O.
  */
 final class ExtraWorkerPlan {
-  /** Long enough for the next search of a script. */
+  /** This is long enough for a script to start its next search. */
   private static final Duration STOP_AFTER = Duration.ofMinutes(1);
 
   private static final int THREADS_PER_WORKER = 2;
 
-  /** What a worker takes beside its heap. */
+  /** The memory that a worker needs in addition to its heap. */
   private static final long OUTSIDE_HEAP_BYTES = 400L << 20;
 
   /** Left to the other processes of the cluster, which grow during a search, too. */

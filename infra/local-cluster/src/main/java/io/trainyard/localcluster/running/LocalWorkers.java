@@ -80,7 +80,6 @@ public final class LocalWorkers {
     return config.endpoints().servicesOf(ServiceKind.WORKER).size() - extra.size();
   }
 
-  /** The names of the {@link ExtraWorkers}. */
   synchronized List<String> extra() {
     return List.copyOf(extra);
   }

@@ -22,7 +22,7 @@ public final class MasterQuery {
     this.bearer = bearer;
   }
 
-  /** Only one that is up: another program could have the port, and must not get the token. */
+  /** Returns only a master that is up: another program on its port must not get the token. */
   public static Optional<String> masterToAsk(List<ServiceStatus> services) {
     return services.stream()
         .filter(ServiceStatus::isUp)

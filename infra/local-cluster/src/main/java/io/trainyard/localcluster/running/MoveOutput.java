@@ -38,7 +38,7 @@ final class MoveOutput {
     }
   }
 
-  /** Whether the copy lacks something that the source has. */
+  /** Returns whether the copy lacks something that the source has. */
   boolean leftOut() {
     return leftOut;
   }

@@ -72,7 +72,7 @@ public final class OnDemandWorker {
     }
   }
 
-  /** Not a constant, because commands would wait for the logging to start. */
+  /** The logger is no constant, because commands would wait for the logging to start. */
   private static Logger log() {
     return LoggerFactory.getLogger(OnDemandWorker.class);
   }

@@ -104,7 +104,7 @@ final class ServiceReporter {
     write();
   }
 
-  /** It has files, but no process. */
+  /** The embedded store has files, but no process. */
   private Optional<Usage> embeddedStore() {
     return Optional.of(folder.data().resolve("store"))
         .filter(Files::isDirectory)

@@ -8,7 +8,7 @@ import java.time.InstantSource;
 
 /** Decides whether the embedded mode needs its worker. For one thread. */
 final class WorkerDemand {
-  /** Long enough for the next command of a script. */
+  /** This is long enough for a script to send its next command. */
   private static final Duration STOP_AFTER = Duration.ofMinutes(1);
 
   private final Path file;

@@ -109,7 +109,6 @@ public final class ClusterMembers {
                         + " --share` on the other computer to get a new one."));
   }
 
-  /** The name of the computer with this secret. */
   synchronized Optional<String> computer(String secret) {
     String hash = Secrets.hash(secret);
     return content.computers().stream()

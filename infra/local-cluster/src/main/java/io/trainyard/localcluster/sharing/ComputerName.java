@@ -12,7 +12,7 @@ public final class ComputerName {
 
   private ComputerName() {}
 
-  /** Made of the host name. */
+  /** Derives the name from the host name. */
   public static String ofThisComputer(Map<String, String> environment) {
     String host = environment.getOrDefault("HOSTNAME", "");
     if (host.isEmpty()) {

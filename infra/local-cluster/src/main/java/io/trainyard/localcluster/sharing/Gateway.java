@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class Gateway implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
 
-  /** How long a stranger may take for its request. */
+  /** How long a client that has not logged in may take to send its request. */
   static final int REQUEST_MILLIS = 5_000;
 
   private static final int MAX_STRANGERS = 64;

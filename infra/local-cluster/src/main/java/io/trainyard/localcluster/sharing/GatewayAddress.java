@@ -22,7 +22,7 @@ import javax.net.ssl.SSLException;
  * @param hosts all addresses of the sharing computer, the best one first
  */
 public record GatewayAddress(List<String> hosts, int port) {
-  /** They are all tried at once. */
+  /** The limit is low, because all hosts are tried at once. */
   static final int MAX_HOSTS = 32;
 
   private static final String HOST = "(?:[\\w.-]+|\\[[0-9a-fA-F:.]+])";
@@ -58,7 +58,6 @@ public record GatewayAddress(List<String> hosts, int port) {
     return String.join("+", hosts) + ":" + port;
   }
 
-  /** A request to the gateway. */
   @FunctionalInterface
   public interface Request<T> {
     T send(GatewayClient client) throws IOException;

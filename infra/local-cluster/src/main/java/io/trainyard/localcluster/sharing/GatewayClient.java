@@ -57,7 +57,6 @@ public final class GatewayClient {
     return secret;
   }
 
-  /** Joins the cluster with the secret of a token. */
   public Membership join(String secret, String computer) throws IOException {
     Membership membership = send(Action.JOIN, secret, computer).membership();
     if (membership == null) {
@@ -86,7 +85,6 @@ public final class GatewayClient {
     var unused = send(Action.LEAVE, secret, null);
   }
 
-  /** Opens a connection to a service of the cluster. */
   Socket connect(String secret, String service, String link) throws IOException {
     byte[] request = MessageLine.of(new GatewayRequest(Action.CONNECT, secret, service, link));
     Socket socket = open();
@@ -107,7 +105,6 @@ public final class GatewayClient {
     return exchange(socket -> send(socket, request));
   }
 
-  /** What happens on a connection before it is closed. */
   @FunctionalInterface
   private interface Exchange<T> {
     T on(Socket socket) throws IOException;

@@ -24,7 +24,6 @@ record GatewayRequest(
   /** The gateways of all releases up to 0.3.0 refuse a request with any other text. */
   static final String RELEASED_VERSION = "0.1.0-SNAPSHOT";
 
-  /** What the gateway shall do. */
   enum Action {
     /** Create a token for one more computer. */
     INVITE,

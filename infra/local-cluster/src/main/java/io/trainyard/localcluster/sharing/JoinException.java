@@ -8,7 +8,7 @@ public final class JoinException extends LocalClusterException {
 
   private final Obstacle obstacle;
 
-  /** Each has its own remedy. */
+  /** What prevents the joining. Each obstacle has its own remedy. */
   public enum Obstacle {
     INCOMPLETE,
     EXPIRED,

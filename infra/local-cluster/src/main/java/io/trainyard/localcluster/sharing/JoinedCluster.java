@@ -27,7 +27,7 @@ public record JoinedCluster(
     @Nullable List<String> hosts) {
   private static final Logger LOG = LoggerFactory.getLogger(JoinedCluster.class);
 
-  /** The same cluster after the sharing computer has got other addresses. Asks it first. */
+  /** Returns the cluster at the sharing computer's new addresses, after contacting it there. */
   public JoinedCluster at(GatewayAddress moved) {
     return moved.call(
         fingerprint,

@@ -24,7 +24,6 @@ public record JoinedHome(TrainyardHome own) {
     return folder().isJoined();
   }
 
-  /** The folder of the workers that run here. */
   public LocalClusterFolder folder() {
     return new LocalClusterFolder(own.joined().resolve("box-" + Topology.joined(0).name()));
   }

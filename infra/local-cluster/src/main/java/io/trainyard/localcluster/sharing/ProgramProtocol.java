@@ -20,7 +20,7 @@ public record ProgramProtocol(String version, int newest, int oldestCluster) {
 
   public static final String OTHER_VERSION = "This computer has Trainyard ";
 
-  /** Sharing came with protocol 2. */
+  /** The protocol of this program. Sharing was introduced with protocol 2. */
   static final ProgramProtocol OWN =
       new ProgramProtocol(
           Objects.requireNonNullElse(

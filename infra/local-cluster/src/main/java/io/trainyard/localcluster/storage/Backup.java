@@ -60,7 +60,7 @@ public record Backup(TrainyardHome home) {
     return ROOTS.contains(path.split("/", 2)[0]) && !EXCLUDED.matcher(path).matches();
   }
 
-  /** Before compression. Roughly, while Trainyard runs. */
+  /** Returns the size before compression, which is only rough while Trainyard runs. */
   public long bytes() throws IOException {
     return entries().stream()
         .filter(Files::isRegularFile)

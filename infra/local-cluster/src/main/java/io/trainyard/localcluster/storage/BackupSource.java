@@ -43,6 +43,6 @@ sealed interface BackupSource extends Closeable permits BackupFolder, BackupZip 
     return CLUTTER.matcher(name).matches();
   }
 
-  /** With the manifest. Empty if it has none. */
+  /** Returns all entries, including the manifest; none if the manifest is missing. */
   List<Entry> entries() throws IOException;
 }

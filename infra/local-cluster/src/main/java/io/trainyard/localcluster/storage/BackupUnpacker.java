@@ -16,7 +16,7 @@ import java.util.zip.ZipException;
 
 /** Writes the files of a backup into a folder, and verifies them. Blocking. */
 record BackupUnpacker(Path folder, Backup.Manifest manifest, Copier copier) {
-  /** Returns once all is on the disk. */
+  /** Unpacks the entries, and returns once they are all on the disk. */
   void unpack(List<Entry> entries) throws IOException {
     long checksum = 0;
     for (Entry entry : entries) {

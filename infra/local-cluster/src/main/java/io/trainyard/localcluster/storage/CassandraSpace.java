@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.LongAdder;
  * @param commitLog bytes of recent writes, also of those that were deleted since
  */
 record CassandraSpace(long deleted, long commitLog) {
-  /** Keys, indexes and checksums add less than this share. */
+  /** Keys, indexes and checksums add less than this fraction. */
   private static final double MAX_OVERHEAD = 0.01;
 
   private static final long MAX_FIXED_OVERHEAD = 1_000_000;

@@ -9,7 +9,7 @@ import java.util.List;
  * JSON. Both ways can be repeated from any point.
  */
 public sealed interface Commit permits BackupCommit, RestoreCommit {
-  /** For the middle of a sentence. */
+  /** Returns words that fit into the middle of a sentence. */
   String description();
 
   /** The steps after the job was recorded as committed. */

@@ -43,7 +43,6 @@ final class Copier {
     return crc.getValue();
   }
 
-  /** The bytes of all files so far, also of the sparse ones. */
   long copied() {
     return copied;
   }

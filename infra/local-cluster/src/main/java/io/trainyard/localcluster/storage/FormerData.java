@@ -23,12 +23,12 @@ public record FormerData(TrainyardHome home) {
         .toList();
   }
 
-  /** The part that {@code down --purge} does not delete. */
+  /** Returns the former data that {@code down --purge} does not delete. */
   public List<Path> leftByRestores() throws IOException {
     return in(home.folder(), OF_RESTORES);
   }
 
-  /** The part that lies among the current data. */
+  /** Returns the replaced databases, which lie among the current data. */
   List<Path> databases() throws IOException {
     return in(LocalClusterFolder.of(home, Topology.embedded()).embeddedStore(), "replaced-.*");
   }

@@ -34,7 +34,7 @@ public record HomeStorage(TrainyardHome home) {
   private static final List<String> COPIES =
       List.of("cache/weights", "cache/mnist", "joined/chunks", "joined/cache/weights");
 
-  /** Of unfinished downloads and copies, and their locks. */
+  /** The names of unfinished downloads and copies, and of their locks. */
   private static final Pattern IN_USE = Pattern.compile(".*\\.(part|copy|lock|tmp)");
 
   /** The kinds of files. Without a running master, all current data counts as DATABASES. */
@@ -51,19 +51,18 @@ public record HomeStorage(TrainyardHome home) {
     OLD_DATA,
     PROGRAM;
 
-    /** Whether it can be fetched again. */
+    /** Returns whether it can be fetched again. */
     public boolean canBeFreed() {
       return this == UNUSED_ENCODERS || this == COPIES;
     }
   }
 
-  /** The bytes of each part that has any. */
   public record Sizes(Map<Part, Long> parts) {
     public long total() {
       return parts.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Of the {@link FormerData}. */
+    /** Returns the bytes of the {@link FormerData}. */
     public long former() {
       return parts.getOrDefault(Part.OLD_DATA, 0L);
     }
@@ -149,7 +148,7 @@ public record HomeStorage(TrainyardHome home) {
     return roots.stream().mapToLong(HomeStorage::bytesOf).sum();
   }
 
-  /** Of a file, or of all files in a folder; 0 if it is missing. Follows no link. */
+  /** Returns the size of a file or a folder, or 0 if it is missing. Follows no link. */
   public static long bytesOf(Path root) {
     AtomicLong sum = new AtomicLong();
     walk(root, (file, bytes) -> sum.addAndGet(bytes));

@@ -10,7 +10,7 @@ import java.util.List;
  * @param whileStopped the steps up to the commit
  */
 public record Job(Step whileRunning, List<Step> whileStopped, Commit commit) {
-  /** The process may end before or after each. */
+  /** One step of a job. The process may be killed before or after any step. */
   public interface Step {
     void run() throws IOException, InterruptedException;
   }

@@ -10,7 +10,6 @@ public enum LocalClusterPhase {
   STOPPING,
   STOPPED;
 
-  /** Whether the cluster is ready or still starting. */
   public boolean isAlive() {
     return this == STARTING || this == READY;
   }

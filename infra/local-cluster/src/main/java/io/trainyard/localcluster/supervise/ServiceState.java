@@ -28,7 +28,6 @@ sealed interface ServiceState {
   /** Stopped. Does not start again by itself. */
   record Down() implements ServiceState {}
 
-  /** The states that have a process. */
   sealed interface Running extends ServiceState {
     ServiceProcess child();
   }

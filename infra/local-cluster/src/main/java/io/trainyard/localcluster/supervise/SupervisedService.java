@@ -27,7 +27,7 @@ final class SupervisedService {
   private static final Duration INTERVAL_WHILE_UP = Duration.ofSeconds(5);
   private static final int FAILED_CHECKS_UNTIL_SILENT = 3;
 
-  /** One to two minutes, for a process that computes but does not answer. */
+  /** This gives one to two minutes to a process that computes but does not answer. */
   private static final int FAILED_CHECKS_UNTIL_FROZEN = 12;
 
   private final LaunchSpec launchSpec;
@@ -84,7 +84,7 @@ final class SupervisedService {
     return restarts;
   }
 
-  /** Whether the service has been ready since the cluster started. */
+  /** Returns whether the service has been ready since the cluster started. */
   boolean wasEverUp() {
     return everUp;
   }

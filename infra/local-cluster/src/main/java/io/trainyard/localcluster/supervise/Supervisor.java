@@ -82,7 +82,6 @@ final class Supervisor {
     find(name).start();
   }
 
-  /** Adds a service to the cluster. */
   void add(SupervisedService service, ServiceEndpoints endpoints) {
     if (phase != LocalClusterPhase.STARTING && phase != LocalClusterPhase.READY) {
       throw new LocalClusterException(

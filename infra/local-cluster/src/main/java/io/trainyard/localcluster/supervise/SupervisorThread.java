@@ -50,7 +50,6 @@ public final class SupervisorThread implements AutoCloseable {
   private volatile Snapshot snapshot;
   private Instant nextLogCheck;
 
-  /** The state of the cluster at one moment. */
   public record Snapshot(
       LocalClusterPhase phase, Optional<StartFailure> failure, List<ServiceStatus> services) {}
 

@@ -42,7 +42,7 @@ public final class Kernel32 {
     }
   }
 
-  /** That of this process, from the name of the program on. */
+  /** Returns the command line of this process, including the name of the program. */
   static String commandLine() {
     return pointer("GetCommandLineW").getWideString(0);
   }
@@ -55,7 +55,7 @@ public final class Kernel32 {
     return List.of(words.getWideStringArray(0, count.getValue()));
   }
 
-  /** Empty if the process has exited. */
+  /** Returns empty if the process has exited. */
   public static OptionalLong workingSetBytes(long pid) {
     Pointer process = pointer("OpenProcess", QUERY_LIMITED_INFORMATION, 0, (int) pid);
     if (process == null) {
@@ -70,7 +70,7 @@ public final class Kernel32 {
     }
   }
 
-  /** Whether the letter of its drive stands for a folder of another computer. */
+  /** Returns whether the letter of its drive stands for a folder of another computer. */
   public static boolean isOnRemoteDrive(Path absolute) {
     return call("GetDriveTypeW", new WString(String.valueOf(absolute.getRoot()))) == DRIVE_REMOTE;
   }

@@ -10,7 +10,6 @@ public final class ArchiveContent {
 
   private ArchiveContent() {}
 
-  /** Whether a file is called like an archive. */
   public static boolean isArchive(String file) {
     return ARCHIVE.matcher(file).find();
   }

@@ -63,14 +63,14 @@ public record ArchivePath(List<String> folders, String file) {
     }
   }
 
-  /** Whether the entry is a folder, or a file that a system added. */
+  /** Returns whether the entry is a folder, or a file that a system added. */
   boolean isIgnored() {
     return file.isEmpty()
         || SystemFiles.isSystemFile(file)
         || folders.stream().anyMatch(SystemFiles::isSystemFile);
   }
 
-  /** Whether the name is that of a picture, or has no ending. */
+  /** Returns whether the name is that of a picture, or has no ending. */
   public boolean isPicture() {
     return !hasEnding() || PICTURES.contains(ending());
   }

@@ -149,7 +149,7 @@ public final class FolderLayout {
     return deeperFolder.map(path -> wording.sentence(Words.printable(path), classLevel + 1));
   }
 
-  /** Whether a class has folders for its splits, such as cat/train and cat/test. */
+  /** Returns whether a class has folders for its splits, such as cat/train and cat/test. */
   private static boolean hasSplits(FolderNode folder) {
     return folder.folderNames().stream().map(SplitName::of).distinct().count() > 1
         && folder.folderNames().stream().allMatch(name -> SplitName.of(name).isPresent());
@@ -159,7 +159,7 @@ public final class FolderLayout {
     folder.folders().forEach(inner -> SplitName.of(inner.name()).ifPresent(inner::setSplit));
   }
 
-  /** Whether folders tell the classes of at least some pictures. */
+  /** Returns whether folders tell the classes of at least some pictures. */
   public boolean hasClasses() {
     return hasClasses;
   }

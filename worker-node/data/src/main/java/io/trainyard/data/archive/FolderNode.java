@@ -22,7 +22,6 @@ final class FolderNode {
     return name;
   }
 
-  /** The folders directly in this one. */
   Collection<FolderNode> folders() {
     return folders.values();
   }
@@ -35,7 +34,6 @@ final class FolderNode {
     return folders.get(folder);
   }
 
-  /** Adds a folder, unless it exists, and returns it. */
   FolderNode add(String folder) {
     return folders.computeIfAbsent(folder, FolderNode::new);
   }

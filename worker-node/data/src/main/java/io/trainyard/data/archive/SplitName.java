@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** Recognises folders that are named after a split, such as train, seg_train or train2017. */
 public final class SplitName {
-  /** In this order: a folder such as train_val is for training. */
+  /** The order matters: a folder such as train_val is for training. */
   private static final Map<Split, Pattern> NAMES =
       new TreeMap<>(
           Map.of(

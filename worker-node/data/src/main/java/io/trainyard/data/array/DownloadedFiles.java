@@ -39,7 +39,7 @@ final class DownloadedFiles {
     this.zip = zip;
   }
 
-  /** Empty if there is a picture, because any files may lie beside pictures. */
+  /** Returns empty if there is a picture, because any files may lie beside pictures. */
   static Optional<DownloadedFiles> in(UntrustedZipFile zip) throws IOException {
     DownloadedFiles files = new DownloadedFiles(zip);
     zip.forEach((path, entry) -> files.pictures |= path.hasEnding() && path.isPicture());

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** The labels of an array: numbers, texts or one-hot rows. Takes eight bytes for each. */
 final class LabelArray {
-  /** Beyond it, a double cannot tell all whole numbers apart. */
+  /** Above this value, a double cannot tell all whole numbers apart. */
   private static final double MAX_WHOLE = 0x1p53;
 
   private final NpyArray array;
@@ -28,7 +28,7 @@ final class LabelArray {
     this.values = new double[array.length()];
   }
 
-  /** Whether the shape and type of an array allow that it labels so many pictures. */
+  /** Returns whether the shape and type of an array allow that it labels so many pictures. */
   static boolean fits(NpyArray array, int pictures) {
     int rank = array.shape().size();
     return array.length() == pictures
@@ -98,7 +98,7 @@ final class LabelArray {
     return Arrays.stream(values).anyMatch(value -> Double.isFinite(value) && value % 1 != 0);
   }
 
-  /** Empty if the label is missing, or cannot be the name of a class. */
+  /** Returns empty if the label is missing, or cannot be the name of a class. */
   Optional<String> get(int index) {
     double value = values[index];
     if (!Double.isFinite(value)) {

@@ -50,7 +50,8 @@ record LabelledArrays(Split split, NpyArray pictures, PictureLayout layout, NpyA
           "has several arrays of pictures, and their names do not say which are for training and which for the test: %s."
               .formatted(NpzFile.list(pictures)));
     } else if (pictures.isEmpty()) {
-      // Otherwise, the test pictures would be learned in place of training data that is unusable.
+      // Otherwise, the test pictures would be trained on in place of training data that is
+      // unusable.
       if (needed
           && arrays.stream().anyMatch(array -> LABEL.matcher(stem(array.name())).matches())) {
         throw file.withoutPictures(arrays);

@@ -18,7 +18,7 @@ import java.util.zip.ZipException;
  * @param name without its ending, and safe for display
  */
 record NpyArray(String name, NpyHeader header, UntrustedZipFile zip, ZipEntry entry) {
-  /** It holds the longest text. */
+  /** The buffer is large enough for the longest text. */
   private static final int BUFFER_BYTES = 1 << 16;
 
   List<Integer> shape() {
@@ -34,12 +34,12 @@ record NpyArray(String name, NpyHeader header, UntrustedZipFile zip, ZipEntry en
     return shape().isEmpty() ? 0 : shape().get(0);
   }
 
-  /** Such as "y_train (60000,)". */
+  /** Returns a text such as "y_train (60000,)". */
   String withShape() {
     return name + " " + header.shapeText();
   }
 
-  /** The end of the sentence follows "The array x in a.npz". */
+  /** The fault continues a sentence that begins with "The array x in a.npz". */
   TrainyardException refusal(String fault) {
     return DatasetErrors.invalidFile(
         "The array " + name + " in " + zip.file().name() + " " + fault);

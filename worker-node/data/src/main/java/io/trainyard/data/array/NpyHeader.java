@@ -91,7 +91,7 @@ record NpyHeader(NpyType type, boolean columnMajor, List<Integer> shape, int byt
     }
   }
 
-  /** As Python prints it. */
+  /** Formats the shape as Python prints it. */
   String shapeText() {
     String end = shape.size() == 1 ? ",)" : ")";
     return shape.stream().map(String::valueOf).collect(Collectors.joining(", ", "(", end));

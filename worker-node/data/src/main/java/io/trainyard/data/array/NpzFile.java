@@ -41,7 +41,7 @@ public final class NpzFile implements Closeable {
     this.room = FREE_BYTES + MAX_BYTES_PER_BYTE * fileBytes;
   }
 
-  /** Whether it is called like one, or is a zip archive with arrays and nothing else. */
+  /** Returns whether it is called like one, or is a zip archive with arrays and nothing else. */
   public static boolean matches(DatasetFile file) throws IOException {
     if (file.name().toLowerCase(Locale.ROOT).endsWith(".npz")) {
       return true;
@@ -100,7 +100,7 @@ public final class NpzFile implements Closeable {
     return arrays;
   }
 
-  /** The end of the sentence follows the name of the file. */
+  /** The fault continues a sentence that begins with the name of the file. */
   TrainyardException refusal(String fault) {
     return DatasetErrors.invalidFile(
         name()

@@ -46,7 +46,7 @@ public final class NumpyReader implements DataReader {
         NpzFile test = upload.test().isPresent() ? NpzFile.open(upload.test().get()) : null) {
       List<LabelledArrays> splits = new ArrayList<>(LabelledArrays.in(training, label));
       List<NpyArray> all = new ArrayList<>(training.arrays());
-      // A file with nothing but test data is learned like any other.
+      // A file with nothing but test data is trained on like any other.
       splits.set(0, splits.get(0).as(Split.TRAINING));
       if (test != null) {
         List<LabelledArrays> tested = LabelledArrays.in(test, label);

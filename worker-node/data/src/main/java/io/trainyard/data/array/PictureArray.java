@@ -21,7 +21,6 @@ record PictureArray(NpyArray array, PictureLayout layout, int white) {
   /** Fractions that stay below it were standardised; as bytes they would lose most shades. */
   private static final int MIN_BRIGHTEST = 16;
 
-  /** Receives pictures one after the other. */
   interface Visitor {
     void visit(int index, RgbPixels pixels) throws IOException;
   }
@@ -75,7 +74,7 @@ record PictureArray(NpyArray array, PictureLayout layout, int white) {
             : "has NaN or infinite values, which are no pixels.");
   }
 
-  /** Such as x_train[12]. */
+  /** Returns a name such as x_train[12]. */
   String nameOf(int index) {
     return array.name() + "[" + index + "]";
   }

@@ -15,7 +15,7 @@ record PictureLayout(int count, int rows, int columns, int channels, boolean cha
       "Pictures are numbers in the shape (pictures, rows, columns), with at least %d pixels a side, and perhaps an axis of 1 or 3 channels before or after the sides."
           .formatted(MIN_SIDE);
 
-  /** Empty unless the first axis counts pictures. */
+  /** Returns empty unless the first axis counts pictures. */
   static Optional<PictureLayout> ofSeveral(List<Integer> shape) {
     int rank = shape.size();
     if (rank == 3) {

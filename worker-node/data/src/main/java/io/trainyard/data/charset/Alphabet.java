@@ -51,7 +51,7 @@ enum Alphabet {
 
   private static final String WESTERN = "Windows-1252 MacRoman IBM850";
 
-  /** Of Chinese and Japanese, and of usual names of columns. */
+  /** Common characters of Chinese and Japanese, and those of usual column names. */
   private static final String CHINESE_CHARACTERS =
       "的一是不了在人有我他这个们中来上大为和国地到以说时要就出会可也你对生能而子那得于着下自之年过发后作里用道行所然家种事成方多经么去法学如都同现当没动面起看"
           + "定天分还进好小部其些主样理心她本前开但因只从想实日军者意无力它与长把机十民第公此已工使情明性知全三又关点正业外将两高间由问很最重并物手应战向头文体政美相"
@@ -137,7 +137,7 @@ enum Alphabet {
     return c == '\uFFFD' ? DAMAGED_BITS : rare.get(c) ? rareBits : STRANGE_BITS;
   }
 
-  /** Whether a letter beyond ASCII usually stands beside one of ASCII, or never does. */
+  /** Returns whether a letter beyond ASCII usually stands beside one of ASCII, or never does. */
   boolean isUsual(boolean besideAscii) {
     return latin == besideAscii || !rare.isEmpty();
   }

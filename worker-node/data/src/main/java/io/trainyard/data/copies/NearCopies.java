@@ -33,7 +33,7 @@ import org.apache.commons.io.FilenameUtils;
  * warnings about them.
  */
 public record NearCopies(StagedPool pool, Sketcher sketcher) {
-  /** Each class needs one for the training, the validation and the test. */
+  /** Each class needs a group for each of training, validation and test. */
   static final int MIN_GROUPS = 3;
 
   /** What Edge Impulse, Roboflow, Augmentor and many scripts put after the name of the original. */

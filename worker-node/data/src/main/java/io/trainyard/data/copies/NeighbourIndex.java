@@ -17,7 +17,7 @@ final class NeighbourIndex {
   private static final int TREES = 10;
   private static final int LEAF = 64;
 
-  /** Up to so many sketches, all are compared with each other. */
+  /** Up to this many sketches, every pair is compared. */
   private static final int EXACT = 1000;
 
   private final Sketcher sketcher;
@@ -64,7 +64,7 @@ final class NeighbourIndex {
     divide(Arrays.copyOfRange(sorted, sorted.length / 2, sorted.length), places, random, leafOf);
   }
 
-  /** At most so many other sketches, the most similar first. */
+  /** Returns at most {@code count} other sketches, the most similar first. */
   int[] nearest(int sketch, int count) {
     BitSet candidates = new BitSet(sketches.size());
     leaves.forEach(leafOf -> Arrays.stream(leafOf[sketch]).forEach(candidates::set));

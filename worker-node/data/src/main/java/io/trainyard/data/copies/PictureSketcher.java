@@ -24,7 +24,7 @@ public record PictureSketcher(ItemShape shape, boolean coloured) implements Sket
     return UnitVectors.normalised(Thumbnail.of(item, shape, coloured).spectrum(), List.of());
   }
 
-  /** The same in each orientation. */
+  /** Returns a position that is the same for every orientation of the picture. */
   @Override
   public float[] place(float[] sketch) {
     float[] place = new float[sketch.length];

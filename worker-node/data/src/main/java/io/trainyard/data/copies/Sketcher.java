@@ -18,7 +18,7 @@ public interface Sketcher {
     return sketch;
   }
 
-  /** At most 1, for equal sketches. */
+  /** Returns a similarity of at most 1, which equal sketches have. */
   default float similarity(float[] first, float[] second) {
     return UnitVectors.dot(first, second);
   }

@@ -16,10 +16,10 @@ import org.apache.commons.math3.transform.TransformType;
 public record SoundSketcher() implements Sketcher {
   private static final int FRAME = 1024;
 
-  /** Up to 4 kHz, which each recording has. */
+  /** The frequency bins up to 4 kHz, which every recording has. */
   private static final int BINS = 256;
 
-  /** The envelope is the mean of so many bins to each side. */
+  /** The envelope is the mean of this many bins to each side. */
   private static final int ENVELOPE = 8;
 
   private static final double[] HANN =
@@ -43,7 +43,7 @@ public record SoundSketcher() implements Sketcher {
     return UnitVectors.normalised(sketch, List.of());
   }
 
-  /** Welch's method. */
+  /** Estimates the power spectrum with Welch's method. */
   private static double[] power(FloatBuffer samples) {
     double[] power = new double[BINS];
     for (int from = -FRAME / 2; from < samples.limit(); from += FRAME / 2) {

@@ -10,7 +10,7 @@ import java.util.Arrays;
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 record Thumbnail(float[][] planes) {
-  /** Of the discrete cosine transform, in each direction. */
+  /** The frequencies of the discrete cosine transform in each direction. */
   static final int FREQUENCIES = 6;
 
   private static final int SIDE = 24;
@@ -100,8 +100,8 @@ record Thumbnail(float[][] planes) {
   }
 
   /**
-   * As (plane, vertical, horizontal frequency). Higher ones are amplified, since pictures have less
-   * of them.
+   * Returns the spectrum as (plane, vertical frequency, horizontal frequency). Higher frequencies
+   * are amplified, since pictures have less of them.
    */
   float[] spectrum() {
     float[] spectrum = new float[planes.length * FREQUENCIES * FREQUENCIES];

@@ -4,7 +4,7 @@ package io.trainyard.data.detection;
 public final class Shares {
   private Shares() {}
 
-  /** More than half. */
+  /** Returns whether the part is more than half. */
   public static boolean isMost(long part, long all) {
     return exceeds(part, all, 50);
   }
@@ -17,7 +17,7 @@ public final class Shares {
     return 3 * part >= all;
   }
 
-  /** Nine in ten, or more. */
+  /** Returns whether the part is nine tenths or more. */
   public static boolean isNearlyAll(long part, long all) {
     return reaches(part, all, 90);
   }

@@ -19,10 +19,10 @@ import org.slf4j.LoggerFactory;
 
 /** Recognises the files of object detection beside pictures, by their content. */
 final class BoxFiles {
-  /** Of each ending. Pictures without objects have files without boxes. */
+  /** The limit for each file ending. Files of pictures without objects have no boxes. */
   private static final int MAX_FILES = 200;
 
-  /** For all files. COCO lists its pictures before the first box. */
+  /** The limit for all files together. COCO lists its pictures before the first box. */
   private static final long MAX_BYTES = 256L << 20;
 
   private static final int BLOCK = 1 << 16;

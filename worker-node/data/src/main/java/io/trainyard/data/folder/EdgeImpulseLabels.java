@@ -32,7 +32,6 @@ final class EdgeImpulseLabels {
     return path.file().equals("info.labels");
   }
 
-  /** Whether a file is a sample in Edge Impulse's own format. */
   static boolean isDocument(ArchivePath path) {
     return path.file().contains(".ingestion-") && Set.of("json", "cbor").contains(path.ending());
   }

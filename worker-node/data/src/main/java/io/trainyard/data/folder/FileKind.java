@@ -59,7 +59,7 @@ public record FileKind(
           ReasonCode.TEXTS_WITHOUT_CLASSES,
           false);
 
-  /** Whether a file may list the items. */
+  /** Returns whether a file may list the items. */
   boolean isTable(ArchivePath path) {
     return (path.isTable() || path.ending().equals("jsonl") || EdgeImpulseLabels.isIndex(path))
         && !counts(path);
@@ -69,7 +69,7 @@ public record FileKind(
     return none == ReasonCode.NO_PICTURES;
   }
 
-  /** For labels of parts of the items, which this file has. */
+  /** Returns the error for a file that labels parts of items, not whole items. */
   TrainyardException refuseRegions(ArchivePath file) {
     return DatasetErrors.invalidFile(
         mayHaveBoxes() ? ReasonCode.LABELS_ARE_BOXES : ReasonCode.LABELS_ARE_SPANS,

@@ -111,12 +111,11 @@ final class FileListing {
     return kind.mayHaveBoxes() && boxes.arePresent();
   }
 
-  /** Whether it marks parts of files, in any form. */
   boolean hasRegions() {
     return hasBoxes() || columns.stream().anyMatch(BoxColumns::hasRegions);
   }
 
-  /** Whether its rows are objects, of which a picture can show several. */
+  /** Returns whether its rows are objects, of which a picture can show several. */
   boolean listsObjects() {
     return repeatsFiles && hasBoxes();
   }
@@ -138,7 +137,7 @@ final class FileListing {
     return size;
   }
 
-  /** That of a table such as test.csv, or test/labels.csv. */
+  /** Returns the split of a table such as test.csv or test/labels.csv. */
   Optional<Split> split() {
     return splitOf(path);
   }
@@ -154,14 +153,14 @@ final class FileListing {
                     : SplitName.of(folders.get(folders.size() - 1)));
   }
 
-  /** All but that of the names. */
+  /** Returns all columns except the one with the file names. */
   List<TagSurvey> columns() {
     return columns.stream()
         .filter(column -> naming == null || !column.equals(columns.get(naming.column())))
         .toList();
   }
 
-  /** Its position; -1 if the table lacks it. */
+  /** Returns the position of the column, or -1 if the table lacks it. */
   int find(String column) {
     return IntStream.range(0, columns.size())
         .filter(at -> columns.get(at).column().equalsIgnoreCase(column.strip()))

@@ -33,7 +33,7 @@ final class FileListings implements Closeable {
   static final int MAX_TABLE_BYTES = 64 << 20;
   private static final int MAX_BYTES = 512 << 20;
 
-  /** Of the tables that list no file, so many are kept to say why. */
+  /** This many tables that list no file are kept, to explain why they were not used. */
   private static final int MAX_UNMATCHED = 8;
 
   private static final int START_BYTES = 4096;

@@ -47,7 +47,6 @@ final class FileNameClasses {
     this.form = form;
   }
 
-  /** Adds the name of a training file. */
   void add(ArchivePath file) {
     files++;
     if (counts.size() <= ClassNumbering.MAX_CLASSES) {
@@ -55,7 +54,7 @@ final class FileNameClasses {
     }
   }
 
-  /** Whether the names of nearly all files form a few groups. */
+  /** Returns whether the names of nearly all files form a few groups. */
   boolean areClasses() {
     long named = counts.values().stream().mapToInt(Integer::intValue).sum();
     return counts.size() > 1

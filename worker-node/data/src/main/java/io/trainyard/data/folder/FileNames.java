@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class FileNames {
   private static final int SAMPLED = 10_000;
 
-  /** So that the table of a small folder finds some of its files in any sample. */
+  /** This lets the table of a small folder find some of its files in any sample. */
   private static final int FIRST_OF_FOLDER = 5;
 
   /** Fewer names can repeat by chance. */
@@ -49,7 +49,7 @@ final class FileNames {
     }
   }
 
-  /** Whether the sample has all files with this name. */
+  /** Returns whether the sample has all files with this name. */
   boolean isDrawn(String name) {
     String stem = name.substring(name.lastIndexOf('/') + 1);
     return Math.floorMod(SeedMixer.mix(stem.hashCode()), step) == 0;
@@ -65,7 +65,7 @@ final class FileNames {
     return repeated >= NUMBERED_ANEW;
   }
 
-  /** Empty if no file of the sample has this name. */
+  /** Returns empty if no file of the sample has this name. */
   Optional<SplitAndClass> find(String name) {
     return Optional.ofNullable(places.get(name));
   }

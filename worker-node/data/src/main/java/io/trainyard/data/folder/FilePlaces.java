@@ -242,7 +242,7 @@ final class FilePlaces {
     return new SplitAndClass(place.split(), place.className(), groups.of(file, byFolder.split()));
   }
 
-  /** Say where the labels come from, if not from the folders. */
+  /** Returns notes that say where the labels come from, if not from the folders. */
   List<String> notes() {
     if (table != null) {
       return table.notes();
@@ -252,7 +252,7 @@ final class FilePlaces {
         : deeperFolders().stream().toList();
   }
 
-  /** Name the tables and boxes that were not used. */
+  /** Returns notes that name the tables and boxes that were not used. */
   List<String> doubts() {
     return doubts;
   }

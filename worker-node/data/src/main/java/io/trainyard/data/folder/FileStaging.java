@@ -84,7 +84,6 @@ public final class FileStaging {
     return staging.items();
   }
 
-  /** Those of the items so far. */
   public List<String> classes() {
     return staging.classes().sortedNames();
   }
@@ -125,7 +124,6 @@ public final class FileStaging {
         : numberName != null ? LabelKind.NUMBER : LabelKind.CLASSES;
   }
 
-  /** Whether a table has given the files their groups. */
   public boolean hasGroups() {
     return groupColumn != null;
   }
@@ -134,7 +132,7 @@ public final class FileStaging {
     return staging.faults();
   }
 
-  /** The live list. */
+  /** Returns the list itself, not a copy. */
   public List<String> notes() {
     return notes;
   }
@@ -168,7 +166,7 @@ public final class FileStaging {
     return taken;
   }
 
-  /** For files that are all faulty. */
+  /** Returns the error for an upload in which every file is faulty. */
   public TrainyardException noneReadable(String several) {
     DatasetFaults faults = faults();
     String named =
@@ -184,7 +182,7 @@ public final class FileStaging {
   }
 
   /**
-   * Call it once, after the last item. Throws INVALID_DATASET if nothing can be learned.
+   * Call it once, after the last item. Throws INVALID_DATASET if there is nothing to train on.
    *
    * @param cells the names of those in the origins
    * @param sketcher null if only equal items are copies

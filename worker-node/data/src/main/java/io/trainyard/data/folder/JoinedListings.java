@@ -45,7 +45,7 @@ final class JoinedListings {
         add(table, named.of(table));
       }
     }
-    // The folder of a competition also has the files to learn from, which nobody asks about.
+    // The folder of a competition also has the training files, which nobody asks about.
     for (FileListing table : all) {
       if (isTest(first) && !isTest(table) && table.split().isPresent()) {
         named.of(table).values().forEach(unlisted::remove);
@@ -97,7 +97,7 @@ final class JoinedListings {
     return columns;
   }
 
-  /** Its position; -1 if all tables lack it. */
+  /** Returns the position of the column, or -1 if all tables lack it. */
   int find(String column) {
     return positions.getOrDefault(column, -1);
   }

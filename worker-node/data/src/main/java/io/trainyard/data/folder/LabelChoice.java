@@ -46,7 +46,7 @@ public record LabelChoice(
         options.tagSeparator());
   }
 
-  /** Whether a table counts even for files in folders. */
+  /** Returns whether a table counts even for files in folders. */
   boolean asksForTable() {
     return column != null || kind == LabelKind.NUMBER || kind == LabelKind.TAGS;
   }

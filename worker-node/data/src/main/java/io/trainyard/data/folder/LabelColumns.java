@@ -27,8 +27,8 @@ record LabelColumns(FileListing table, LabelChoice choice) {
   private static final int MAX_NAMED = 8;
 
   /**
-   * Empty if the table has no labels, or not those that the user has named. Throws INVALID_DATASET
-   * if the user must name them.
+   * Returns empty if the table has no labels, or not those that the user has named. Throws
+   * INVALID_DATASET if the user must name them.
    *
    * @param needed whether nothing else gives the files their labels
    */
@@ -67,7 +67,7 @@ record LabelColumns(FileListing table, LabelChoice choice) {
         .orElse(flags);
   }
 
-  /** Without the columns that say where an object is, or how it was labelled. */
+  /** Leaves out the columns that say where an object is, or how it was labelled. */
   private List<TagSurvey> candidates() {
     List<String> header = table.rows().columns();
     boolean anyName = !table.listsObjects() || choice.kind() != null;
@@ -80,7 +80,7 @@ record LabelColumns(FileListing table, LabelChoice choice) {
         .toList();
   }
 
-  /** For a label that no table has. */
+  /** Returns the error for a label that no table has. */
   TrainyardException unknown(FileKind kind) {
     String named = Words.printable(String.valueOf(choice.column()));
     List<String> offered =

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 public record LabelledArchive(UntrustedZipFile zip, FileKind kind, FilePlaces places, boolean test)
     implements AutoCloseable {
 
-  /** Receives files one after the other. */
   public interface Visitor {
     void visit(ArchivePath path, SplitAndClass place, ZipEntry entry) throws IOException;
   }

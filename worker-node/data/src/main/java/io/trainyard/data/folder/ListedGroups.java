@@ -32,10 +32,10 @@ record ListedGroups(
     @Nullable String column, ListedValues<Long> groups, Optional<DataWarning> warning) {
   private static final int MAX_CANDIDATES = 10;
 
-  /** Lower than for rows: no model learns from the column, so grouping by it loses nothing. */
+  /** Lower than for rows: the column is no input, so grouping by it loses nothing. */
   private static final int MIN_IDS = 6;
 
-  /** With fewer, the ids are those of the classes, and cannot be in all three splits. */
+  /** With fewer ids for each label, the ids name classes and cannot fill all three splits. */
   private static final int IDS_OF_LABEL = 3;
 
   /**

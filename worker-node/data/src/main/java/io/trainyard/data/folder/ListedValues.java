@@ -23,7 +23,6 @@ final class ListedValues<T> {
 
   private record Near(FileListing table, int nearness) {}
 
-  /** A value, and the table that has it. */
   record Found<T>(FileListing table, T value) {}
 
   ListedValues(FileNames files) {
@@ -71,7 +70,10 @@ final class ListedValues<T> {
         .toList();
   }
 
-  /** Of namesakes, a table means those of its own split, unless a path names another one. */
+  /**
+   * Among files of the same name, a table means those of its own split, unless a path names another
+   * one.
+   */
   private boolean means(FileListing table, String name, Split split) {
     boolean inSplit =
         table.path().folders().stream().map(SplitName::of).anyMatch(Optional.of(split)::equals);

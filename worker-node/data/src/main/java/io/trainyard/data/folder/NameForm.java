@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
 
 /** How the cells of a table name files. The earlier forms tell more files apart. */
 enum NameForm {
-  /** With some of its folders, or without any. */
+  /** The name with some of its folders, or without any. */
   AS_WRITTEN,
-  /** Behind the folders of another computer, or in an address. */
+  /** The folder and the name at the end of a foreign path or of a URL. */
   FOLDER_AND_NAME,
   NAME,
   /** Label Studio puts a code before the name of an upload, and replaces blanks and brackets. */
@@ -22,7 +22,7 @@ enum NameForm {
   private static final Pattern SIGNS = Pattern.compile("[^\\p{L}\\d.-]");
   private static final Pattern BARE_PERCENT = Pattern.compile("%(?!\\p{XDigit}{2})");
 
-  /** Whether the forms can differ for this cell. */
+  /** Returns whether the forms can differ for this cell. */
   static boolean mayHavePath(String cell) {
     return cell.contains("/") || cell.contains("\\") || CODE.matcher(cell).find();
   }
@@ -41,7 +41,7 @@ enum NameForm {
     };
   }
 
-  /** The longest first. */
+  /** Returns the names by which a table may refer to the file, the longest first. */
   List<String> ofFile(ArchivePath file, FileKind kind) {
     String stem = kind.stem(file.file());
     List<String> folders = file.folders();
@@ -52,7 +52,7 @@ enum NameForm {
             .toList();
   }
 
-  /** Its local files have their path after "?d="; other queries are signatures. */
+  /** Label Studio puts the path of a local file after "?d="; other queries are signatures. */
   private static String withoutAddress(String cell) {
     String path = cell.replaceFirst("^.*\\?d=", "").replaceFirst("\\?.*", "");
     String escaped = BARE_PERCENT.matcher(path).replaceAll("%25").replace("+", "%2B");

@@ -100,7 +100,6 @@ public final class NewFiles {
     }
   }
 
-  /** Whether a file is an archive with files of this kind. */
   public static boolean areIn(DatasetFile file, FileKind kind) throws IOException {
     if (!UntrustedZipFile.startsLikeOne(file)) {
       return false;

@@ -30,7 +30,7 @@ final class TableEntries {
 
   private TableEntries() {}
 
-  /** The most likely ones first. */
+  /** Returns the tables that may list the items, the most likely first. */
   static List<Map.Entry<ArchivePath, ZipEntry>> of(UntrustedZipFile zip, FileKind kind, int items)
       throws IOException {
     Map<ArchivePath, ZipEntry> tables = new LinkedHashMap<>();

@@ -74,7 +74,10 @@ final class TableReach {
     return reaches(ofFile) && nearness(ofFile) >= contested.getOrDefault(name, 0);
   }
 
-  /** Its folders, and each run of words in its name, such as 2026-05-01 in seen_2026-05-01.csv. */
+  /**
+   * Returns the table's folders, and each run of words in its name, such as 2026-05-01 in
+   * seen_2026-05-01.csv.
+   */
   private static Set<String> mentionedIn(ArchivePath table) {
     String name = " " + table.file();
     int[] gaps =

@@ -53,7 +53,7 @@ final class UnreadTables {
         .anyMatch(word -> !kind.stem(word).equals(word) || files.find(word).isPresent());
   }
 
-  /** Whether the name or the start of one suggests that it is about the files. */
+  /** Returns whether the name or the start of one suggests that it is about the files. */
   boolean mayListFiles() {
     return mayListFiles;
   }
@@ -69,7 +69,7 @@ final class UnreadTables {
         : Optional.of(ImportNote.TABLE_NOT_READ.sentence(Words.some(names, MAX_NAMED), why));
   }
 
-  /** For labels or groups that are missing. Throws INVALID_DATASET unless all tables were read. */
+  /** Throws INVALID_DATASET if a table is unread. Call it when labels or groups are missing. */
   void refuseAny() {
     if (!paths.isEmpty()) {
       throw DatasetErrors.invalidFile(ReasonCode.LABELS_UNREADABLE, paths.get(0).toString(), why);

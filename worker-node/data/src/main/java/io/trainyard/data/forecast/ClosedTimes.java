@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the weekdays and hours that never have a row. Series have gaps there, so that no member
- * learns them and no backtest counts them; their forecast is 0.
+ * trains on them and no backtest counts them; their forecast is 0.
  */
 public final class ClosedTimes {
   private static final int WEEK_SECONDS = 7 * TimeStep.DAY_SECONDS;

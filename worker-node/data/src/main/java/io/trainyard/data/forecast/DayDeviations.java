@@ -15,7 +15,7 @@ final class DayDeviations {
   /** Keeps the logarithm of a day without sales finite. */
   private static final double OFFSET = 0.1;
 
-  /** Four in five normally distributed values lie within so many standard deviations. */
+  /** Four in five normally distributed values lie within this many standard deviations. */
   private static final double NORMAL = 1.28;
 
   private static final double MIN_NOISE = 0.01;

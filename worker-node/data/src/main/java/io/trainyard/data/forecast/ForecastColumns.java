@@ -94,7 +94,7 @@ public record ForecastColumns(
     return label == null ? "rows" : label.name();
   }
 
-  /** Whether the first rows share their steps, as receipts do. */
+  /** Returns whether the first rows share their steps, as receipts do. */
   private static boolean isCrowded(TableHead head, ToDoubleFunction<Row> time) throws IOException {
     DoubleStream.Builder found = DoubleStream.builder();
     try (DataRows rows = head.table().rows().open()) {
@@ -149,7 +149,7 @@ public record ForecastColumns(
                 && head.cells(column).allMatch(cell -> cell.matches("(1[5-9]|20)\\d\\d"))));
   }
 
-  /** Without those that the user has left out, and those that only number the rows. */
+  /** Leaves out the columns that the user has excluded, and those that only number the rows. */
   static List<TableColumn> wanted(TableHead head, UploadOptions options) {
     List<TableColumn> leftOut =
         AskedColumns.withUse(options, ColumnUse.LEFT_OUT)

@@ -41,7 +41,7 @@ public record ForecastData(ForecastPreparation forecast) implements DataKind {
     return forecast.namingColumns(List.of());
   }
 
-  /** The latest values of the first series. */
+  /** Returns the latest values of the first series. */
   @Override
   public List<ItemSample> ownSamples() {
     int each = MAX_SAMPLES / Math.min(SHOWN_SERIES, forecast.history().size());

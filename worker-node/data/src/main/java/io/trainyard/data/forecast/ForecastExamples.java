@@ -19,15 +19,15 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * What the network of a forecast learns: the past of a series at some origin, with one later value
- * as the label, both without special days. Only test examples have values from the cutoff on.
+ * What the network of a forecast trains on: the past of a series at some origin, with one later
+ * value as the label, both without special days. Only test examples have values from the cutoff on.
  * Thread-safe.
  */
 final class ForecastExamples implements IndexedItems {
   private static final int MIN_EXAMPLES = 6000;
   private static final int MAX_EXAMPLES = 60_000;
 
-  /** Every so many-th block of time validates; neighbouring values would be too much alike. */
+  /** Every this many-th block of time validates; neighbouring values would be too much alike. */
   private static final int VALIDATION_BLOCK = 6;
 
   private final PastFeatures features;

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** Chooses how far a forecast goes, and how much of the past is kept for its backtests. */
 final class Horizons {
-  /** Fewer values cannot be both learned and tested. */
+  /** Fewer values are not enough for both training and testing. */
   static final int MIN_VALUES = 8;
 
   private static final int OTHERWISE = 10;
@@ -66,7 +66,7 @@ final class Horizons {
     return end - Math.min(tested, testableWithPast);
   }
 
-  /** Enough for a certain verdict, also with a short horizon. */
+  /** Returns enough steps for a reliable verdict, also with a short horizon. */
   private static long wantedSteps(int series, int horizon) {
     long backtests = series <= FEW_SERIES ? BACKTESTS_OF_FEW : BACKTESTS_OF_MANY;
     return Math.max(backtests * horizon, MIN_TESTED_VALUES / series);

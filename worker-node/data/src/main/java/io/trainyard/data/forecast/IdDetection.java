@@ -51,7 +51,7 @@ final class IdDetection {
     this.rank = rank;
   }
 
-  /** Empty for one series, and if no columns do it. */
+  /** Returns empty for one series, and if no columns do it. */
   static List<TableColumn> find(
       TableHead head, ToDoubleFunction<Row> time, List<TableColumn> others) throws IOException {
     List<TableColumn> candidates =
@@ -100,7 +100,7 @@ final class IdDetection {
     }
   }
 
-  /** A set of candidates has a bit for each. */
+  /** A set of candidates is a bit mask with one bit for each candidate. */
   private int fewest(int candidates) {
     return IntStream.range(0, 1 << candidates)
         .filter(set -> Integer.bitCount(set) <= MAX_COLUMNS)

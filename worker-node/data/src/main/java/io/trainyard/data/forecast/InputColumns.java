@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The other columns of a table of series, from which a forecast can learn. */
+/** The other columns of a table of series, which a forecast can use as inputs. */
 final class InputColumns {
   static final int MAX_INPUTS = 24;
   private static final int MAX_WORDS = 12;

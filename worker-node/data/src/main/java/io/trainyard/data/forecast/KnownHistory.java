@@ -27,7 +27,7 @@ final class KnownHistory {
   private final long end;
   private final int length;
 
-  /** The share of the open steps at which all series are 0. */
+  /** The fraction of the open steps at which all series are 0. */
   private final double idle;
 
   KnownHistory(List<Series> all, TimeStep step, @Nullable SeriesReading reading) {
@@ -54,7 +54,7 @@ final class KnownHistory {
     return byId.containsKey(id);
   }
 
-  /** Whether a series reaches the end of the history. */
+  /** Returns whether a series reaches the end of the history. */
   boolean goesOn(List<String> id) {
     Series own = byId.get(id);
     return own != null && own.end() == end;
@@ -65,7 +65,7 @@ final class KnownHistory {
     return end;
   }
 
-  /** Whether steps that usually have rows lie between the history and a step. */
+  /** Returns whether steps that usually have rows lie between the history and a step. */
   boolean lacksRowsBefore(long start) {
     Set<Integer> closed =
         reading == null || reading.closed() == null ? Set.of() : Set.copyOf(reading.closed());
@@ -85,7 +85,7 @@ final class KnownHistory {
     return byId.isEmpty() || lacksRowsBefore(start) ? start : Math.min(start, end);
   }
 
-  /** Whether it is that of a model of 0.3.0, which has stored no reading. */
+  /** Returns whether it is that of a model of 0.3.0, which has stored no reading. */
   boolean predatesReadings() {
     return !byId.isEmpty() && reading == null;
   }

@@ -44,7 +44,7 @@ enum LabelNameMeaning {
         .orElse(OTHER);
   }
 
-  /** Empty if the name leaves it open. */
+  /** Returns empty if the name leaves it open. */
   Optional<Combine> combine() {
     return switch (this) {
       case MOVEMENT, TOTAL, AMOUNT -> Optional.of(Combine.SUM);
@@ -54,7 +54,7 @@ enum LabelNameMeaning {
     };
   }
 
-  /** Whether a column numbers receipts or the like, so that its sum means nothing. */
+  /** Returns whether a column numbers receipts or the like, so that its sum means nothing. */
   static boolean isCounter(TableHead head, TableColumn column) {
     double[] numbers =
         head.cells(column).mapToDouble(TableHead.parser(column)::parse).distinct().toArray();

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * next.
  */
 final class LastPeriod {
-  /** The file of a model has room for so many numbers beside its history. */
+  /** The file of a model has room for this many numbers beside its history. */
   private static final int MAX_NUMBERS = 400_000;
 
   private LastPeriod() {}

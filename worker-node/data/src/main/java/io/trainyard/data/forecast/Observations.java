@@ -23,12 +23,15 @@ import java.util.stream.Stream;
 
 /** The rows of a table of series as numbers. */
 final class Observations {
-  /** 96 MB. Besides its inputs, a row has four: its series, its value, and its time as two. */
+  /**
+   * The cells take 96 MB. Besides its inputs, a row has four: its series, its value, and two for
+   * its time.
+   */
   static final long MAX_CELLS = 24_000_000;
 
   static final int MAX_SERIES = 20_000;
 
-  /** The step shows in so many rows. */
+  /** This many rows are enough to detect the time step. */
   private static final int ROWS_FOR_STEP = 300_000;
 
   /** Larger times, also plain numbers, are mistakes: the year 10,000 begins there. */
@@ -129,7 +132,7 @@ final class Observations {
     return all;
   }
 
-  /** Older rows of the same series, and then these. */
+  /** Returns older rows of the same series, followed by these rows. */
   Observations after(Observations older) {
     Observations all = new Observations(older.rows + rows, inputs.length);
     all.ids.putAll(ids);
@@ -182,7 +185,7 @@ final class Observations {
     }
   }
 
-  /** Whether they begin with a model's rows, so that their first period is whole. */
+  /** Returns whether they begin with a model's rows, so that their first period is whole. */
   boolean joined() {
     return joined;
   }

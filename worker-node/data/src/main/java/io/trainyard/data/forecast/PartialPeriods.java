@@ -24,13 +24,13 @@ record PartialPeriods(TimeStep step, SeriesReading reading) {
   private static final Set<String> LONG_STEPS = Set.of("week", "month", "quarter", "year");
   private static final int COMPARED = 120;
 
-  /** On a logarithmic scale. */
+  /** The smallest fall that counts, on a logarithmic scale. */
   private static final double MIN_FALL = 0.2;
 
-  /** Times the 95th percentile of the earlier changes. */
+  /** A change is unusual at this multiple of the 95th percentile of earlier changes. */
   private static final double UNUSUAL = 2.5;
 
-  /** Null if the times of the rows say no more than their period. */
+  /** Returns null if the times of the rows say no more than their period. */
   static SeriesReading.@Nullable Parts parts(Observations rows, TimeStep own, TimeStep step) {
     boolean coarse = own.unit() == Unit.MONTH || (own.unit() == Unit.DAY && own.count() > 1);
     if ((coarse && own.equals(step)) || step.timeAt(0).isEmpty()) {
@@ -58,12 +58,12 @@ record PartialPeriods(TimeStep step, SeriesReading reading) {
     return finer ? new SeriesReading.Parts(part, empty) : null;
   }
 
-  /** Whether rows are usual in the same period before (-1) or after (1) a time. */
+  /** Returns whether rows are usual in the same period before (-1) or after (1) a time. */
   boolean lacksRows(double time, int direction) {
     return lacksParts(time, direction, start -> step.indexOf(start) == step.indexOf(time));
   }
 
-  /** Whether rows are usual after one time and before another. */
+  /** Returns whether rows are usual after one time and before another. */
   boolean lacksRowsBetween(double from, double to) {
     SeriesReading.Parts parts = reading.parts();
     return parts != null
@@ -85,7 +85,7 @@ record PartialPeriods(TimeStep step, SeriesReading reading) {
     }
   }
 
-  /** Whether the period of the latest row is to be left out. */
+  /** Returns whether the period of the latest row is to be left out. */
   boolean isUnfinished(List<Series> all, double latest) {
     if (reading.asked().keepPartial() != null) {
       return !reading.asked().keepPartial();

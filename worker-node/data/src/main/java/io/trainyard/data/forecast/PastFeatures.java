@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
  */
 public record PastFeatures(
     ForecastSource source, TimeStep step, int horizon, ForecastPreparation.Scaling scaling) {
-  /** Values are cut off at so many spreads from the level. */
+  /** Values are cut off at this many spreads from the level. */
   static final double MAX_SPREADS = 8;
 
   private static final int RECENT = 8;
@@ -48,7 +48,7 @@ public record PastFeatures(
     return new Past(new Series(List.of(), 0, new float[1], inputs)).features(0).length;
   }
 
-  /** Those that the examples have gone through more than once. */
+  /** Returns the seasons that the examples have gone through more than once. */
   private List<Integer> seasons() {
     return step.seasons().stream().filter(length -> 1.3 * length <= scaling.longest()).toList();
   }
@@ -58,7 +58,6 @@ public record PastFeatures(
     return new Past(before);
   }
 
-  /** One series at one origin. */
   public final class Past {
     private final Series series;
     private final double[] values;
@@ -86,7 +85,7 @@ public record PastFeatures(
       return level;
     }
 
-    /** For so many steps after the first one that is not known. */
+    /** Returns the features for the step that lies {@code ahead} after the first unknown one. */
     public float[] features(int ahead) {
       DoubleStream.Builder all = DoubleStream.builder();
       all.add(2.0 * ahead / horizon - 1).add(1.0 / (1 + ahead));

@@ -24,12 +24,12 @@ record ReadingDetection(
     SeriesGrid own,
     LabelNameMeaning name,
     ReadingOptions asked) {
-  /** A level changes by less than this share from row to row. */
+  /** A level changes by less than this fraction from row to row. */
   private static final double SMOOTH = 0.03;
 
   /**
-   * Whether the rows are events such as receipts: many steps have several, or some have and many
-   * have none. A change of the clock repeats only one hour.
+   * Returns whether the rows are events such as receipts: many steps have several, or some have and
+   * many have none. A change of the clock repeats only one hour.
    */
   boolean events() {
     long filled = own.steps(values -> values > 0);

@@ -46,12 +46,12 @@ public record Series(List<String> id, long first, float[] values, List<float[]> 
     return first + values.length;
   }
 
-  /** NaN outside the series. */
+  /** Returns the value at a time, or NaN outside the series. */
   public float valueAt(long time) {
     return at(values, time - first);
   }
 
-  /** NaN where it is not known. */
+  /** Returns the value of an input at a time, or NaN if it is unknown. */
   public float inputAt(int input, long time) {
     return at(inputs.get(input), time - first);
   }
@@ -64,7 +64,7 @@ public record Series(List<String> id, long first, float[] values, List<float[]> 
     return before(origin, source, horizon, CONTEXT);
   }
 
-  /** The same with at most so many values. */
+  /** Returns the series before the origin, with at most {@code context} values. */
   public Series before(long origin, ForecastSource source, int horizon, int context) {
     long from = Math.max(first, origin - context);
     List<float[]> cut = new ArrayList<>();
@@ -101,7 +101,7 @@ public record Series(List<String> id, long first, float[] values, List<float[]> 
     return new Series(id, first, all, inputs);
   }
 
-  /** Without what lies before a time. */
+  /** Returns the series without the values before {@code start}. */
   Series from(long start) {
     long cut = Math.max(0, start - first);
     List<float[]> later = inputs.stream().map(input -> part(input, cut, input.length)).toList();

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Puts observations at the steps of their series. */
 final class SeriesGrid {
-  /** Of all series and inputs together; older steps are left out. */
+  /** The limit for all series and inputs together; older steps are left out. */
   private static final long MAX_NUMBERS = 6_000_000;
 
   private static final int MAX_STEPS = 50_000;
@@ -86,7 +86,7 @@ final class SeriesGrid {
     return Stream.of(counts).flatMapToInt(IntStream::of).filter(values).count();
   }
 
-  /** Whether the steps have different numbers of rows, unlike those of a few sensors. */
+  /** Returns whether the steps have different numbers of rows, unlike those of a few sensors. */
   boolean rowsVary() {
     long filled = steps(values -> values > 0);
     long usual = Math.round((double) rows.rows() / filled);
@@ -101,12 +101,12 @@ final class SeriesGrid {
     return step;
   }
 
-  /** Whether a row lies after the last value of its series. */
+  /** Returns whether a row lies after the last value of its series. */
   boolean isFuture(int row) {
     return step.indexOf(rows.time(row)) > last[rows.series(row)];
   }
 
-  /** Whether most series have rows after their last value. */
+  /** Returns whether most series have rows after their last value. */
   boolean plansAhead() {
     long planning = IntStream.range(0, last.length).filter(i -> lastRow[i] > last[i]).count();
     return Shares.isMost(planning, last.length);
@@ -122,7 +122,7 @@ final class SeriesGrid {
     return LongStream.of(last).max().orElseThrow() + 1;
   }
 
-  /** In the order of their first rows. A step without a value is a gap. */
+  /** Returns the series in the order of their first rows. A step without a value is a gap. */
   List<Series> series(Combine combine) {
     float[][] values = merged(rows::value, last, combine);
     List<float[][]> inputs =

@@ -36,7 +36,7 @@ public final class SeriesPreviews {
 
   private SeriesPreviews() {}
 
-  /** Null for other kinds of data. */
+  /** Returns null for other kinds of data. */
   public static @Nullable SeriesPreview of(@Nullable Preparation preparation) {
     if (!(preparation instanceof ForecastPreparation model) || model.source().reading() == null) {
       return null;

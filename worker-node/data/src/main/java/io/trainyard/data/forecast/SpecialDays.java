@@ -33,7 +33,7 @@ public final class SpecialDays {
   /** Among hundreds of days, some look special by chance. */
   private static final Proof STRICT = new Proof(2, 5.5, 5e-5);
 
-  /** For the few days that are known to be special to many. */
+  /** The weaker proof for the few days that are known to be special to many series. */
   private static final Proof MILD = new Proof(1, 3, 0.02);
 
   private static final Set<MonthDay> TURN_OF_YEAR =
@@ -63,7 +63,10 @@ public final class SpecialDays {
     this.step = step;
   }
 
-  /** Learns from what {@link Series#before} gives. What 0.3.0 has stored knows no such days. */
+  /**
+   * Estimates the factors from what {@link Series#before} gives. What 0.3.0 has stored knows no
+   * such days.
+   */
   public static SpecialDays of(Series past, ForecastSource source, TimeStep step) {
     SpecialDays special = new SpecialDays(step);
     // Factors say nothing about values around 0. A few days with more returns than sales may be.
@@ -175,7 +178,7 @@ public final class SpecialDays {
     return null;
   }
 
-  /** 1 on a usual day. */
+  /** Returns the factor of a time, which is 1 on a usual day. */
   public double factorAt(long time) {
     return rules.isEmpty()
         ? 1

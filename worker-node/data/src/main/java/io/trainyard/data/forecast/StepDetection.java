@@ -37,7 +37,7 @@ record StepDetection(List<double[]> times) {
   private static final List<Integer> ROUND_STEPS =
       List.of(1, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, HOUR, 2 * HOUR, 6 * HOUR);
 
-  /** For years and counters. */
+  /** Detects the step of years and counters. */
   TimeStep ofNumbers() {
     boolean years = all().allMatch(time -> time >= 1000 && time <= 2500);
     return step(years ? Unit.YEAR : Unit.NUMBER, commonCount(distances(Unit.NUMBER)));
@@ -144,7 +144,7 @@ record StepDetection(List<double[]> times) {
         : 1;
   }
 
-  /** Sorted, and without those of 0. */
+  /** Returns the distances that are not 0, sorted. */
   private long[] distances(Unit unit) {
     return times.stream()
         .flatMapToLong(

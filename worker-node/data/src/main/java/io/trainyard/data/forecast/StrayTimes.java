@@ -21,7 +21,7 @@ final class StrayTimes {
   private static final double YEAR = 365.25 * DAY;
   private static final double MIN_GAP = 28 * DAY;
 
-  /** A gap is unusual from so many times the longest pause on. */
+  /** A gap is unusual if it is at least this many times the longest pause. */
   private static final int PAUSES = 4;
 
   private final double[] sorted;
@@ -93,7 +93,7 @@ final class StrayTimes {
     return few && fitsOtherYear && !known.endsNear(group.first(), gap);
   }
 
-  /** Without the outermost days, which are in question. */
+  /** Leaves out the outermost days, because they are the ones in doubt. */
   private double longestPause() {
     double[] pauses =
         IntStream.range(1, sorted.length)

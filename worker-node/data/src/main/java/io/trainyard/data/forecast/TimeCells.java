@@ -38,7 +38,7 @@ public final class TimeCells {
     return Math.abs(time) < 1e6;
   }
 
-  /** Such as 202612, which 202701 follows. */
+  /** Recognises a month such as 202612, which is followed by 202701. */
   static boolean isCompactMonth(CharSequence cell) {
     return cell.length() == 6 && COMPACT_MONTH.matcher(cell).matches();
   }

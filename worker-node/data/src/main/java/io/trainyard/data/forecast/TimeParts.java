@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** A date in several columns: a year with a quarter, an ISO week, or a month and perhaps a day. */
 public record TimeParts(List<TableColumn> columns) {
-  /** Of the joined column. */
+  /** The name of the joined column. */
   public static final String NAME = "date";
 
   private static final Pattern QUARTER = Pattern.compile("(?i)quarter|quartal|qtr");
@@ -31,7 +31,7 @@ public record TimeParts(List<TableColumn> columns) {
           List.of("year|jahr|yr", WEEK.pattern()));
   private static final Pattern NUMBER = Pattern.compile("(?i)[qw]?(\\d{1,4})(\\.0*)?");
 
-  /** Empty unless the names fit, and most of the first rows give a date. */
+  /** Returns empty unless the names fit, and most of the first rows give a date. */
   public static Optional<TimeParts> among(TableHead head, List<TableColumn> free) {
     for (List<String> form : FORMS) {
       TimeParts parts = new TimeParts(form.stream().flatMap(name -> named(free, name)).toList());

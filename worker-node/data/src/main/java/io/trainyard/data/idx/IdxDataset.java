@@ -105,7 +105,6 @@ public record IdxDataset(
     }
   }
 
-  /** Adds the files that it opens to a list. */
   private record Opener(List<Closeable> open, Path stagingDir, long maxBytes) {
     ImagesAndLabels read(
         IdxFileRole imageRole, Path imageFile, IdxFileRole labelRole, Path labelFile)

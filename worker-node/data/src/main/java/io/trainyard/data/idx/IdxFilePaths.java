@@ -20,7 +20,6 @@ public record IdxFilePaths(
     }
   }
 
-  /** Files with any name. */
   public IdxFilePaths(
       Path trainImages, Path trainLabels, @Nullable Path testImages, @Nullable Path testLabels) {
     this(trainImages, trainLabels, testImages, testLabels, "");

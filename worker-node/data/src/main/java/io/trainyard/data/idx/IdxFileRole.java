@@ -17,7 +17,6 @@ public enum IdxFileRole {
     this.codedValue = codedValue;
   }
 
-  /** The role as users see it, such as "train images". */
   public String displayName() {
     return displayName;
   }

@@ -62,7 +62,7 @@ record IdxHeader(IdxFileRole role, IdxType type, List<Integer> dimensions) {
     return dimensions.get(0);
   }
 
-  /** Only for image files. */
+  /** This is defined only for image files. */
   ItemShape itemShape() {
     return new ItemShape(dimensions.subList(1, dimensions.size()));
   }
@@ -78,7 +78,6 @@ record IdxHeader(IdxFileRole role, IdxType type, List<Integer> dimensions) {
         .reduce(type.bytes(), Math::multiplyExact);
   }
 
-  /** The length that the whole file must have. */
   long fileBytes() {
     return bytes() + items() * itemBytes();
   }

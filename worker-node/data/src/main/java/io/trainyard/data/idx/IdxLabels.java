@@ -46,7 +46,6 @@ public final class IdxLabels implements Closeable {
     return file.header().items();
   }
 
-  /** The number of items with a label. */
   public long count(int label) {
     return label < counts.length ? counts[label] : 0;
   }

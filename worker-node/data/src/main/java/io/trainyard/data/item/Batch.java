@@ -183,18 +183,17 @@ public final class Batch {
     return labels;
   }
 
-  /** For a batch of one item. */
+  /** Sets the label of a batch that has a single item. */
   public void setOnlyLabel(double[] values) {
     labelValues = values.length;
     labels = values;
   }
 
-  /** A copy of the values of an item's label. */
   public double[] labelOf(int item) {
     return Arrays.copyOfRange(labels, item * labelValues, (item + 1) * labelValues);
   }
 
-  /** The class of an item whose label is one. */
+  /** Returns the class of an item whose label is a class. */
   public int classOf(int item) {
     return (int) labels[item];
   }

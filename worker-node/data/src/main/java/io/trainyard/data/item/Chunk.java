@@ -49,7 +49,6 @@ public final class Chunk {
     return labels.classOf(labelValue(index, 0));
   }
 
-  /** How many values each label has. */
   public int labelValues() {
     return labels.values();
   }
@@ -82,7 +81,7 @@ public final class Chunk {
     return texts.read(raw, start(index) + labels.bytes() + itemBytes);
   }
 
-  /** The live array. */
+  /** Returns the array itself, not a copy. */
   public byte[] raw() {
     return raw;
   }
@@ -110,7 +109,7 @@ public final class Chunk {
     }
   }
 
-  /** The same for the first numbers of an item in their own order, which is faster. */
+  /** Copies the first values of an item in their stored order, which is faster. */
   void copyInOrder(int index, float[] into, int offset, int count) {
     int from = start(index) + labels.bytes();
     if (format == NumberFormat.FLOAT) {

@@ -38,7 +38,6 @@ public record ChunkCodec(
     return itemsPerChunk() * recordBytes();
   }
 
-  /** Receives the finished chunks, in order. */
   public interface ChunkConsumer {
     /** Receives a chunk and may keep its array. */
     void accept(byte[] raw, int items) throws IOException;

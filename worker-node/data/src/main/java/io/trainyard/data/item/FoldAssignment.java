@@ -81,12 +81,12 @@ public final class FoldAssignment {
     return new FoldAssignment(folds, halves);
   }
 
-  /** From 0. No fold is empty. */
+  /** Returns the fold, counted from 0. No fold is empty. */
   public int foldOf(int position) {
     return folds[position];
   }
 
-  /** 0 or 1. A fold of one group has an empty half. */
+  /** Returns 0 or 1. A fold with a single group has an empty half. */
   public int halfOf(int position) {
     return halves[position];
   }

@@ -8,7 +8,6 @@ public final class GroupMembers {
   private final int[] starts;
   private final int[] items;
 
-  /** Takes the group of each item. */
   public GroupMembers(int[] groups) {
     starts = new int[Arrays.stream(groups).max().orElse(-1) + 2];
     items = new int[groups.length];

@@ -18,7 +18,7 @@ final class InMemoryItemStream implements ItemStream {
     this.order = order;
   }
 
-  /** The adder adds the item with an index to a batch. */
+  /** The adder copies the item with a given index into a batch. */
   static ItemStream inOrder(int items, ObjIntConsumer<Batch> adder) {
     return new InMemoryItemStream(items, adder, IntUnaryOperator.identity());
   }
@@ -30,8 +30,8 @@ final class InMemoryItemStream implements ItemStream {
   }
 
   /**
-   * Shuffles so that an item has the same place in its batch in every epoch. A worker that learns
-   * the same part of each batch then meets the same items again.
+   * Shuffles so that an item has the same position in its batch in every epoch. A worker that
+   * trains on the same part of each batch then meets the same items again.
    */
   static ItemStream shuffledByPlace(
       int items, ObjIntConsumer<Batch> adder, long seed, int epoch, int batchSize) {

@@ -10,17 +10,14 @@ public interface IndexedItems {
 
   ItemShape itemShape();
 
-  /** How an item's numbers are stored. */
   default NumberFormat format() {
     return NumberFormat.BYTE;
   }
 
-  /** The texts behind an item's numbers. */
   default TextSlots texts() {
     return TextSlots.NONE;
   }
 
-  /** The size of an item in bytes. */
   default int itemBytes() {
     return itemShape().size() * format().bytes() + texts().bytes();
   }
@@ -38,7 +35,6 @@ public interface IndexedItems {
   /** The class of an item, from 0; 0 if its label is a number. */
   int label(long index) throws IOException;
 
-  /** How labels are stored. */
   default LabelCodec labelCodec() {
     return new LabelCodec.ClassIndex(classes());
   }

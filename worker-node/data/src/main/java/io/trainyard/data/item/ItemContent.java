@@ -10,7 +10,6 @@ import java.util.List;
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record ItemContent(float[] numbers, List<String> texts) {
-  /** An item without texts. */
   public static ItemContent of(float[] numbers) {
     return new ItemContent(numbers, List.of());
   }

@@ -18,7 +18,7 @@ public final class ItemGroups {
   private final BitSet confirmed;
 
   /**
-   * Copies the groups of a dataset with so many training and validation items.
+   * Copies the groups of a dataset with this many training and validation items.
    *
    * @param groups for the training, validation and test items in turn, a number from 0
    * @param byTime whether the dataset is split by time; later groups then have higher numbers
@@ -44,13 +44,13 @@ public final class ItemGroups {
     this.byTime = byTime;
   }
 
-  /** For a dataset without groups: each item is its own. */
+  /** Returns the groups of a dataset in which each item is a group by itself. */
   public static ItemGroups none(long training, long validation) {
     return new ItemGroups(
         new int[0], Math.toIntExact(training), Math.toIntExact(validation), false);
   }
 
-  /** The same groups for test items that were drawn at random, without the user asking for them. */
+  /** Returns a copy for test items that were drawn at random without the user asking for it. */
   public ItemGroups withDrawnTest() {
     return new ItemGroups(groups, training, validation, byTime, true, history, confirmed);
   }
@@ -60,7 +60,7 @@ public final class ItemGroups {
     return new ItemGroups(groups, training, validation, byTime, testDrawn, earlier, confirmed);
   }
 
-  /** The same groups, with the positions of the items whose label a person has checked. */
+  /** Returns a copy with the positions of the items whose label a person has checked. */
   public ItemGroups withConfirmed(IntStream positions) {
     BitSet checked = positions.collect(BitSet::new, BitSet::set, BitSet::or);
     return new ItemGroups(groups, training, validation, byTime, testDrawn, history, checked);
@@ -78,7 +78,7 @@ public final class ItemGroups {
     return testDrawn;
   }
 
-  /** The same number for the items of one group, in whichever split they are. */
+  /** Returns a number that all items of a group have, in whichever split they are. */
   public int groupOf(Split split, long index) {
     return at(position(split, index));
   }
@@ -95,8 +95,8 @@ public final class ItemGroups {
   }
 
   /**
-   * Whether the test items are the latest ones. Only they show how well a model predicts the
-   * future, because the network of a fold also learns from items that are later than the fold's.
+   * Returns whether the test items are the latest ones. Only they show how well a model predicts
+   * the future, because the network of a fold also trains on items that are later than the fold's.
    */
   public boolean byTime() {
     return byTime;

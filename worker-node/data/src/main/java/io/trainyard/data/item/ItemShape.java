@@ -28,7 +28,6 @@ public record ItemShape(List<Integer> dimensions) {
     return new ItemShape(List.of(dimensions));
   }
 
-  /** The number of values in an item. */
   public int size() {
     return dimensions.stream().reduce(1, (a, b) -> a * b);
   }
@@ -37,7 +36,7 @@ public record ItemShape(List<Integer> dimensions) {
     return dimensions.size();
   }
 
-  /** 1 for grey pictures, 3 for colour pictures, 0 for items that are not pictures. */
+  /** Returns 1 for grey pictures, 3 for colour pictures, and 0 for other items. */
   public int pictureChannels() {
     int channels = rank() == 2 ? 1 : rank() == 3 ? length(2) : 0;
     return channels == 1 || channels == 3 ? channels : 0;

@@ -12,7 +12,6 @@ import java.util.Optional;
  * numbers in their own unit, or 0 or 1 for each tag.
  */
 public sealed interface LabelCodec {
-  /** The codec of a stored dataset. */
   static LabelCodec of(DatasetManifest manifest) {
     if (manifest.labelFloats() != null) {
       return new Floats(manifest.labelFloats());
@@ -25,7 +24,6 @@ public sealed interface LabelCodec {
     };
   }
 
-  /** How many values a label has. */
   default int values() {
     return 1;
   }

@@ -89,7 +89,7 @@ public final class Partition {
     return sorted(groups, group -> Integer.numberOfLeadingZeros(members.size(group)));
   }
 
-  /** Stable, and in linear time. */
+  /** Sorts stably and in linear time. */
   private static int[] sorted(int[] groups, IntUnaryOperator key) {
     int[] order = Arrays.stream(groups).map(key).toArray();
     GroupMembers byKey = new GroupMembers(order);

@@ -23,7 +23,6 @@ public record PooledItems(List<InMemorySplitData> splits) {
     return position < training + splits.get(1).items() ? Split.VALIDATION : Split.TEST;
   }
 
-  /** The index of an item in its split. */
   public int indexOf(int position) {
     return (int)
         switch (splitOf(position)) {
@@ -33,7 +32,6 @@ public record PooledItems(List<InMemorySplitData> splits) {
         };
   }
 
-  /** The values of an item's label. */
   public double[] labelOf(int position) {
     return dataOf(position).label(indexOf(position));
   }

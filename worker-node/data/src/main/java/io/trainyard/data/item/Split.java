@@ -2,10 +2,10 @@ package io.trainyard.data.item;
 
 /** The parts of a dataset. */
 public enum Split {
-  /** The items that the network learns from. */
+  /** The items that the network trains on. */
   TRAINING,
-  /** Evaluated after each epoch. */
+  /** The items that are evaluated after each epoch. */
   VALIDATION,
-  /** Evaluated once, at the end. */
+  /** The items that are evaluated once, at the end. */
   TEST
 }

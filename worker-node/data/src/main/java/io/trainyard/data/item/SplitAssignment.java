@@ -43,14 +43,14 @@ public final class SplitAssignment {
     return splits;
   }
 
-  /** The same for test items that nobody asked for, and that were drawn at random. */
+  /** Assigns splits whose test items nobody asked for, and that were drawn at random. */
   public static SplitAssignment withDrawnTest(int items, IntFunction<Split> choice) {
     SplitAssignment splits = of(items, choice);
     splits.testDrawn = true;
     return splits;
   }
 
-  /** For a dataset with a separate test set. */
+  /** Assigns only validation items, for a dataset with a separate test set. */
   public static SplitAssignment withValidation(long items) {
     SplitAssignment splits = new SplitAssignment(items);
     for (int index = 0; index < items; index++) {
@@ -60,8 +60,8 @@ public final class SplitAssignment {
   }
 
   /**
-   * For a dataset without a test set. The first item of each class is learned from and the second
-   * one is tested, so a class occurs in both splits if it has at least two items.
+   * Splits a dataset without a test set. The first item of each class is for training and the
+   * second for the test, so a class occurs in both splits if it has at least two items.
    */
   public static SplitAssignment withValidationAndTest(long items, int classes, ClassOfItem labels)
       throws IOException {

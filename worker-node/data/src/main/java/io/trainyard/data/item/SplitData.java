@@ -9,6 +9,5 @@ public interface SplitData {
   /** All items in an order that depends only on seed and epoch. */
   ItemStream shuffled(long seed, int epoch);
 
-  /** All items in the order in which they are stored. */
   ItemStream inOrder();
 }

@@ -25,14 +25,12 @@ public record TextSlots(List<Integer> widths) {
     }
   }
 
-  /** The slots of a dataset's items. */
   public static TextSlots of(@Nullable Preparation preparation) {
     return preparation == null
         ? NONE
         : new TextSlots(preparation.texts().stream().map(TextColumn::bytes).toList());
   }
 
-  /** The size of all slots together. */
   public int bytes() {
     return widths.stream().mapToInt(Integer::intValue).sum();
   }

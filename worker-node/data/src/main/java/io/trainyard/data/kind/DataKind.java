@@ -16,10 +16,9 @@ import java.util.stream.IntStream;
  * implementations. Immutable.
  */
 public interface DataKind {
-  /** So many items show what a dataset is like. */
+  /** This many items are enough to show what a dataset is like. */
   int MAX_SAMPLES = 30;
 
-  /** The kind that its manifests name. */
   DatasetKind kind();
 
   /** The names for the values of samples. */
@@ -54,17 +53,17 @@ public interface DataKind {
     return Optional.empty();
   }
 
-  /** Whether a number such as 1,250 in its files is likely to have a decimal comma. */
+  /** Returns whether a number such as 1,250 in its files is likely to have a decimal comma. */
   default boolean prefersDecimalComma() {
     return false;
   }
 
-  /** Whether equal items can have different labels although none is wrong. */
+  /** Returns whether equal items can have different labels although none is wrong. */
   default boolean allowsEqualItems() {
     return false;
   }
 
-  /** Whether the items of one file are pieces of it that share its label. */
+  /** Returns whether the items of one file are pieces of it that share its label. */
   default boolean cutsFilesIntoPieces() {
     return false;
   }
@@ -77,6 +76,5 @@ public interface DataKind {
     return 3;
   }
 
-  /** A new preparer for the items of one request to a model. */
   ItemPreparer preparer(ItemShape shape);
 }

@@ -5,7 +5,7 @@ import java.io.IOException;
 
 /** Reads one form of upload. {@code DataKinds} lists the readers in the order of asking. */
 public interface DataReader {
-  /** Whether an upload is for this reader, given that no earlier one has recognised it. */
+  /** Returns whether an upload is for this reader, given that no earlier one has recognised it. */
   boolean recognises(Upload upload) throws IOException;
 
   /** Stages the items; throws INVALID_DATASET if the upload is rejected as a whole. */

@@ -25,7 +25,6 @@ public sealed interface Item {
     }
   }
 
-  /** The cells of a table's row by column name. */
   record Row(Map<String, @Nullable Object> cells) implements Item {}
 
   /** A picture file that is converted to an item. A large one stays on disk until then. */
@@ -44,7 +43,6 @@ public sealed interface Item {
     }
   }
 
-  /** The item that a JSON request describes. */
   static Item of(ItemRequest request) {
     Map<String, @Nullable Object> row = request.row();
     return row == null ? new Values(Objects.requireNonNull(request.item())) : new Row(row);

@@ -19,7 +19,7 @@ public interface ItemPreparer {
   /** How the model's items are made; null if it takes only their numbers. */
   @Nullable Preparation preparation();
 
-  /** The same for items whose dates have this order. */
+  /** Returns a preparer for items whose dates have this order. */
   default ItemPreparer reading(DateOrder dates) {
     return this;
   }
@@ -34,7 +34,7 @@ public interface ItemPreparer {
    */
   PreparedItem prepare(Item item);
 
-  /** The same in two parts. Several threads may call this at once, but not its results. */
+  /** Prepares an item in two parts. Several threads may call this at once, but not its results. */
   default ItemSink.PendingItem start(Item item) {
     return () -> prepare(item);
   }

@@ -39,7 +39,7 @@ public interface ItemSink {
     return false;
   }
 
-  /** Called before the rows of a table that lacks columns which the model has learned from. */
+  /** Called before the rows of a table that lacks columns which the model was trained on. */
   default void lacks(List<String> columns) {}
 
   /** Called before a row of a table with the line on which it starts. */

@@ -42,7 +42,6 @@ public final class OriginFile implements Closeable {
     return line.length;
   }
 
-  /** Writes the last page. */
   public void finish() throws IOException {
     if (page.size() > 0) {
       Files.write(file, page.toByteArray(), StandardOpenOption.APPEND);

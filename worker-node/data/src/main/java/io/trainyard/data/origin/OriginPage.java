@@ -31,7 +31,7 @@ public final class OriginPage {
     return ItemOrigin.parse(new String(raw, starts[index], length, StandardCharsets.UTF_8));
   }
 
-  /** The live array. */
+  /** Returns the array itself, not a copy. */
   public byte[] raw() {
     return raw;
   }

@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 
 /** Finds out how many of their 16 bits the pictures of a dataset use. */
 final class BitDepthChoice {
-  /** Few, because they are decoded twice. */
+  /** The samples are few, because they are decoded twice. */
   private static final int SAMPLES = 5;
 
   private static final int MIN_BITS = 8;
@@ -21,7 +21,7 @@ final class BitDepthChoice {
 
   private BitDepthChoice() {}
 
-  /** Empty if the pictures do not have 16 bits, or use all of them. */
+  /** Returns empty if the pictures do not have 16 bits, or use all of them. */
   static OptionalInt usedBits(PendingPictures archive) throws IOException {
     int sampled = brightest(archive, SAMPLES);
     if (sampled == 0 || bits(sampled) == ALL_BITS) {

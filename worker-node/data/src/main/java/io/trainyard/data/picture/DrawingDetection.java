@@ -36,7 +36,7 @@ public final class DrawingDetection {
     return new PicturePreparation(areDrawings(items) ? Fit.DRAWING : Fit.PAD);
   }
 
-  /** Whether nearly all items are light ink on a dark background. */
+  /** Returns whether nearly all items are light ink on a dark background. */
   private static boolean areDrawings(IndexedItems items) throws IOException {
     if (items.itemShape().pictureChannels() != 1) {
       return false;

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * Chooses the size of the items if the user does not: that of most pictures, if it is small enough
- * to learn from, or else the one that pretrained encoders take.
+ * to train on, or else the one that pretrained encoders take.
  */
 final class ItemSizeChoice {
   private static final int SAMPLES = 100;

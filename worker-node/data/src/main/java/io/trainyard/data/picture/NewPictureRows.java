@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts the pictures in new rows, and in tables of them, for a model. Thread-safe. */
 record NewPictureRows(PictureItemPreparer preparer, TrainedPixels trained) {
-  /** About what a cell takes in memory beside its characters. */
+  /** The approximate memory of a cell in addition to its characters. */
   private static final int CELL_BYTES = 50;
 
   /** Converts a single row; empty if it has no pixels. */
@@ -140,7 +140,10 @@ record NewPictureRows(PictureItemPreparer preparer, TrainedPixels trained) {
     sink.flush();
   }
 
-  /** The learned label, or else one with a usual name, or the only other column without names. */
+  /**
+   * The label of the training, or else one with a usual name, or the only other column without
+   * names.
+   */
   private ItemSink.@Nullable LabelColumn label(
       List<String> names, List<String> others, boolean header) {
     PictureColumns learned = trained.trained();

@@ -18,7 +18,7 @@ import org.apache.commons.io.function.IORunnable;
  * on the calling thread. Not thread-safe.
  */
 final class PictureBatches<P, T> implements IOConsumer<P> {
-  /** So many that threads seldom wait for the last picture of a batch. */
+  /** With this many, threads seldom wait for the last picture of a batch. */
   static final int MAX_PICTURES = 256;
 
   private final IntSupplier batchSize;

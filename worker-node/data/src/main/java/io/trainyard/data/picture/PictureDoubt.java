@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** Names the likely cause, and the option to try, in case a model finds a picture unfamiliar. */
 record PictureDoubt(ItemShape shape, PicturePreparation trained) {
-  /** Empty if the preparation is no likely cause. */
+  /** Returns empty if the preparation is no likely cause. */
   Optional<String> about(Item.Picture asked, PredictionItem made) {
     String otherWay = made.use().inverted() ? "no" : "yes";
     if (trained.style() == null && trained.fit() != PicturePreparation.Fit.DRAWING) {

@@ -65,7 +65,7 @@ public final class PictureFolderReader implements DataReader {
     }
   }
 
-  /** Empty for other files without an ending, which are texts such as LICENSE. */
+  /** Returns empty for other files without an ending, which are texts such as LICENSE. */
   private static Optional<Fitted> fit(PictureArchive.Picture picture, PictureStaging pictures)
       throws IOException, UnreadablePictureException {
     return PictureMemory.withConvertedFile(

@@ -76,7 +76,7 @@ final class PictureStaging {
     return Optional.of(ImportNote.DEEP_PICTURES.sentence(bits.getAsInt(), white));
   }
 
-  /** The same for so many pictures of one size. */
+  /** The same for this many pictures of one size. */
   void prepareFor(PictureSize own, int pictures) {
     if (size == null) {
       size = ItemSizeChoice.choose(List.of(own), pictures);
@@ -175,7 +175,7 @@ final class PictureStaging {
         drawings ? Fit.DRAWING : FIT, white, files.numberLabel(), files.tagLabel());
   }
 
-  /** Of pictures that were staged in colour but are all grey, one channel is stored. */
+  /** Stores one channel of pictures that were staged in colour but are all grey. */
   private IndexedItems stored(StagedItems staged, ItemShape shape) {
     if (options.grey() || coloured) {
       return StagedItemSource.unchanged(staged, shape, NumberFormat.BYTE);

@@ -99,7 +99,7 @@ public final class PixelTableReader {
         : otherwise.get().with(PictureRowOptions.offer(cells.describe(table.layout().names())));
   }
 
-  /** A table learns from a row with a gap or a larger number, which would be a faulty picture. */
+  /** A row with a gap or a larger number is valid in a table, but would be a faulty picture. */
   private boolean hasOnlyPixels() throws IOException {
     try (DataRows rows = table.rows().open()) {
       Row row = new Row();

@@ -47,7 +47,6 @@ public record PredictionItem(byte[] item, PictureUse use) {
     }
   }
 
-  /** Whether the picture had the size of the items already. */
   boolean hadSize(ItemShape shape) {
     return use.width() == shape.length(1) && use.height() == shape.length(0);
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** The recordings of all tables in an archive. */
 public final class ArchiveTracks implements TrackFile {
-  /** So many files can be the splits of one dataset. */
+  /** Up to this many files can be the splits of one dataset. */
   private static final int SPLIT_FILES = 3;
 
   private final TableArchive archive;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes the items for a model from recordings in any form. Blocking; not thread-safe. */
 public final class NewRecordings {
-  /** A model of whole recordings takes one that is so many times too long for a log. */
+  /** A model of whole recordings takes one that is this many times too long for a log. */
   private static final int LOG_FACTOR = 3;
 
   private final SeriesPreparation model;
@@ -125,7 +125,7 @@ public final class NewRecordings {
     }
   }
 
-  /** Null if the track is one recording. */
+  /** Returns null if the track is one recording. */
   private @Nullable Windows windows(Track track) {
     Windows trained = model.source().windows();
     if (trained != null) {

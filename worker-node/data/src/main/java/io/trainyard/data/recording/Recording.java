@@ -55,7 +55,7 @@ record Recording(Track track, int[] channels, int from, int to, String label) {
   }
 
   /**
-   * The same with so many steps, rounded as they are staged, so that equal recordings give equal
+   * Stretches to this many steps, rounded as they are staged, so that equal recordings give equal
    * items.
    */
   double[][] stretched(int steps) {

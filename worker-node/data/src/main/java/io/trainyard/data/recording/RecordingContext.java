@@ -66,7 +66,7 @@ public record RecordingContext(
         UploadOptions.of(fields), folder, model, classes, sensors, place, oneOfMany);
   }
 
-  /** Whether the option label gives the name or the number of one of these columns. */
+  /** Returns whether the option label gives the name or the number of one of these columns. */
   public boolean findsLabelIn(List<String> columns) {
     String label = options.label();
     return label != null
@@ -80,12 +80,12 @@ public record RecordingContext(
         && !Boolean.FALSE.equals(options.series().joinFiles());
   }
 
-  /** For the file of a test set. */
+  /** Returns the context for the file of a test set. */
   RecordingContext tested() {
     return in(new SplitAndClass(Split.TEST, Optional.empty()), false);
   }
 
-  /** For a file in this one. */
+  /** Returns the context for a file inside this one. */
   public RecordingContext in(SplitAndClass inner, boolean many) {
     Split split = place.split() == Split.TEST ? place.split() : inner.split();
     return new RecordingContext(
@@ -98,7 +98,6 @@ public record RecordingContext(
         many);
   }
 
-  /** Whether the file must have a column of labels. */
   boolean needsLabels() {
     return model == null && place.className().isEmpty();
   }

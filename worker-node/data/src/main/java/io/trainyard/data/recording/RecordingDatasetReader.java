@@ -100,7 +100,7 @@ final class RecordingDatasetReader {
         : warned.with(DataWarning.of(ImportNote.SENSORS_JOINED, APART, Words.some(sensors, NAMED)));
   }
 
-  /** The second reading. Closes the staging if it fails. */
+  /** Reads the tracks a second time to stage them. Closes the staging if it fails. */
   static ParsedDataset stage(
       TrackFile tracks,
       RecordingPlanner.Plan plan,

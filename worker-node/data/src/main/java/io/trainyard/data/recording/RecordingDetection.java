@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 record RecordingDetection(TableHead head, ColumnRoles roles) {
   private static final int MIN_STEPS = 16;
 
-  /** Of a log, if they overlap by half. */
+  /** The fewest windows that a log must give if they overlap by half. */
   private static final long MIN_WINDOWS = 30;
 
   private static final double ORDERED = 0.9;
@@ -25,7 +25,7 @@ record RecordingDetection(TableHead head, ColumnRoles roles) {
   private static final Pattern PUBLISHED = Pattern.compile(".+_(TRAIN|TEST)(\\.\\w+)*");
   private static final Pattern STEP_STEM = Pattern.compile("(?i)t|time|step|sample");
 
-  /** Whether it is worth reading all rows to see if they are the steps of recordings. */
+  /** Returns whether it is worth reading all rows to see if they are the steps of recordings. */
   boolean mayHaveSteps() {
     TableColumn label = roles.label();
     return !roles.wide()
@@ -43,7 +43,7 @@ record RecordingDetection(TableHead head, ColumnRoles roles) {
     return !RoleNames.mayNumberRows(time.name()) && head.isOrdered(time, ORDERED);
   }
 
-  /** Whether the plan for such a table leaves no doubt. */
+  /** Returns whether the plan for such a table leaves no doubt. */
   static boolean isClear(RecordingPlanner.Plan plan) {
     return plan.source().windows() == null
         ? plan.usualRun() >= MIN_STEPS && plan.tracks() >= DatasetCheck.MIN_ITEMS_WITHOUT_TEST
@@ -52,7 +52,7 @@ record RecordingDetection(TableHead head, ColumnRoles roles) {
             && plan.allSteps() >= MIN_WINDOWS * plan.steps() / 2;
   }
 
-  /** Whether it is a file of the UCR archive. */
+  /** Returns whether it is a file of the UCR archive. */
   boolean isPublished() {
     return !head.header()
         && roles.wide()

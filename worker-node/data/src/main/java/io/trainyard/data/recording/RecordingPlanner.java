@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Looks at the tracks of a first reading to plan the items. Not thread-safe. */
 final class RecordingPlanner implements TrackSink {
-  /** If more than one track in so many changes its label, they are logs. */
+  /** If more than one in this many tracks changes its label, the tracks are logs. */
   private static final int RARE = 10;
 
   /** Among more tracks, a single one that changes its label has a mistake. */
@@ -116,12 +116,11 @@ final class RecordingPlanner implements TrackSink {
     TrackSink.super.noSensor(recording);
   }
 
-  /** Whether tables were to be joined, but none had the steps of one recording. */
+  /** Returns whether tables were to be joined, but none had the steps of one recording. */
   boolean foundNoSensor() {
     return source == null && firstLacksSensor;
   }
 
-  /** Whether a joined sensor has one. */
   boolean hasLabelColumn() {
     return withLabelColumn > 0;
   }

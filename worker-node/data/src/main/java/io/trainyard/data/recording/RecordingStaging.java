@@ -19,10 +19,10 @@ import java.util.Optional;
  * thread-safe.
  */
 final class RecordingStaging implements TrackSink {
-  /** The steps of a class are divided into about so many blocks, if its runs are longer. */
+  /** The steps of a class are divided into about this many blocks, if its runs are longer. */
   private static final int BLOCKS = 12;
 
-  /** From so many tracks on, the windows of each stay together. */
+  /** With at least this many tracks, the windows of each track stay together. */
   private static final int MANY_TRACKS = 12;
 
   private final RecordingPlanner.Plan plan;
@@ -98,7 +98,6 @@ final class RecordingStaging implements TrackSink {
     groups.add(place);
   }
 
-  /** The names of the cells in the origins. */
   List<String> originColumns() {
     List<String> columns = new ArrayList<>();
     Optional.ofNullable(plan.source().idColumn()).ifPresent(columns::add);

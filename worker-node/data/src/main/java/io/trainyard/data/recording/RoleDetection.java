@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the roles of columns by the options, the model, their names and their first cells. */
 public final class RoleDetection {
-  /** So many numbered columns are steps, not sensors. */
+  /** This many numbered columns are time steps, not sensors. */
   private static final int NUMBERED_STEPS = 12;
 
   private static final int ANY_STEPS = 50;
@@ -59,7 +59,7 @@ public final class RoleDetection {
     return roles;
   }
 
-  /** The same without a refusal of what is missing. */
+  /** Finds the roles without refusing a table that lacks some. */
   public static ColumnRoles find(TableHead head, RecordingContext context) {
     return new RoleDetection(head, context).roles();
   }

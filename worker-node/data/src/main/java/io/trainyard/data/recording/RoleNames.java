@@ -35,7 +35,7 @@ public final class RoleNames {
     return TIME.matcher(plain(name)).matches();
   }
 
-  /** Such as t, which can also be a temperature. */
+  /** Accepts names such as t, which can also mean a temperature. */
   static boolean mayBeTime(String name) {
     return MAYBE_TIME.matcher(plain(name)).matches();
   }

@@ -9,7 +9,7 @@ import java.util.List;
 record SensorTracks(SensorArchive archive, RecordingContext context, boolean classesByName)
     implements TrackFile {
 
-  /** The same archive without other sensors. With a column of labels, no name is a class. */
+  /** Returns the archive with only these sensors. With a column of labels, no name is a class. */
   SensorTracks only(List<String> sensors, boolean labelColumn) {
     return new SensorTracks(archive, context.joining(sensors), classesByName && !labelColumn);
   }

@@ -117,7 +117,7 @@ public final class TableUploadReader implements DataReader {
         .orElse(rows);
   }
 
-  /** Whether no option says that the rows are independent. */
+  /** Returns whether no option says that the rows are independent. */
   private static boolean isOpen(UploadOptions options) {
     return options.series().as() == null
         && options.split() == null

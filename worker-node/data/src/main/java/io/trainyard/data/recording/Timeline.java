@@ -24,7 +24,7 @@ record Timeline(int[] rows, BitSet pauses, List<ImportNote> notes) {
   /** A longer hole is a pause, which no window spans. */
   private static final int MAX_MISSING = 25;
 
-  /** If more than one time in so many repeats, that is no accident. */
+  /** If more than one in this many times repeats, that is no accident. */
   private static final int RARE = 5;
 
   /**
@@ -71,7 +71,7 @@ record Timeline(int[] rows, BitSet pauses, List<ImportNote> notes) {
     return distances(rows, times).filter(distance -> distance == 0).count();
   }
 
-  /** Whether the clock seldom goes back, as where sessions follow each other. */
+  /** Returns whether the clock seldom goes back, as where sessions follow each other. */
   private static boolean restarts(int[] rows, double[] times) {
     return RARE * distances(rows, times).filter(distance -> distance < 0).count() <= rows.length;
   }

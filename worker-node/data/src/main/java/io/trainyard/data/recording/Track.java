@@ -49,7 +49,7 @@ public record Track(
     return Math.abs(parsed) > MAX_VALUE ? Float.NaN : (float) parsed;
   }
 
-  /** Without the gaps at the end, with which files pad short recordings. */
+  /** Removes the gaps at the end, with which files pad short recordings. */
   static float[] trimmed(float[] values, int length) {
     int end = length;
     while (end > 0 && Float.isNaN(values[end - 1])) {
@@ -58,7 +58,7 @@ public record Track(
     return Arrays.copyOf(values, end);
   }
 
-  /** The same for 1, 1.0 and 1.0000000e+00; empty for a gap. */
+  /** Returns the same label for 1, 1.0 and 1.0000000e+00, and none for a gap. */
   static String label(CharSequence cell) {
     if (cell.isEmpty() || GapWords.isCertain(cell)) {
       return "";
@@ -82,7 +82,6 @@ public record Track(
     return steps != null && steps.timeline().pauses().get(step);
   }
 
-  /** Whether its steps have several labels. */
   public boolean changesLabel() {
     return label.isEmpty() && steps != null && !steps.labels().stream().allMatch(String::isEmpty);
   }

@@ -9,7 +9,6 @@ import java.io.IOException;
 public interface TrackSink {
   void add(Track track) throws IOException;
 
-  /** A recording that cannot be read. */
   default void fault(DatasetFault fault) throws IOException {}
 
   /** What people should know about the way a file was read. */

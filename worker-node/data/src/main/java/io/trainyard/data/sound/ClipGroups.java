@@ -39,7 +39,7 @@ final class ClipGroups {
     return !speakers.isEmpty();
   }
 
-  /** The same for all pieces that stay together; 0 if each stands alone. */
+  /** Returns a key that all pieces of a group have, or 0 if each piece stands alone. */
   long of(int index, boolean cut) {
     Clip clip = clips.get(index);
     if (clip.group() != 0 || (cut && isApart(clip))) {

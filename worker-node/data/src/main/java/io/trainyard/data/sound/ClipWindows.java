@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 /** The lengths and levels that count for the training and for predictions. */
 final class ClipWindows {
-  /** 70 dB below the full scale: the dither of 16 bits stays below it, the noise of a room not. */
+  /** This is 70 dB below full scale: louder than 16-bit dither, but quieter than a room. */
   static final float SILENT = 3e-4f;
 
   private static final int MIN_MILLISECONDS = 50;
@@ -50,7 +50,7 @@ final class ClipWindows {
     return peak;
   }
 
-  /** To the hundredth, such as 2.5. */
+  /** Formats the duration to a hundredth of a second, such as 2.5. */
   static String seconds(long samples) {
     return BigDecimal.valueOf(Math.round(100.0 * samples / RATE), 2)
         .stripTrailingZeros()

@@ -51,7 +51,7 @@ final class SoundItemPreparer implements ItemPreparer {
   /** An archive may hold this much sound at any size, because silence packs to nearly nothing. */
   private static final Duration FREE_SOUND = Duration.ofHours(2);
 
-  /** 2 kbit/s, which is less than any format takes for speech. */
+  /** This is 2 kbit/s, which is less than any format needs for speech. */
   private static final int BYTES_PER_SECOND = 250;
 
   private final SoundPreparation sound;
@@ -234,7 +234,7 @@ final class SoundItemPreparer implements ItemPreparer {
     }
   }
 
-  /** So a zip bomb costs no more than a large upload. */
+  /** Counting makes a zip bomb cost no more than a large upload. */
   private void count(Window window) {
     samplesLeft -= window.samples().length;
     if (samplesLeft < 0) {

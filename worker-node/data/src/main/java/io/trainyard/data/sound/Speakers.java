@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 
 /** Finds the speakers that the paths of clips name. */
 record Speakers(List<Clip> clips, boolean classes) {
-  /** Each class needs one for the training, the validation and the test. */
+  /** Each class needs a group for each of training, validation and test. */
   static final int MIN_GROUPS = 3;
 
   private static final int MAX_WORDS = 8;
@@ -30,7 +30,7 @@ record Speakers(List<Clip> clips, boolean classes) {
   private static final Pattern SEGMENT =
       Pattern.compile("(\\.\\w+\\.ingestion-[\\w-]+)?\\.s\\d+\\.\\w+$");
 
-  /** Such as take2, v3 or B. */
+  /** Matches counters such as take2, v3 or B. */
   private static final Pattern COUNTER =
       Pattern.compile(
           "(?i)(take|t|try|rec|recording|clip|sample|audio|sound|file|part|seg|segment|chunk|rep|"

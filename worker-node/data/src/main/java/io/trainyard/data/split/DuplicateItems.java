@@ -62,7 +62,7 @@ public record DuplicateItems(StagedPool pool, int[] groups, String table) {
         : Groups.joinedUnlessChained(related, groups);
   }
 
-  /** Whether enough items differ that all splits can have their own. */
+  /** Returns whether enough items differ that all splits can have their own. */
   public boolean canStayTogether() {
     int different = Groups.count(groups, pool.unsplit());
     int needed = Math.max(MIN_GROUPS, MIN_GROUPS_OF_CLASS * pool.classes().size());
@@ -71,7 +71,7 @@ public record DuplicateItems(StagedPool pool, int[] groups, String table) {
   }
 
   /**
-   * Warns of copies, of equal items in different classes and of test items that are learned.
+   * Warns of copies, of equal items in different classes and of test items that are trained on.
    *
    * @param copies the note for copies outside of a given test set
    * @param harmless for a number of items, how many of them may be copies without a warning

@@ -18,12 +18,10 @@ import java.util.stream.IntStream;
 public final class Groups {
   private Groups() {}
 
-  /** Each item is its own group. */
   public static int[] single(int items) {
     return IntStream.range(0, items).toArray();
   }
 
-  /** Items with the same key are a group. */
   public static int[] byKey(long[] keys) {
     int[] slots = new int[Integer.highestOneBit(3 * keys.length + 1)];
     int[] groups = new int[keys.length];
@@ -72,7 +70,6 @@ public final class Groups {
     return count(groups, groups.length);
   }
 
-  /** Whether each item is its own group. */
   public static boolean areSingle(int[] groups) {
     return count(groups) == groups.length;
   }
@@ -112,7 +109,7 @@ public final class Groups {
     return sizes;
   }
 
-  /** For each value, a number below their count that rises with it; equal values share one. */
+  /** Returns each value's rank, which is less than their count. Equal values share a rank. */
   public static int[] ranks(double[] values) {
     double[] sorted = values.clone();
     Arrays.sort(sorted);

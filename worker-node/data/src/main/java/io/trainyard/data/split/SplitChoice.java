@@ -26,7 +26,8 @@ public record SplitChoice(StagedPool pool, HoldOut holdOut) {
 
   /**
    * Draws whole groups, the same share of each class or range of numbers. The first group of a
-   * class is learned and the second one is tested, so that a class is in both splits if it can be.
+   * class is trained on and the second one is tested, so that a class is in both splits if it can
+   * be.
    */
   public SplitAssignment atRandom(int[] groups) throws IOException {
     if (!pool.numberLabel()) {
@@ -48,7 +49,7 @@ public record SplitChoice(StagedPool pool, HoldOut holdOut) {
     return SplitAssignment.of(parts.length, item -> splits[parts[item]]);
   }
 
-  /** For more than {@link #MAX_COMPARED} items: takes two bits for each, and knows no groups. */
+  /** Splits more than {@link #MAX_COMPARED} items with two bits for each, ignoring groups. */
   public SplitAssignment oneByOne() {
     HoldOut test = new HoldOut(pool.hasTest() ? 0 : testShare(), holdOut.seed());
     HoldOut validation = new HoldOut(pool.hasValidation() ? 0 : VALIDATION_SHARE, ~holdOut.seed());

@@ -29,7 +29,7 @@ public record Arrangement(
     warnings = List.copyOf(warnings);
   }
 
-  /** For IDX files and generated items, whose splits follow from their positions. */
+  /** Arranges IDX files and generated items, whose splits follow from their positions. */
   public static Arrangement byPosition(IndexedItems items, boolean withTest) throws IOException {
     SplitAssignment splits =
         withTest

@@ -55,7 +55,7 @@ public record ClassCounts(List<String> names, long[] training, long[] test, long
         .toList();
   }
 
-  /** Returns warnings for classes that cannot be both learned and tested. */
+  /** Returns warnings for classes that cannot be both trained on and tested. */
   List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     onlyTested().map(DataWarning::sentence).ifPresent(warnings::add);

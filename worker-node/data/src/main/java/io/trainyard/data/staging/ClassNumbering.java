@@ -68,7 +68,6 @@ public final class ClassNumbering {
         && name.codePoints().allMatch(Words::isPrintable);
   }
 
-  /** Returns all class names in their final order. */
   public List<String> sortedNames() {
     List<String> names = new ArrayList<>(numbers.keySet());
     boolean allNumbers = names.stream().allMatch(ClassNumbering::isNumber);

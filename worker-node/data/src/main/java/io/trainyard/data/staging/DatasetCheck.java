@@ -36,7 +36,7 @@ public final class DatasetCheck {
   }
 
   /**
-   * Throws INVALID_DATASET if a split by time or by groups leaves only one class to learn.
+   * Throws INVALID_DATASET if a split by time or by groups leaves only one class to train on.
    * Otherwise warns of the classes that it leaves only in the test data.
    */
   public static Optional<DataWarning> checkSplit(ClassCounts balance) {

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 public final class DatasetErrors {
   private DatasetErrors() {}
 
-  /** The file is invalid; the sentence says why. */
   public static TrainyardException invalidFile(String sentence) {
     return invalidFile(sentence, null);
   }
@@ -45,7 +44,6 @@ public final class DatasetErrors {
         ErrorCode.INVALID_DATASET, field, CodedReason.of(code, values));
   }
 
-  /** An upload option does not fit the file. */
   public static TrainyardException invalidOption(String field, String sentence) {
     return TrainyardException.ofField(ErrorCode.INVALID_DATASET, field, sentence);
   }

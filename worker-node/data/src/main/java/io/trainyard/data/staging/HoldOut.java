@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param kind null to keep equal items and groups together
  */
 public record HoldOut(double share, long seed, @Nullable SplitKind kind) {
-  /** The user said nothing. */
   public static final HoldOut NONE = new HoldOut(0, 0);
 
   public HoldOut(double share, long seed) {
@@ -27,7 +26,7 @@ public record HoldOut(double share, long seed, @Nullable SplitKind kind) {
 
   /**
    * Selects one item of each block of {@code 1 / share} items of a class, without looking at other
-   * items. The second one is always selected, so that each class is both learned and tested.
+   * items. The second one is always selected, so that each class is both trained on and tested.
    *
    * @param label number of the item's class
    * @param rank number of items of the same class before this one

@@ -64,7 +64,7 @@ public final class ItemStaging implements Closeable {
     file(split).add(origin);
   }
 
-  /** For a format whose items have no origins. */
+  /** Adds an item of a format that has no origins. */
   public void add(Split split, String className, byte[] item) throws IOException {
     file(split).add(classes.numberOf(className), item);
   }
@@ -78,7 +78,7 @@ public final class ItemStaging implements Closeable {
     return pool(itemBytes, numberLabel, null);
   }
 
-  /** The same for items that may have tags. */
+  /** Returns the pool of items that may have tags. */
   public StagedPool pool(int itemBytes, boolean numberLabel, StagedPool.@Nullable Tags tags)
       throws IOException {
     List<StagedItems> items = new ArrayList<>();
@@ -105,7 +105,6 @@ public final class ItemStaging implements Closeable {
     return Objects.requireNonNull(files.get(split));
   }
 
-  /** The items that were left out. */
   public DatasetFaults faults() {
     return faults;
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 public final class NamingNotes {
   private NamingNotes() {}
 
-  /** Empty if there is nothing to name. */
+  /** Returns empty if there is nothing to name. */
   public static Optional<String> of(ImportNote note, Collection<String> names, int most) {
     return names.isEmpty()
         ? Optional.empty()

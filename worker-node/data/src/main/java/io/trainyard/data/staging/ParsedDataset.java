@@ -60,7 +60,6 @@ public record ParsedDataset(
     tableColumns = List.copyOf(tableColumns);
   }
 
-  /** The same dataset with a more complete preparation. */
   public ParsedDataset with(Preparation completed) {
     return new ParsedDataset(
         kind,
@@ -80,7 +79,7 @@ public record ParsedDataset(
         stagedFiles);
   }
 
-  /** The same dataset with a further warning, which comes first. */
+  /** Returns a copy with a further warning, which comes first. */
   public ParsedDataset with(DataWarning warning) {
     Arrangement warned =
         new Arrangement(

@@ -59,14 +59,12 @@ final class StagedItemFile implements Closeable {
     counts[label]++;
   }
 
-  /** Adds the origin of the last item. */
   void add(ItemOrigin origin) throws IOException {
     long before = originBytes;
     originBytes += origins.add(origin);
     limits.check(before, originBytes);
   }
 
-  /** Finishes writing the origins. */
   OriginFile origins() throws IOException {
     origins.finish();
     return origins;

@@ -31,7 +31,6 @@ public record StagedItems(
     return sortedPositions[labels[Math.toIntExact(index)] & 0xFFFF];
   }
 
-  /** Writes the bytes of an item to the buffer. */
   public void read(long index, ByteBuffer into) throws IOException {
     Objects.checkIndex(index, labels.length);
     int end = into.limit();
@@ -39,7 +38,6 @@ public record StagedItems(
     into.limit(end);
   }
 
-  /** The bytes of an item in a new buffer. */
   public ByteBuffer get(long index) throws IOException {
     ByteBuffer item = ByteBuffer.allocate(itemBytes);
     read(index, item);

@@ -24,7 +24,6 @@ public record StagedPool(
 
   private static final List<Split> SPLITS = List.of(Split.values());
 
-  /** Gives the tags of the items of each split. */
   @FunctionalInterface
   public interface Tags {
     Set<String> of(Split split, int item);
@@ -35,7 +34,7 @@ public record StagedPool(
     return parts.get(0);
   }
 
-  /** Those of a given validation set. */
+  /** Returns the items of a validation set that the user has given. */
   public Optional<StagedItems> validation() {
     return hasValidation() ? Optional.of(parts.get(1)) : Optional.empty();
   }
@@ -48,7 +47,7 @@ public record StagedPool(
     return training().numberLabel();
   }
 
-  /** Empty for other labels. */
+  /** Returns empty for other labels. */
   public Set<String> tagsOf(int item) {
     return tags == null ? Set.of() : tags.of(SPLITS.get(partOf(item)), indexOf(item));
   }
@@ -57,7 +56,6 @@ public record StagedPool(
     return Math.addExact(firstTest(), items(2));
   }
 
-  /** The number of items that are still to be split. */
   public int unsplit() {
     return items(0);
   }
@@ -70,7 +68,6 @@ public record StagedPool(
     return items(2) > 0;
   }
 
-  /** The number of the first item of the given test set. */
   public int firstTest() {
     return Math.addExact(items(0), items(1));
   }

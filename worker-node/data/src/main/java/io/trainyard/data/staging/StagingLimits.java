@@ -7,7 +7,7 @@ package io.trainyard.data.staging;
  * @param diskSpaceCheck called every 64 MB; throws if the disk has no space left
  */
 public record StagingLimits(long maxBytes, Runnable diskSpaceCheck) {
-  /** For the files of an upload, also for unpacked IDX files: 64 GiB. */
+  /** The limit for the files of an upload, also for unpacked IDX files (64 GiB). */
   public static final long MAX_FILE_BYTES = 64L << 30;
 
   private static final long STEP = 64L << 20;

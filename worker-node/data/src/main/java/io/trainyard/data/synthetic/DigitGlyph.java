@@ -11,7 +11,7 @@ import java.util.List;
 record DigitGlyph(List<double[]> strokes) {
   private static final int ARC_STEPS = 12;
 
-  /** In the order of their labels. */
+  /** The glyphs of the digits in the order of their labels. */
   static final List<DigitGlyph> DIGITS =
       List.of(
           of(arc(0.5, 0.5, 0.32, 0.45, 0, 360)),

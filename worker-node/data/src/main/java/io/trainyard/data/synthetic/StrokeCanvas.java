@@ -50,7 +50,6 @@ final class StrokeCanvas {
     return ink.length;
   }
 
-  /** The amount of ink at a pixel, 0 to 1. */
   double at(int pixel) {
     return ink[pixel];
   }

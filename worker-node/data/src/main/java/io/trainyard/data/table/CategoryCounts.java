@@ -15,7 +15,7 @@ final class CategoryCounts {
   /** Of lists, only the most usual combinations are values; of scattered codes, as few. */
   private static final CategoryValues FEW = new CategoryValues(10, 10);
 
-  /** Values that so many rows have need no parts. */
+  /** A value that this many rows have need not be split into parts. */
   private static final int WELL_KNOWN = 5;
 
   /** If one of these is a value, an empty cell in new rows stands for it. */
@@ -40,7 +40,7 @@ final class CategoryCounts {
     return Math.min(counts.length, CategoryValues.USUAL) * (form == Form.PLAIN ? 1 : 2);
   }
 
-  /** Whether it may want more than the usual number of inputs. */
+  /** Returns whether it may want more than the usual number of inputs. */
   boolean isLarge() {
     return counts.length > CategoryValues.USUAL;
   }

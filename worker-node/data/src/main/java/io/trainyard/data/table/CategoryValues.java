@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * @param mostIfAll of a column of over 1,000 words, if all its frequent ones then have an input
  */
 record CategoryValues(int most, int mostIfAll) {
-  /** So many words get an input however rare they are. */
+  /** This many words get an input however rare they are. */
   static final int USUAL = 100;
 
   /** The numbers that the further words may add to all rows together: 100 MB. */
@@ -24,7 +24,7 @@ record CategoryValues(int most, int mostIfAll) {
   /** What they may add to one row, so that the network stays small. */
   private static final int FURTHER_INPUTS = 2000;
 
-  /** So many times the room is worth it if no frequent word is lost. */
+  /** This many times the room is worth it if no frequent word is lost. */
   private static final int ROOM_FOR_ALL = 4;
 
   /**

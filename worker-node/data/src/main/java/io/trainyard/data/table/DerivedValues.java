@@ -8,10 +8,10 @@ import java.util.List;
 
 /** Computes the inputs that a numeric column gives besides its own number. */
 public final class DerivedValues {
-  /** In the year 0. Earlier dates count as this one. */
+  /** This lies in the year 0. Earlier dates count as this one. */
   public static final long EARLIEST_SECONDS = -719_468L * 24 * 60 * 60;
 
-  /** In the year 9999. Later dates count as this one. */
+  /** This lies in the year 9999. Later dates count as this one. */
   public static final long LATEST_SECONDS = 253_402_300_799L;
 
   private DerivedValues() {}

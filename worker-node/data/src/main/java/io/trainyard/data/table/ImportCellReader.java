@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record ImportCellReader(int[] positions, CellParser[] parsers) {
 
-  /** The inputs in the file in which they were found. */
   static ImportCellReader of(List<TableColumn> inputs) {
     return new ImportCellReader(
         inputs.stream().mapToInt(TableColumn::index).toArray(),

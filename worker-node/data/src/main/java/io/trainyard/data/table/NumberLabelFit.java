@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses how a label that is a number is stored and learned. */
+/** Chooses how a label that is a number is stored and trained on. */
 final class NumberLabelFit {
-  /** A value is wild if it is so many times farther from the others than those are apart. */
+  /** A value is wild if it is this many times farther from the others than those are apart. */
   private static final int WILD = 5;
 
-  /** The others are all but one in so many at each end. */
+  /** The others are all but one in this many at each end. */
   private static final int TRIMMED = 100;
 
   private static final double SKEWED = 1;
@@ -55,7 +55,7 @@ final class NumberLabelFit {
         .toArray();
   }
 
-  /** Null unless the values are skewed, and their logarithms much less so. */
+  /** Returns null unless the values are skewed, and their logarithms much less so. */
   private static @Nullable Double logOffset(double[] sorted) {
     double skew = skew(sorted);
     if (sorted[0] < 0 || skew < SKEWED) {

@@ -21,10 +21,10 @@ final class PartCounts {
   private static final int MAX_COUNTED = 100_000;
   private static final int LONGEST = 100;
 
-  /** So many rows must have a part. */
+  /** At least this many rows must have a part. */
   private static final int MIN_ROWS = 5;
 
-  /** A group of codes needs more, because its number is learned from anyway. */
+  /** A group of codes needs more, because its number is an input anyway. */
   private static final int MIN_ROWS_OF_GROUP = 30;
 
   private final boolean list;
@@ -57,7 +57,7 @@ final class PartCounts {
   }
 
   /**
-   * Returns the parts to learn from.
+   * Returns the parts that become inputs.
    *
    * @param most of those that are 1 or 0
    */
@@ -75,7 +75,7 @@ final class PartCounts {
     return parts;
   }
 
-  /** The most frequent first. */
+  /** Returns the frequent parts, the most frequent first. */
   private Stream<CellPart> frequent(Kind kind) {
     return flags.entrySet().stream()
         .filter(flag -> flag.getKey().kind() == kind)

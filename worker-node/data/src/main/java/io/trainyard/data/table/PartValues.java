@@ -48,7 +48,7 @@ final class PartValues {
         });
   }
 
-  /** What was not learned of a cell that is none of the values: an item of a list, or all of it. */
+  /** The unknown part of a cell that is none of the values: an item of a list, or all of it. */
   Optional<String> unknown(String cell) {
     return list
         ? CellParts.flags(cell, true).stream()

@@ -67,7 +67,6 @@ public record ProfiledTable(
     return CloseOnFailure.get(text, () -> of(text, delimiter, header, names));
   }
 
-  /** The same for a text that is open. */
   public static ProfiledTable of(
       TableText text, @Nullable String delimiter, @Nullable Boolean header, List<String> names)
       throws IOException {
@@ -99,7 +98,6 @@ public record ProfiledTable(
     return profile(text, layout, (line, cells) -> {}, SkippedRows.SHORT_NOTES, Map.of());
   }
 
-  /** The same with the options of an upload. */
   public static ProfiledTable of(TableText text, UploadOptions options) throws IOException {
     return of(text, options.delimiter(), options.header(), namesIn(options), options.gaps());
   }
@@ -116,7 +114,6 @@ public record ProfiledTable(
     }
   }
 
-  /** The columns that options name. */
   public static List<String> namesIn(UploadOptions options) {
     SeriesOptions series = options.series();
     String group = UploadOptions.NO_GROUP.equals(options.group()) ? null : options.group();

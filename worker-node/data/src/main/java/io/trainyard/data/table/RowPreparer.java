@@ -19,7 +19,7 @@ import java.util.function.IntFunction;
  * share it, so that the same row gives the same numbers. Thread-safe.
  */
 public final class RowPreparer {
-  /** In deviations from the mean. The sums of a network could overflow for larger numbers. */
+  /** The limit is in standard deviations. Larger values could overflow the sums of a network. */
   public static final double FARTHEST = 1e12;
 
   private final List<InputColumn> inputs;
@@ -46,7 +46,7 @@ public final class RowPreparer {
         : ((CategoryInput) input).values().indexOf(((CategoryInput) input).fill());
   }
 
-  /** What was not learned of a cell that is none of the values of its category. */
+  /** Returns the unknown part of a cell that is none of the values of its category. */
   public Optional<String> unknown(int input, String cell) {
     PartValues known = parts.get(input);
     return known == null ? Optional.of(cell) : known.unknown(cell);

@@ -34,7 +34,7 @@ final class StagedCells {
     }
   }
 
-  /** Those of the doubles and the cells together. */
+  /** Returns the bytes of the doubles and the cells together. */
   int bytes() {
     return inputs * Double.BYTES + slots.stream().mapToInt(TextSlots::bytes).sum();
   }

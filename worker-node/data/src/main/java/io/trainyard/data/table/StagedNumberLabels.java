@@ -39,8 +39,8 @@ public final class StagedNumberLabels {
   }
 
   /**
-   * Null unless the label is a number. Throws INVALID_DATASET if all rows of the training split
-   * have the same value.
+   * Returns null unless the label is a number. Throws INVALID_DATASET if all rows of the training
+   * split have the same value.
    *
    * @param warnings gets one if a value is wild
    */

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * them by the training rows. Not thread-safe.
  */
 final class StagedTexts {
-  /** So many rows, spread over the table, tell the language. */
+  /** This many rows, spread over the table, tell the language. */
   private static final int LANGUAGE_ROWS = 2000;
 
   private final List<Column> columns;
@@ -46,7 +46,6 @@ final class StagedTexts {
             .toList();
   }
 
-  /** The size of a row's texts. */
   int bytes() {
     return slots.bytes();
   }
@@ -64,7 +63,7 @@ final class StagedTexts {
     rows++;
   }
 
-  /** Learns from a training row whose texts start at an offset. */
+  /** Takes note of a training row whose texts start at an offset. */
   void addTraining(byte[] row, int offset) {
     List<String> texts = slots.read(row, offset);
     boolean sampled = trainingRows++ % (1 + rows / LANGUAGE_ROWS) == 0;

@@ -199,7 +199,6 @@ public final class TableDatasetReader {
     return UploadOptions.of(fields);
   }
 
-  /** The columns that become numbers. */
   private static List<TableColumn> inputs(List<TableColumn> columns) {
     return columns.stream().filter(column -> column.isInput() && !column.text()).toList();
   }

@@ -49,7 +49,7 @@ public record TableHead(ProfiledTable table, List<TableColumn> columns, List<Lis
     return cells(column).distinct().count();
   }
 
-  /** Whether most of its cells occur several times. */
+  /** Returns whether most of its cells occur several times. */
   public boolean repeats(TableColumn column) {
     return 2 * distinct(column) <= rows.size();
   }
@@ -77,7 +77,7 @@ public record TableHead(ProfiledTable table, List<TableColumn> columns, List<Lis
         .collect(BitSet::new, BitSet::set, BitSet::or);
   }
 
-  /** Whether at least this share of its changes go in one direction. */
+  /** Returns whether at least this share of its changes go in one direction. */
   public boolean isOrdered(TableColumn column, double share) {
     double[] values = cells(column).mapToDouble(parser(column)::parse).toArray();
     long up = IntStream.range(1, values.length).filter(i -> values[i] > values[i - 1]).count();
@@ -85,7 +85,7 @@ public record TableHead(ProfiledTable table, List<TableColumn> columns, List<Lis
     return up + down > 0 && Math.max(up, down) >= share * (up + down);
   }
 
-  /** Whether its numbers rise by the same amount in each row, as times do. */
+  /** Returns whether its numbers rise by the same amount in each row, as times do. */
   public boolean counts(TableColumn column) {
     double[] values = cells(column).mapToDouble(parser(column)::parse).toArray();
     double step = (values[values.length - 1] - values[0]) / (values.length - 1);

@@ -65,7 +65,7 @@ public final class TableWarnings {
     return warnings;
   }
 
-  /** Says which categories are not simply learned value by value. */
+  /** Says which categories are not simply encoded value by value. */
   static List<String> ofCategories(List<InputColumn> inputs, List<TableColumn> columns) {
     List<String> warnings = new ArrayList<>();
     for (int i = 0; i < inputs.size(); i++) {

@@ -85,7 +85,7 @@ final class TagTable implements Closeable {
     return UploadOptions.of(fields);
   }
 
-  /** For the training table, and for that of the test. */
+  /** Applies both to the training table and to the test table. */
   ProfiledTable plain(ProfiledTable given) throws IOException {
     ProfiledTable table =
         given.withUnlabelledRows(

@@ -22,7 +22,7 @@ final class JsonTags {
 
   private JsonTags() {}
 
-  /** Empty unless the cell has JSON objects. */
+  /** Returns empty unless the cell has JSON objects. */
   static Optional<List<String>> of(String cell) {
     if (!START.matcher(cell).lookingAt()) {
       return Optional.empty();

@@ -64,7 +64,6 @@ public final class StagedTags {
     numbering.mergeSimilar(merge);
   }
 
-  /** For the preparation. */
   public TagLabel label() {
     return label;
   }
@@ -86,7 +85,7 @@ public final class StagedTags {
     return "tags";
   }
 
-  /** Whether all these tags can be added. */
+  /** Returns whether all these tags can be added. */
   public static boolean areValid(String joined) {
     return TagCells.split(joined).stream().allMatch(ClassNumbering::isValidName);
   }
@@ -106,7 +105,7 @@ public final class StagedTags {
     return Words.printable(label.column());
   }
 
-  /** Gives the staged items their tags. Throws INVALID_DATASET if there is nothing to learn. */
+  /** Gives the staged items their tags. Throws INVALID_DATASET if there is nothing to train on. */
   public ParsedDataset applyTo(ParsedDataset staged) {
     List<String> names = numbering.sortedNames();
     int[] positions = numbering.sortedPositions();

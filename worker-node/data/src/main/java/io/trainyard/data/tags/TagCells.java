@@ -60,7 +60,7 @@ public final class TagCells {
     return (separator.isEmpty() ? text : text.replace(separator, "\n")).lines().toList();
   }
 
-  /** Such as [0, 1, 0], or NumPy's [0. 1. 0.]. */
+  /** Recognises vectors such as [0, 1, 0], or NumPy's [0. 1. 0.]. */
   static boolean isVector(String cell) {
     return cell.matches("(?s)[\\[(].*\\S.*[])]")
         && flags(cell).stream().allMatch(FlagColumns::isFlag);
@@ -70,7 +70,7 @@ public final class TagCells {
     return List.of(vector.substring(1, vector.length() - 1).strip().split("[,\\s]+", -1));
   }
 
-  /** Of two texts of joined tags. */
+  /** Returns the union of two texts of joined tags. */
   public static String union(String some, String others) {
     return Stream.concat(split(some).stream(), split(others).stream())
         .distinct()
@@ -129,7 +129,7 @@ public final class TagCells {
     return at + 1;
   }
 
-  /** Also of spaces that do not break, which spreadsheets have. */
+  /** Also strips non-breaking spaces, which spreadsheets have. */
   private static String strip(String text) {
     return OUTER_SPACE.matcher(text).replaceAll("");
   }

@@ -43,7 +43,7 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
           "keywords",
           "classes");
 
-  /** A mark in fewer than one in so many of the cells with another one is part of a tag. */
+  /** A mark in fewer than one in this many of the cells with another one is part of a tag. */
   private static final int STRAY = 20;
 
   private static final int ENOUGH_COMBINATIONS = 10;
@@ -149,8 +149,8 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
   }
 
   /**
-   * Whether the cells combine the same words in different ways. Names such as "Smith, John" keep
-   * each word in its place, the parts of sentences do not recur, and 1,5 is a number.
+   * Returns whether the cells combine the same words in different ways. Names such as "Smith, John"
+   * keep each word in its place, the parts of sentences do not recur, and 1,5 is a number.
    */
   public boolean looksLikeTags() {
     return combines(separator());
@@ -216,12 +216,12 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
                     mark));
   }
 
-  /** The note for a column that was read as classes. */
+  /** Returns the note for a column that was read as classes. */
   public String offer() {
     return ImportNote.LOOKS_LIKE_TAGS.sentence(Words.printable(column), example(separator()));
   }
 
-  /** For a column that cannot be read as classes. */
+  /** Returns the error for a column that cannot be read as classes. */
   public TrainyardException refusal() {
     TrainyardException refusal =
         DatasetErrors.invalidOption(
@@ -238,7 +238,7 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
     return cells.stream().filter(cell -> TagCells.parse(cell, separator).size() > 1);
   }
 
-  /** Whether cells list several things, as the ids of an item's tags do. */
+  /** Returns whether cells list several things, as the ids of an item's tags do. */
   public boolean hasMarks() {
     return Stream.of(",", ";", TagLabel.JOINER)
         .mapToLong(mark -> cells.stream().filter(cell -> cell.contains(mark)).count())

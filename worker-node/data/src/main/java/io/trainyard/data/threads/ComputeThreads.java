@@ -60,7 +60,7 @@ public final class ComputeThreads implements AutoCloseable {
     return new ComputeThreads(limit, new CoreBudget(limit, UsageFile.open(file)));
   }
 
-  /** Those of this process. They are global, because its cores are. */
+  /** Returns the threads of this process. They are global, because its cores are. */
   public static ComputeThreads shared() {
     return shared;
   }
@@ -72,7 +72,6 @@ public final class ComputeThreads implements AutoCloseable {
     return before;
   }
 
-  /** The most threads that compute at a time. */
   public int limit() {
     return limit;
   }
@@ -87,12 +86,12 @@ public final class ComputeThreads implements AutoCloseable {
     return budget.free();
   }
 
-  /** For how long callers have slept so far while other threads ended their pieces. */
+  /** Returns how long callers have waited so far for other threads to end their pieces. */
   public long awaitedNanos() {
     return pool.awaitedNanos();
   }
 
-  /** For pieces of microseconds to milliseconds. */
+  /** Runs pieces that take microseconds to milliseconds each. */
   public void forEach(int pieces, IntConsumer piece) {
     pool.run(new Job(pieces, pieces, piece), () -> {});
   }
@@ -125,7 +124,7 @@ public final class ComputeThreads implements AutoCloseable {
         : Optional.of(IntStream.range(0, pieces).mapToObj(results::get).toList());
   }
 
-  /** The same for an import, which an interrupt of the calling thread cancels between pieces. */
+  /** Maps the inputs of an import. An interrupt of the caller cancels it between pieces. */
   public <S, T> List<T> mapUntilInterrupted(List<S> inputs, int atOnce, IOFunction<S, T> piece)
       throws IOException {
     Task<T> task =

@@ -34,7 +34,7 @@ final class Job {
     return Math.max(0, Math.min(pieces - next.get(), mostThreads - threads.get()));
   }
 
-  /** Those that work on it, with the caller. */
+  /** Returns the number of threads that work on the job, including the caller. */
   int threads() {
     return threads.get();
   }

@@ -20,7 +20,6 @@ final class AuditFindings {
     return List.copyOf(violations);
   }
 
-  /** The invariants that an audit checks. */
   enum Invariant {
     /** A run has one final state and never leaves it. */
     I1,

@@ -71,7 +71,6 @@ final class JournalReplayAudit implements AuditJournalReader.Listener {
     return registry;
   }
 
-  /** The number of replayed events. */
   long events() {
     return events;
   }

@@ -98,7 +98,7 @@ public final class BlobCache {
     return cache.findCached(ids);
   }
 
-  /** For a run's log: where its chunks came from. */
+  /** Says where the chunks came from, for the log of a run. */
   public String describeReads(long hits, long misses) {
     return cache.describeReads(hits, misses);
   }

@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 public record CachedBlob(
     ByteBuffer raw, boolean hit, int storedBytes, CompletableFuture<Boolean> inRedis) {
 
-  /** The same bytes in a buffer with a separate position. */
   CachedBlob duplicate() {
     return new CachedBlob(raw.duplicate(), hit, storedBytes, inRedis);
   }

@@ -13,7 +13,6 @@ public interface StoredFiles {
   /** Writes a file, each part verified; returns false if it does not exist. */
   boolean copyTo(String id, OutputStream out) throws IOException;
 
-  /** Reads a local file. */
   @FunctionalInterface
   interface FileUse<T> {
     T apply(Path file) throws IOException;

@@ -16,7 +16,7 @@ record AnswerChoice(TrainingData data) {
    */
   private static final double SKEWED = 0.9;
 
-  /** Values over so many orders of magnitude are compared by their ratios, and not added up. */
+  /** Values over this many orders of magnitude are compared by their ratios, and not added up. */
   private static final double VAST = 2;
 
   /** The mean distance from the median in deviations; 0.8 for normally distributed values. */

@@ -18,7 +18,6 @@ import java.util.Optional;
  */
 public record ClusterThreads(int all, int free, int ofOneComputer) {
 
-  /** From the heartbeats of the workers that are up. */
   public static ClusterThreads of(List<Heartbeat.OfWorker> workers) {
     Collection<List<Heartbeat.OfWorker>> groups =
         workers.stream().collect(groupingBy(ClusterThreads::sharers)).values();
@@ -28,7 +27,10 @@ public record ClusterThreads(int all, int free, int ofOneComputer) {
     return new ClusterThreads(Math.max(1, all), Math.max(1, free), average);
   }
 
-  /** The same for workers that share their threads. One that names none has one of its own. */
+  /**
+   * Returns a key that workers have in common if they share their threads. A worker that names none
+   * gets a key of its own.
+   */
   public static String sharers(Heartbeat.OfWorker worker) {
     return Optional.ofNullable(worker.computer())
         .filter(computer -> computer.threads() != null)

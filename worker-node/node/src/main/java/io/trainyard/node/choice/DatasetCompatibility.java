@@ -43,7 +43,8 @@ public final class DatasetCompatibility {
     }
     new FoldChoice(data).check(spec);
     checkLabel(spec, LabelType.of(dataset));
-    if (data.kind().wholeTablePredictor().isPresent() && isChosen(spec, HyperparameterCatalog.ANSWER)) {
+    if (data.kind().wholeTablePredictor().isPresent()
+        && isChosen(spec, HyperparameterCatalog.ANSWER)) {
       throw unsuitable(ReasonCode.SETTING_NEEDS_NUMBER, HyperparameterCatalog.ANSWER.key());
     }
     new TreeChoice(data).check(spec);
@@ -108,7 +109,7 @@ public final class DatasetCompatibility {
             });
   }
 
-  /** Whether the run has another value than the default. */
+  /** Returns whether the run has another value than the default. */
   static <T> boolean isChosen(RunSpec spec, HyperparameterDefinition<T> hyperparameter) {
     return hyperparameter
         .defaultOf(spec.model())

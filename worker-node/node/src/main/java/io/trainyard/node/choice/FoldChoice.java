@@ -25,7 +25,7 @@ public record FoldChoice(TrainingData data) {
   /** With more training and validation items, one network is nearly as good as five. */
   private static final int MAX_ITEMS = 10_000;
 
-  /** 100 MB as floats, which a worker holds in memory unless it is given unusually little. */
+  /** This is 100 MB as floats, which a worker holds in memory unless it has unusually little. */
   private static final long MAX_NUMBERS = 25_000_000;
 
   /**
@@ -74,7 +74,7 @@ public record FoldChoice(TrainingData data) {
         .hyperparameters();
   }
 
-  /** The same choice with one more setting, and the reason for it. */
+  /** Returns the choice with one more setting, and the reason for it. */
   static <T> Recommendation with(
       Recommendation chosen, HyperparameterDefinition<T> setting, T value, CodedReason why) {
     return new Recommendation(

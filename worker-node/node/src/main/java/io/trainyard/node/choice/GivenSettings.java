@@ -52,12 +52,12 @@ public record GivenSettings(Map<String, Object> values, boolean ofTrials) {
     return encoder().filter(encoder -> !encoder.forecasts());
   }
 
-  /** Like trees, a pretrained forecaster would be the same in each trial. */
+  /** Like trees, a pretrained forecaster would give the same result in each trial. */
   boolean wantsNoForecaster() {
     return wantsNoEncoder() || ofTrials;
   }
 
-  /** Whether the recipe for tables is given, or among those that a search tries. */
+  /** Returns whether the recipe for tables is given, or among those that a search tries. */
   boolean wantsTabularRecipe() {
     return String.valueOf(values.get(HyperparameterCatalog.RECIPE.key()))
         .contains(TabularRecipe.NAME);
@@ -67,7 +67,7 @@ public record GivenSettings(Map<String, Object> values, boolean ofTrials) {
     return encoderText().equals(Encoder.NONE);
   }
 
-  /** Whether it is given, or among the values that a search tries. */
+  /** Returns whether it is given, or among the values that a search tries. */
   boolean wantsFineTuning() {
     return String.valueOf(values.get(HyperparameterCatalog.FINE_TUNE.key())).contains("true");
   }

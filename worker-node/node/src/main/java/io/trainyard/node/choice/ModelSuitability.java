@@ -8,11 +8,11 @@ import io.trainyard.engine.model.UnsupportedShapeException;
 import java.util.Comparator;
 import java.util.List;
 
-/** Finds out which types of models can learn a dataset. */
+/** Finds out which types of models can train on a dataset. */
 final class ModelSuitability {
   private ModelSuitability() {}
 
-  /** The best type comes first, and those that cannot learn the dataset last. */
+  /** The best type comes first, and those that cannot train on the dataset last. */
   static List<ModelDefaultsView> of(TrainingData dataset) {
     return ModelType.mostAccurateFirst().stream()
         .map(model -> of(model, dataset))

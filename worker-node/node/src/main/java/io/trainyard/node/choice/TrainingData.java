@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /** A stored dataset, as far as the settings of its runs depend on it. */
 public record TrainingData(DatasetView view, DatasetManifest manifest) {
-  /** The default hyperparameters of a model type that learns without an encoder. */
+  /** The default hyperparameters of a model type that trains without an encoder. */
   Hyperparameters defaults(ModelType model) {
     if (model != ModelType.MLP || !kind().offers(Encoder.Input.TEXTS, shape())) {
       return Hyperparameters.defaultsOf(model, view);
@@ -30,7 +30,7 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
     return defaults(Encoder.MINILM).without(HyperparameterCatalog.ENCODER);
   }
 
-  /** The same if the user may have asked for a recipe. */
+  /** Returns the defaults for a user who may have asked for a recipe. */
   Hyperparameters defaults(ModelType model, GivenSettings given) {
     return model == ModelType.MLP && given.wantsTabularRecipe()
         ? TabularRecipe.defaultsFor(view)
@@ -64,7 +64,7 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
     return kind().offers(encoder.input(), shape());
   }
 
-  /** Whether it was a table, so that scripts may give its runs the settings of one. */
+  /** Returns whether it was a table, so that scripts may give its runs the settings of one. */
   boolean hasPicturesOfTable() {
     return Optional.ofNullable(manifest.preparation())
         .filter(Preparation::hasPicturesOfTable)

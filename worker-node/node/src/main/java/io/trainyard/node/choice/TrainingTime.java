@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /** Estimates how long runs take, from the operations that their networks need. */
 record TrainingTime(TrainingData data, ClusterResources cluster) {
-  /** What one thread computes in each second. */
+  /** The operations that one thread computes in a second. */
   private static final double OPERATIONS = 50e9;
 
   /** A multiplication and an addition, once forwards and twice backwards. */
@@ -38,7 +38,7 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
 
   private static final double MAX_TREE_SECONDS = 60;
 
-  /** A step of fine-tuning takes as long as so many forward passes. */
+  /** A step of fine-tuning takes as long as this many forward passes. */
   private static final double PASSES_OF_A_STEP = 2;
 
   ExpectedTimes of(Recommendation best, List<ModelDefaultsView> models) {
@@ -49,7 +49,7 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
         fromScratch.put(model.model(), seconds(model.model(), defaults));
       }
     }
-    // The recommendation for a dataset that no model can learn has no network to count.
+    // The recommendation for a dataset that no model can train on has no network to count.
     long recommended = fromScratch.isEmpty() ? 0 : seconds(best.model(), best.hyperparameters());
     return new ExpectedTimes(
         recommended,
@@ -66,7 +66,7 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
                     encoder -> ofFineTuning(FineTuningRecipe.inPlaceOf(data.defaults(encoder))))));
   }
 
-  /** Without the embeddings of the frozen encoder. Helpers share only the training items. */
+  /** Does not count the embeddings of the frozen encoder. Helpers share only training items. */
   long ofFineTuning(Hyperparameters settings) {
     SplitEncoder encoder = data.splitEncoder(settings).orElseThrow();
     double passes = 1 + encoder.tailFraction() * (PASSES_OF_A_STEP * settings.epochs() - 1);
@@ -109,13 +109,13 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
     return alone / Math.min(threads.all(), settings.folds());
   }
 
-  /** Folds learn side by side on any computer; one network uses the threads of one computer. */
+  /** Folds train side by side on any computer; one network uses the threads of one computer. */
   private static double speedUp(ClusterThreads threads, int folds) {
     double ofOneNetwork = 1 / (SERIAL_SHARE + (1 - SERIAL_SHARE) / threads.ofOneComputer());
     return Math.max(ofOneNetwork, Math.min(threads.all(), folds));
   }
 
-  /** With folds, all networks but one learn each item. */
+  /** With folds, all networks but one train on each item. */
   private double items(Hyperparameters settings) {
     DatasetView view = data.view();
     return settings.folds() > 1
@@ -126,7 +126,8 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
 
   private double operationsPerItem(ModelType model, Hyperparameters settings) {
     NetworkLayout layout = data.layout(model, settings);
-    double uses = layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputSize());
+    double uses =
+        layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputSize());
     double updates = (double) layout.parameterCount() / settings.batchSize();
     return OPERATIONS_PER_USE * uses + OPERATIONS_PER_UPDATE * updates;
   }

@@ -22,7 +22,6 @@ final class Converters {
     }
   }
 
-  /** A number of at least 1. */
   public static final class PositiveCount implements Converter<Integer> {
     @Override
     public Integer convert(String text) {
@@ -30,7 +29,7 @@ final class Converters {
     }
   }
 
-  /** From 10 minutes, which outlast the restart of a service, to a week. */
+  /** Accepts from 10 minutes, which outlast the restart of a service, to a week. */
   public static final class RetentionMinutes implements Converter<Integer> {
     @Override
     public Integer convert(String text) {
@@ -38,7 +37,6 @@ final class Converters {
     }
   }
 
-  /** A size of at least 1 byte. */
   public static final class PositiveByteCount implements Converter<Long> {
     @Override
     public Long convert(String text) {
@@ -46,7 +44,6 @@ final class Converters {
     }
   }
 
-  /** A size in bytes, which may be 0. */
   public static final class ByteCount implements Converter<Long> {
     @Override
     public Long convert(String text) {

@@ -10,7 +10,6 @@ import java.util.TreeMap;
 public final class EffectiveConfig {
   private EffectiveConfig() {}
 
-  /** All settings by their full names. */
   public static Map<String, String> of(NodeConfig config) {
     Map<String, String> values = new TreeMap<>();
     collect(NodeConfig.PREFIX, NodeConfig.class, config, values);

@@ -86,9 +86,7 @@ public interface NodeConfig {
 
   Retention retention();
 
-  /** The node's web server. */
   interface Http {
-    /** The address to listen on. */
     @WithDefault("127.0.0.1")
     String host();
 
@@ -109,18 +107,15 @@ public interface NodeConfig {
     /** The path of curl's header file in 401 responses; by default in {@code home}. */
     Optional<String> curlHeaderFile();
 
-    /** The maximum size of an upload in bytes. */
     @WithDefault("4294967296")
     @WithConverter(Converters.PositiveByteCount.class)
     long uploadMaxBytes();
 
-    /** The maximum number of open event streams. */
     @WithDefault("200")
     @WithConverter(Converters.PositiveCount.class)
     int maxStreams();
   }
 
-  /** Kafka, the message broker. */
   interface Kafka {
     @WithDefault("127.0.0.1:9092")
     List<@WithConverter(Converters.Address.class) HostPort> bootstrap();
@@ -139,7 +134,6 @@ public interface NodeConfig {
     Optional<List<@WithConverter(Converters.Address.class) HostPort>> advertised();
   }
 
-  /** Cassandra, the database. */
   interface Cassandra {
     @WithDefault("127.0.0.1:9042")
     List<@WithConverter(Converters.Address.class) HostPort> contactPoints();
@@ -157,7 +151,6 @@ public interface NodeConfig {
     Optional<String> password();
   }
 
-  /** Redis, the cache. */
   interface Redis {
     @WithDefault("redis://127.0.0.1:6379")
     @WithConverter(Converters.RedisUri.class)

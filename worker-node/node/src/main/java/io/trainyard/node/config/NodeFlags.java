@@ -78,17 +78,16 @@ public final class NodeFlags {
     }
   }
 
-  /** The settings file, if one was given. */
   public Optional<Path> file() {
     return Optional.ofNullable(config);
   }
 
-  /** Whether the process only unpacks and tests the maths library. */
+  /** Returns whether the process only unpacks and tests the native libraries. */
   public boolean warmUp() {
     return warmUp;
   }
 
-  /** Whether the process only loads the maths library and prints its state. */
+  /** Returns whether the process only loads the native libraries and prints their state. */
   public boolean checkNativeLibraries() {
     return checkNativeLibraries;
   }

@@ -7,7 +7,6 @@ public enum Role {
   MASTER,
   WORKER;
 
-  /** The name in lower case, as in options and responses. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -27,12 +27,10 @@ final class SettingNames {
     return byEnvironment.containsValue(name);
   }
 
-  /** Setting names by environment variable. */
   Map<String, String> byEnvironment() {
     return byEnvironment;
   }
 
-  /** The setting with the most similar name. */
   String nearest(String name) {
     return byEnvironment.values().stream()
         .min(Comparator.comparingInt(known -> editDistance(known, name)))

@@ -123,7 +123,7 @@ public record DatasetCatalog(DatasetTable table, BlobStore blobs) implements Blo
     return intactManifest(dataset).filter(found -> found.blobs().contains(blob)).isPresent();
   }
 
-  /** Empty if the manifest is damaged or missing. */
+  /** Returns empty if the manifest is damaged or missing. */
   public Optional<DatasetManifest> intactManifest(String dataset) {
     try {
       return blobs.find(dataset).map(blob -> manifest(dataset));

@@ -33,7 +33,6 @@ public final class DatasetPacker {
     this.store = store;
   }
 
-  /** A manifest and the records of the blobs that it names. */
   public record PackedDataset(DatasetManifest manifest, List<BlobRecord> blobs) {
     public PackedDataset {
       blobs = List.copyOf(blobs);

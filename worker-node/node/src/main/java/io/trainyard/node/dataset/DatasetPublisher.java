@@ -46,7 +46,6 @@ public final class DatasetPublisher {
     this.clock = clock;
   }
 
-  /** A published dataset, and whether it was published before. */
   record PublishedDataset(DatasetView view, boolean alreadyPresent) {}
 
   /**
@@ -230,7 +229,7 @@ public final class DatasetPublisher {
         manifest.version() == null ? null : manifest.version().info());
   }
 
-  /** Null for no, as in REST. */
+  /** Returns null instead of false, as the REST API does. */
   public static @Nullable Boolean foldsLearnAll(boolean testDrawn, long items, int classes) {
     return (testDrawn && HeldOutSample.keepsAll(items, Math.max(1, classes))) ? true : null;
   }

@@ -109,7 +109,7 @@ final class DatasetStorer {
                 .orElseGet(() -> ingestNew(name, digest, source)));
   }
 
-  /** Empty if the dataset was removed meanwhile. */
+  /** Returns empty if the dataset was removed meanwhile. */
   private Optional<DatasetView> withName(DatasetView view, String name, String digest) {
     return view.hasName(name)
         ? Optional.of(view)

@@ -193,7 +193,6 @@ public final class DatasetsService implements Datasets {
     return answer(ingestion.ingest(name, digest, source), name, start);
   }
 
-  /** The uploads that wait to be published. */
   public StagedUploads uploads() {
     return uploads;
   }

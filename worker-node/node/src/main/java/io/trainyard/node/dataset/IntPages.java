@@ -35,7 +35,7 @@ public record IntPages(
     }
   }
 
-  /** For numbers below the number of items. */
+  /** Creates pages for numbers that are less than the number of items. */
   public IntPages(List<String> blobs, long items, Function<String, byte[]> reader) {
     this(blobs, items, items, reader);
   }

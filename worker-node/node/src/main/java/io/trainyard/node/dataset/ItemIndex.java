@@ -32,7 +32,9 @@ public final class ItemIndex {
     this.labels = new LabelTexts(dataset.manifest());
   }
 
-  /** Those that match; null matches all. Throws INVALID_REQUEST for an unknown class. */
+  /**
+   * Returns the items that match; null matches all. Throws INVALID_REQUEST for an unknown class.
+   */
   public BitSet find(@Nullable String label, @Nullable String text) throws IOException {
     BitSet found = new BitSet();
     if (text == null) {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * holds one of a kind in memory. Blocking.
  */
 record ItemLookup(DatasetManifest manifest, Split split, Function<String, byte[]> blobs) {
-  /** In the order of the positions. Throws INVALID_REQUEST if the split has no such item. */
+  /** Returns the items in the order of the positions. Throws INVALID_REQUEST for a missing one. */
   List<ItemSample> at(List<Long> positions, int pictureSide) throws IOException {
     SplitChunks chunks = SplitChunks.of(manifest, split);
     positions.forEach(position -> check(position, chunks.split().items()));
@@ -116,7 +116,6 @@ record ItemLookup(DatasetManifest manifest, Split split, Function<String, byte[]
     return pages.get(page).get(index);
   }
 
-  /** Keeps what it read last. */
   private static final class Latest<T> {
     private final IntFunction<T> reader;
     private Map<Integer, T> held = Map.of();

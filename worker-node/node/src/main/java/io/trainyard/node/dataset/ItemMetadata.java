@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores and checks what a dataset knows of its items beside the chunks: groups and origins. */
 public final class ItemMetadata {
-  /** A table by id then takes 80 MB. */
+  /** With this many ids, a table that is indexed by id takes 80 MB. */
   private static final int MAX_IDS = 20_000_000;
 
   private ItemMetadata() {}

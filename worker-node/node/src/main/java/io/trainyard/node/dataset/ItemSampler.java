@@ -53,7 +53,6 @@ public final class ItemSampler {
     return samples;
   }
 
-  /** One item of a stored chunk for display. */
   public static ItemSample sample(Chunk chunk, int index, DatasetManifest manifest)
       throws IOException {
     return sample(chunk, index, manifest, PICTURE_SIDE);

@@ -43,7 +43,7 @@ enum MnistFile {
     return name.in(folder);
   }
 
-  /** Whether the file holds exactly the published bytes. Stops reading at their length. */
+  /** Returns whether the file holds exactly the published bytes. Stops reading at their length. */
   boolean matches(Path file) throws IOException {
     MessageDigest digest = Checksums.digest("MD5");
     try (InputStream in = unpacked(file)) {

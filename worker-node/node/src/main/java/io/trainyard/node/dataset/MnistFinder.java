@@ -34,7 +34,6 @@ public record MnistFinder(
   /** The largest file has 10 MB; a larger download cannot be MNIST. */
   private static final long MAX_BYTES = 32_000_000;
 
-  /** The files and a description of their source. */
   record Found(IdxFilePaths files, String source) {}
 
   /** Throws MNIST_UNAVAILABLE with all places that were tried, and what the user can do. */

@@ -78,13 +78,13 @@ public final class StoredItems {
         history.position(split, SplitChunks.of(manifest, split).split().items()));
   }
 
-  /** Such as training:17. */
+  /** Returns a text such as training:17. */
   public String place(int position) {
     Split split = splitOf(position);
     return split.name().toLowerCase(Locale.ROOT) + ":" + (position - history.position(split, 0));
   }
 
-  /** As {@link LabelTexts} has it. */
+  /** Returns the label in the form of {@link LabelTexts}. */
   public String label(int position) {
     if (labels[position] == null) {
       Chunk chunk = chunk(position);
@@ -113,7 +113,7 @@ public final class StoredItems {
     return ItemMetadata.groups(manifest, blobs);
   }
 
-  /** In the order in which the origins are stored. Does nothing if there are none. */
+  /** Passes on the origins, if there are any, in the order in which they are stored. */
   public void forEachOrigin(OriginReceiver receiver) throws IOException {
     StoredOrigins stored = manifest.origins();
     if (stored == null) {

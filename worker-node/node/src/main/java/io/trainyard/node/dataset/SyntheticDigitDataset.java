@@ -16,7 +16,6 @@ public record SyntheticDigitDataset(IndexedItems training, IndexedItems test) {
   private static final long TRAINING_SEED = 1;
   private static final long TEST_SEED = 2;
 
-  /** The number of items of each digit. */
   List<ClassCount> balance() throws IOException {
     long[] train = counts(training);
     long[] tests = counts(test);
@@ -33,7 +32,6 @@ public record SyntheticDigitDataset(IndexedItems training, IndexedItems test) {
     return counts;
   }
 
-  /** A dataset of the same size as MNIST, to replace it. */
   public static SyntheticDigitDataset likeMnist() {
     return new SyntheticDigitDataset(
         new SyntheticDigits(SyntheticDigits.TRAINING_ITEMS, TRAINING_SEED),

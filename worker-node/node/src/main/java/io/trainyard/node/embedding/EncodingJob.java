@@ -39,12 +39,11 @@ public record EncodingJob(Split split, int chunk, long position, EmbeddingKey ke
     return key.items();
   }
 
-  /** The index after the last item, in its split. */
   long end() {
     return position + items();
   }
 
-  /** The same for all jobs with the same result, also those of other runs. */
+  /** Returns a name that all jobs with the same result have, also those of other runs. */
   String name() {
     String text = key.chunkId() + ":" + key.firstItem() + ":" + key.items() + ":" + key.embedding();
     return Checksums.sha256OfText(text);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * chunk another id, and so all its items would be encoded again. Blocking; for one thread.
  */
 final class InheritedEmbeddings {
-  /** Each costs memory, and a read for each job that it cannot serve. */
+  /** Each version costs memory, and a read for each job that it cannot serve. */
   private static final int MAX_VERSIONS = 16;
 
   private final VersionChain own;

@@ -61,7 +61,7 @@ final class JobRecords {
     return records;
   }
 
-  /** At least one, which completes the job also if all its items are known by now. */
+  /** Returns at least one portion, which completes the job even if all its items are known. */
   List<Portion> portions() {
     return IntStream.iterate(
             0, from -> from == 0 || from < unknown.length, from -> from + itemsOfPortion)

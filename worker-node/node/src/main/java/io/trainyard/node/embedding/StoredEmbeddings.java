@@ -31,7 +31,6 @@ public final class StoredEmbeddings {
   private final ChunkCodec codec;
   private final int recordBytes;
 
-  /** What a job has computed, and on which worker. */
   public record Result(String worker, Chunk items) {}
 
   public StoredEmbeddings(EmbeddingTable table, DatasetManifest manifest, Embedding embedding) {
@@ -47,7 +46,6 @@ public final class StoredEmbeddings {
     this.recordBytes = codec.fullChunkBytes() / codec.itemsPerChunk();
   }
 
-  /** Those of another dataset by the same encoder. */
   StoredEmbeddings of(DatasetManifest other) {
     return new StoredEmbeddings(table, other, embedding);
   }
@@ -62,7 +60,7 @@ public final class StoredEmbeddings {
     return readTogether(List.of(job)).findFirst().orElseThrow();
   }
 
-  /** The same for many jobs, in their order. Reads only a few ahead. */
+  /** Reads the results of many jobs in their order, only a few ahead. */
   public Stream<Optional<Result>> read(List<EncodingJob> jobs) {
     return groups(jobs).flatMap(this::readTogether);
   }
@@ -99,12 +97,10 @@ public final class StoredEmbeddings {
     return embedding;
   }
 
-  /** The layout of the encoded items. */
   ChunkCodec codec() {
     return codec;
   }
 
-  /** The size of one encoded item with its label. */
   int recordBytes() {
     return recordBytes;
   }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * another broker is slow, not down. For one thread at a time.
  */
 final class HealthCheckRunner {
-  /** Longer than any client here waits for a dead server, see RecordLog.status. */
+  /** This is longer than any client here waits for a dead server; see RecordLog.status. */
   private static final Duration DOWN_AFTER = Duration.ofSeconds(6);
 
   private final HealthCheck check;

@@ -12,13 +12,12 @@ import java.util.function.IntSupplier;
 public final class HealthChecks {
   private HealthChecks() {}
 
-  /** The master, as a worker sees it. */
   public static HealthCheck master(HealthCheck.Ping ping) {
     return HealthCheck.ofPing("master", ReasonCode.MASTER_DOWN, ping);
   }
 
   /**
-   * Whether this version can read every journal record.
+   * Returns whether this version can read every journal record.
    *
    * @param needsUpgrade whether the node has read a record of a newer version
    */
@@ -44,7 +43,7 @@ public final class HealthChecks {
   }
 
   /**
-   * Whether there are workers, as the master sees them, and each can get tasks.
+   * Returns whether there are workers, as the master sees them, and each can get tasks.
    *
    * @param liveWorkers number of workers that send heartbeats
    * @param taskPartitions number of partitions of the tasks topic; each worker needs one

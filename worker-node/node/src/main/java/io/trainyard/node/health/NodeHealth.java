@@ -60,7 +60,6 @@ public final class NodeHealth implements HealthProbe, AutoCloseable {
         Executors.newFixedThreadPool(checks.size(), task -> NamedThreads.daemon("health", task));
   }
 
-  /** Publishes the results as metrics. */
   public NodeHealth bindTo(MeterRegistry meters) {
     registerMeters(this, checks.stream().map(HealthCheck::name).toList(), meters);
     return this;

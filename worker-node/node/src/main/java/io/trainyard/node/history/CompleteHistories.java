@@ -33,7 +33,6 @@ public final class CompleteHistories {
   private @Nullable CompletableFuture<Void> running;
   private volatile @Nullable RunRegistry awaited;
 
-  /** The runs when a check started. */
   private record Check(RunRegistry runs, Instant at) {
     boolean covers(String runId) {
       return runs.find(runId).filter(run -> isFinal(run, at)).isPresent();
@@ -60,8 +59,8 @@ public final class CompleteHistories {
   }
 
   /**
-   * Whether the history of a run is known to be complete. Does not block: after the first call for
-   * a run, a check for all runs starts, from which later calls know it.
+   * Returns whether the history of a run is known to be complete. Does not block: after the first
+   * call for a run, a check for all runs starts, from which later calls know it.
    */
   public boolean contain(Run run) {
     Instant now = clock.instant();

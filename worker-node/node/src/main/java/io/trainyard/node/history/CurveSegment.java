@@ -30,7 +30,6 @@ record CurveSegment(long size, List<Metric.Iteration> points, Map<Integer, Long>
     return new CurveSegment(1, List.of(point), Map.of(point.attempt(), point.iteration()));
   }
 
-  /** Appends the next segment. */
   CurveSegment merge(CurveSegment next) {
     List<Metric.Iteration> all = new ArrayList<>(points);
     all.addAll(next.points);
@@ -57,7 +56,7 @@ record CurveSegment(long size, List<Metric.Iteration> points, Map<Integer, Long>
     return kept.stream().mapToObj(points::get).toList();
   }
 
-  /** Whether all points still count, also those that are no longer there. */
+  /** Returns whether all points still count, also those that are no longer there. */
   boolean counts(Counting counting) {
     return lastIterations.entrySet().stream()
         .allMatch(last -> counting.metric(last.getKey(), last.getValue()));

@@ -4,6 +4,6 @@ package io.trainyard.node.history;
 @FunctionalInterface
 public interface HistoryLogLineFilter {
 
-  /** Whether a line may count, by its offset in the run's partition. */
+  /** Returns whether a line may count, by its offset in the run's partition. */
   boolean counts(String runId, int attempt, long offset);
 }

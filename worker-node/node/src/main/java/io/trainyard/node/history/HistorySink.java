@@ -26,7 +26,6 @@ public record HistorySink(
     Function<List<LogLine>, CompletableFuture<Void>> appendLogs,
     Consumer<List<Metric>> onMetricsStored,
     Consumer<String> deleteRun) {
-  /** Maximum number of records that one call appends. */
   static final int MAX_BATCH = 500;
 
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);

@@ -31,7 +31,6 @@ final class MetricSample {
     this.maxPoints = maxPoints;
   }
 
-  /** The stored form. */
   private record StoredSample(
       long groupSize, MetricPosition end, List<CurveSegment> groups, List<Metric.Epoch> epochs) {}
 
@@ -57,12 +56,10 @@ final class MetricSample {
     return bytes.toByteArray();
   }
 
-  /** The position of the last metric that was added. */
   MetricPosition end() {
     return end;
   }
 
-  /** Adds the next metric. */
   void add(Metric metric) {
     end = MetricPosition.of(metric);
     if (metric instanceof Metric.Epoch epoch) {

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public record SampledMetrics(
     MetricStore store, Function<String, Counting> counting, Predicate<String> removed) {
-  /** More than a chart is wide, so that it looks as if it had all points. */
+  /** These are more points than a chart is wide, so it looks as if it had all of them. */
   private static final int MAX_POINTS = Runs.MAX_SAMPLED_POINTS;
 
   private static final Logger LOG = LoggerFactory.getLogger(SampledMetrics.class);
@@ -99,7 +99,6 @@ public record SampledMetrics(
         .forEach(this::update);
   }
 
-  /** Updates the sample of a run. */
   public void update(String runId) {
     try {
       var unused = read(runId, MAX_POINTS);

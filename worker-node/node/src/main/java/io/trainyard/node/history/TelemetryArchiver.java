@@ -96,7 +96,6 @@ public final class TelemetryArchiver implements AutoCloseable {
     return waiters.whenStored(runIds);
   }
 
-  /** Like {@link #whenStored}, for all runs. */
   public CompletableFuture<Void> whenAllStored() {
     return waiters.whenStored(Set.copyOf(PARTITIONS));
   }

@@ -29,7 +29,6 @@ record TelemetryDecoder(HistoryLogLineFilter lineFilter, Counter skipped) {
       return runs;
     }
 
-    /** The batch without the records of these runs. */
     TelemetryBatch withoutRuns(Predicate<String> run) {
       return new TelemetryBatch(
           metrics.stream().filter(point -> !run.test(point.runId())).toList(),

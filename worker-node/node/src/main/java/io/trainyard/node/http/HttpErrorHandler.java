@@ -23,14 +23,12 @@ public record HttpErrorHandler(ServedRoutes servedRoutes) {
   private static final Logger LOG = LoggerFactory.getLogger(HttpErrorHandler.class);
   private static final List<Integer> ROUTER_STATUSES = List.of(400, 404, 405, 406, 413, 415, 500);
 
-  /** Handles all failures of the router. */
   void install(Router router) {
     for (int status : ROUTER_STATUSES) {
       router.errorHandler(status, this::handle);
     }
   }
 
-  /** Sends the error response of a failed request. */
   public void handle(RoutingContext context) {
     Throwable failure = context.failure();
     // It can also be the cause of the failure of a service that wrote the response.

@@ -23,7 +23,6 @@ public record HttpMetrics(MeterRegistry registry) {
     context.next();
   }
 
-  /** Records the route of a request. */
   public static void setRoute(RoutingContext context, Route route) {
     context.put(ROUTE, route);
   }

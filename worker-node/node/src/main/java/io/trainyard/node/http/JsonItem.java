@@ -13,7 +13,6 @@ import java.io.UncheckedIOException;
 public final class JsonItem {
   private JsonItem() {}
 
-  /** The item of a request that was read from this JSON. */
   public static Item of(ItemRequest request, byte[] json) {
     Item item = Item.of(request);
     return item instanceof Item.Values flat ? new Item.Values(flat.values(), lists(json)) : item;

@@ -29,7 +29,6 @@ public sealed interface NodeServices {
 
   EventStreams streams();
 
-  /** The services of a master. */
   record MasterServices(
       HealthProbe health,
       KafkaDiagnostics kafka,

@@ -42,7 +42,7 @@ public final class QueryParameterCheck {
     }
   }
 
-  /** Whether a flag is true; throws INVALID_REQUEST if it is neither true nor false. */
+  /** Returns whether a flag is true; throws INVALID_REQUEST if it is neither true nor false. */
   public static boolean isOn(RoutingContext routing, String name) {
     List<String> given = routing.queryParam(name);
     if (!List.of("true", "false").containsAll(given)) {

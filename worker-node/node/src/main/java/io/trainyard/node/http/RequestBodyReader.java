@@ -51,7 +51,6 @@ public record RequestBodyReader(HttpLimits limits) {
     return collect(context, request, maxBytes, json);
   }
 
-  /** Whether the body is declared as JSON in UTF-8. */
   public static boolean isJson(HttpServerRequest request) {
     return mediaType(request).equals(JSON) && isUtf8(request.getHeader("Content-Type"));
   }
@@ -87,7 +86,7 @@ public record RequestBodyReader(HttpLimits limits) {
     return promise.future().onComplete(done -> context.vertx().cancelTimer(timer));
   }
 
-  /** Whether a body follows. An empty one does not count, whatever its media type. */
+  /** Returns whether a body follows. An empty one does not count, whatever its media type. */
   private static boolean hasBody(HttpServerRequest request) {
     return Http1RequestBody.contentLength(request) > 0
         || request.getHeader("Transfer-Encoding") != null;

@@ -53,7 +53,7 @@ public record ResponseOptions(boolean pretty, boolean gzip, boolean csv, List<St
         : Arrays.stream(header.split(",", -1)).map(String::strip).toList();
   }
 
-  /** Whether the client has the response with this tag already. */
+  /** Returns whether the client has the response with this tag already. */
   public boolean knows(String tag) {
     return knownTags.stream()
         .anyMatch(known -> known.equals(ANY_TAG) || withoutWeak(known).equals(withoutWeak(tag)));

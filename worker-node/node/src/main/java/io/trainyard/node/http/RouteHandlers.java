@@ -36,7 +36,6 @@ public final class RouteHandlers {
     Object handle(RouteRequest request) throws Exception;
   }
 
-  /** Handles a route on the executor. */
   public RouteHandlers onExecutor(Route route, RequestExecutor executor, BlockingHandler handler) {
     ResponseExecutor unlimited = (request, context, work) -> executor.execute(context, work);
     return onEventLoop(
@@ -47,7 +46,6 @@ public final class RouteHandlers {
         });
   }
 
-  /** Handles a route on the event loop. */
   public RouteHandlers onEventLoop(Route route, Handler<RoutingContext> handler) {
     if (handlers.put(route, handler) != null) {
       throw new IllegalStateException("two handlers for " + route);
@@ -90,7 +88,6 @@ public final class RouteHandlers {
                 handler));
   }
 
-  /** Executes the creation of a response. */
   @FunctionalInterface
   private interface ResponseExecutor {
     Future<SerializedResponse> execute(
@@ -131,7 +128,6 @@ public final class RouteHandlers {
     return bodyReader.read(routing, AcceptedFiles.NONE);
   }
 
-  /** Sends a response from a handler on the event loop. */
   public static void send(RoutingContext routing, RouteResponse response) {
     SerializedResponse.of(response, ResponseOptions.of(routing)).sendTo(routing.response());
   }

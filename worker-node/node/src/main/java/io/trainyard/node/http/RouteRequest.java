@@ -51,7 +51,6 @@ public record RouteRequest(
         ResponseOptions.of(context));
   }
 
-  /** A parameter of the path, decoded. */
   public String pathParameter(String name) {
     String value = path.get(name);
     if (value == null) {

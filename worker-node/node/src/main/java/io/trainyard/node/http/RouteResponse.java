@@ -36,13 +36,12 @@ public record RouteResponse(int status, @Nullable Object body, Map<String, Strin
     return of(ACCEPTED, body);
   }
 
-  /** For a dataset that has been stored, or was there already. */
+  /** Returns the response for a dataset that has been stored, or was there already. */
   public static RouteResponse stored(StoreAnswer dataset) {
     return of(dataset.status().equals("stored") ? CREATED : OK, dataset)
         .withLocation(Route.DATASET.with(dataset.id()));
   }
 
-  /** A body that is sent as it is. */
   public record Text(String mediaType, String content) {}
 
   /** A file that a browser saves under this name, which must need no escaping. */
@@ -55,7 +54,6 @@ public record RouteResponse(int status, @Nullable Object body, Map<String, Strin
     return new RouteResponse(NO_CONTENT, null, Map.of());
   }
 
-  /** A copy with a Location header for the created resource. */
   public RouteResponse withLocation(String location) {
     return new RouteResponse(status, body, Map.of("Location", location));
   }

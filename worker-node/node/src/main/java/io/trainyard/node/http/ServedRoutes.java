@@ -9,12 +9,10 @@ import java.util.regex.Pattern;
 /** The routes that a role serves, either itself or by forwarding them to a master. Immutable. */
 public record ServedRoutes(Role role) {
 
-  /** All routes that this node serves. */
   public List<Route> routes() {
     return Arrays.stream(Route.values()).filter(this::serves).toList();
   }
 
-  /** Whether this node forwards the route to a master. */
   public boolean forwards(Route route) {
     return role == Role.WORKER && route.answers() == Route.Answers.MASTER;
   }
@@ -23,7 +21,6 @@ public record ServedRoutes(Role role) {
     return role == Role.WORKER || route.answers() != Route.Answers.WORKER;
   }
 
-  /** The HTTP methods that a path supports. */
   List<String> methodsOf(String path) {
     return routes().stream()
         .filter(route -> matches(route, path))

@@ -34,7 +34,7 @@ public final class WebServer implements AutoCloseable {
   private static final int BACKLOG = 1024;
   private static final int MAX_FORM_TEXT_BYTES = 4096;
 
-  /** Enough for the pictures of a request for predictions. */
+  /** This is enough for the pictures of a request for predictions. */
   private static final int MAX_FORM_FIELDS = 1024;
 
   static final long CLOSE_SECONDS = 5;

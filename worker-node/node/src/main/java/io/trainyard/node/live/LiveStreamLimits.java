@@ -11,7 +11,6 @@ import java.time.Duration;
  * @param stallTimeout how long a client may read nothing before its stream is closed
  */
 public record LiveStreamLimits(int maxStreams, int maxQueuedEvents, Duration stallTimeout) {
-  /** The default limits with this number of streams. */
   public static LiveStreamLimits of(int streams) {
     return new LiveStreamLimits(streams, 2_048, Duration.ofSeconds(30));
   }

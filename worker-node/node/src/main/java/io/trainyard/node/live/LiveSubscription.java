@@ -122,7 +122,7 @@ final class LiveSubscription implements Subscription {
     scheduleDelivery();
   }
 
-  /** Whether the cursor is known to lie within the records that Kafka has. */
+  /** Returns whether the cursor is known to lie within the records that Kafka has. */
   synchronized boolean isCursorValidated() {
     return cursorValidated;
   }

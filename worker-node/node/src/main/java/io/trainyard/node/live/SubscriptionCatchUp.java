@@ -18,7 +18,6 @@ record SubscriptionCatchUp(
   enum Result {
     /** The subscription receives new events from now on, or has ended. */
     DONE,
-    /** There are more events to read. */
     MORE,
     /** There are no events yet: the tail reader must read further first. */
     NOTHING_YET
@@ -85,7 +84,6 @@ record SubscriptionCatchUp(
         || scope.telemetrySources().stream().anyMatch(source -> cursor.at(source) > end.at(source));
   }
 
-  /** Reads the next batch. */
   Result readNext(LiveSubscription stream, PastEventReader reader) {
     StreamScope scope = stream.scope();
     StreamCursor from = stream.cursor();

@@ -32,7 +32,7 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
   private static final long MEGA = 1_000_000;
   private static final Duration MISSING_LIFETIME = Duration.ofSeconds(30);
 
-  /** Short, because a stored dataset may be removed. */
+  /** This is short, because a stored dataset may be removed. */
   private static final Duration FOUND_LIFETIME = Duration.ofSeconds(5);
 
   private final Datasets datasets;
@@ -42,7 +42,6 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
   private final Map<String, List<String>> earlier = new ConcurrentHashMap<>();
   private final Map<String, Integer> formats = new ConcurrentHashMap<>();
 
-  /** An answer and the time of its look-up. */
   private record CachedAnswer(Answer answer, long since) {}
 
   /** {@code background} runs look-ups and ingests, which block. */

@@ -24,7 +24,6 @@ record DatasetFinder(Datasets datasets) {
   private static final List<String> MNIST_LABELS =
       IntStream.range(0, 10).mapToObj(String::valueOf).toList();
 
-  /** Finds a dataset that is stored. */
   TrainingData require(String ref) {
     DatasetView view = datasets.find(ref);
     return new TrainingData(view, datasets.manifest(view.id()));
@@ -43,7 +42,7 @@ record DatasetFinder(Datasets datasets) {
    *
    * @param stored empty for the default dataset, which is stored when a run needs it, and if the
    *     store does not answer
-   * @param expected what the run will learn; empty only if the store does not answer
+   * @param expected what the run will train on; empty only if the store does not answer
    */
   record Found(Optional<TrainingData> stored, Optional<TrainingData> expected) {
     /** Refuses a run whose model or settings do not fit the dataset. */

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 record DerivedRuns(Datasets datasets) {
 
-  /** The same settings and the same starting point as the parent. */
+  /** Returns a run with the same settings and the same starting point as the parent. */
   NewRun retry(Run parent, RunRegistry registry) {
     requireEnded(parent, "clone it, or cancel it first");
     Checkpoint from = parent.submission().startFrom();
@@ -60,7 +60,7 @@ record DerivedRuns(Datasets datasets) {
     return newRun(parent, settings.withLearningRate(nextRate(parent)), Kind.CONTINUE, from);
   }
 
-  /** With its last rate, a run that has diverged would do so again. */
+  /** With its last learning rate, a run that has diverged would diverge again. */
   private static double nextRate(Run parent) {
     double submitted = parent.spec().hyperparameters().learningRate();
     double last =
@@ -80,7 +80,9 @@ record DerivedRuns(Datasets datasets) {
         spec, spec.dataset(), new Lineage(parent.id(), Kind.CLONE), null, request.priority());
   }
 
-  /** The settings for a frozen encoder do not suit one that learns, nor the other way round. */
+  /**
+   * The settings for a frozen encoder do not suit one that is fine-tuned, nor the other way round.
+   */
   private Hyperparameters settingsToChange(Run parent, CloneRequest changes) {
     Hyperparameters settings = parent.spec().hyperparameters();
     Object wanted = changes.additional().get(HyperparameterCatalog.FINE_TUNE.key());
@@ -234,7 +236,6 @@ record DerivedRuns(Datasets datasets) {
         .orElse(null);
   }
 
-  /** Whether a run still refers to the blob. */
   private static boolean isStillStored(String blobId, RunRegistry registry) {
     return registry.runs().values().stream()
         .anyMatch(

@@ -53,7 +53,6 @@ public record ModelService(
     @Nullable Estimate at(Run run, double threshold) throws IOException;
   }
 
-  /** Converts stored models. */
   public interface OnnxWriter {
     void write(String modelId, @Nullable Double threshold, OutputStream out) throws IOException;
 
@@ -250,7 +249,7 @@ public record ModelService(
         run.annotations().applyTo(result).estimate());
   }
 
-  /** Without what the run was asked for, and its model lacks. */
+  /** Leaves out what was requested for the run, but is not in its model. */
   private static Hyperparameters ofModel(Hyperparameters asked, RunResult result) {
     if (result.keptFrozenEncoder()) {
       return asked.without(HyperparameterCatalog.FINE_TUNE);

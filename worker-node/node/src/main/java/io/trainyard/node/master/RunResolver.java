@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 /** Finds a run by its id, its name or the first characters of its id, in this order. Pure. */
 public record RunResolver(RunRegistry registry) {
   /**
-   * Empty if no run matches.
+   * Returns empty if no run matches.
    *
    * @throws TrainyardException INVALID_REQUEST if several runs match
    */

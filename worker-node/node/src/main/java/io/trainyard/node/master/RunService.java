@@ -243,7 +243,6 @@ public record RunService(
     return RunViews.of(run, progress, explanation(run, registry), run.error(), detail);
   }
 
-  /** Why the run is in its state, as users see it. */
   public StateExplanation explanation(Run run, RunRegistry registry) {
     return run.phase() instanceof RunPhase.Queued
         ? waitReasons.explain(run, registry)

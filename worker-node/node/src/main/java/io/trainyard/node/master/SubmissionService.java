@@ -82,7 +82,9 @@ public final class SubmissionService {
     var unused = fitToDataset(model, request);
   }
 
-  /** Its hash identifies the request, so it must depend on neither the dataset nor the choice. */
+  /**
+   * The hash of this identifies the request, so it must not depend on the dataset or the choice.
+   */
   private static Object content(@Nullable ModelType model, TaskRequest request) {
     if (model == null) {
       return List.of(ModelType.AUTO, request);
@@ -98,7 +100,6 @@ public final class SubmissionService {
     return derive(parent, "", idempotencyKey, run -> derivedRuns.retry(run, journal.registry()));
   }
 
-  /** Submits a run that continues another one. */
   Run continueRun(String parentId, ContinueRequest request, @Nullable String idempotencyKey) {
     Lineage parent = new Lineage(parentId, Kind.CONTINUE);
     return derive(parent, request, idempotencyKey, run -> derivedRuns.continueRun(run, request));

@@ -45,7 +45,7 @@ public final class TokenService implements Tokens {
   private final Clock clock;
   private final SecureRandom random = new SecureRandom();
 
-  /** Both only grow, so an outdated read undoes nothing. */
+  /** This map and the revoked ids only grow, so an outdated read undoes nothing. */
   private final Map<String, TokenView> known = new ConcurrentHashMap<>();
 
   private final Set<String> revoked = ConcurrentHashMap.newKeySet();

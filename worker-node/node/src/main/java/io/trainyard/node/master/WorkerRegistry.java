@@ -89,12 +89,11 @@ public final class WorkerRegistry {
     return List.copyOf(newest.values());
   }
 
-  /** The last heartbeats of the workers that are up. */
   public List<Heartbeat.OfWorker> up() {
     return all().stream().filter(this::isUp).map(ReceivedHeartbeat::heartbeat).toList();
   }
 
-  /** Whether the worker's heartbeats are recent, and its process has not ended. */
+  /** Returns whether the worker's heartbeats are recent, and its process has not ended. */
   public boolean isUp(ReceivedHeartbeat last) {
     return age(last) < HEARTBEAT_TIMEOUT.toNanos() && !hasExited(last.heartbeat().owner());
   }
@@ -103,7 +102,6 @@ public final class WorkerRegistry {
     return timer.nanoTime() - last.readAt();
   }
 
-  /** The number of workers with recent heartbeats. */
   public int countUp() {
     return (int) newest.values().stream().filter(this::isUp).count();
   }
@@ -141,7 +139,6 @@ public final class WorkerRegistry {
     return helped;
   }
 
-  /** The progress of an attempt. */
   public Optional<RunProgress> progress(String runId, int attempt) {
     return newest.values().stream()
         .flatMap(last -> last.heartbeat().runs().stream())

@@ -23,7 +23,6 @@ public record AuditJournalReader(RecordLog log, LongSupplier nanos) {
   /** How long to wait for the next record. */
   private static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(30);
 
-  /** Receives all records in the journal's order. */
   public interface Listener {
     void entry(JournalEntry entry);
 
@@ -33,7 +32,6 @@ public record AuditJournalReader(RecordLog log, LongSupplier nanos) {
 
   @FunctionalInterface
   public interface Source {
-    /** Reads all records up to and including this offset. */
     void replay(long last, Listener listener);
   }
 

@@ -63,10 +63,8 @@ public interface Journal {
   /** Whether the journal has a record of a newer version; then no attempt may be claimed. */
   boolean needsUpgrade();
 
-  /** The offset and the effect of an event. */
   record AppliedEvent(long offset, EventDecision decision, RunRegistry registry) {}
 
-  /** Notified of each applied event. */
   @FunctionalInterface
   interface Listener {
     void applied(JournalEntry entry, EventDecision decision, RunRegistry registry);

@@ -81,7 +81,6 @@ final class JournalReader implements AutoCloseable {
     return waiters.whenApplied(offset);
   }
 
-  /** The effect of the event at this offset. */
   CompletableFuture<Journal.AppliedEvent> whenEventApplied(long offset) {
     return waiters.whenEventApplied(offset);
   }

@@ -10,7 +10,7 @@ import io.trainyard.contract.telemetry.Task;
  * Determines the lowest protocol version whose nodes understand a record. Nodes of version 1 ignore
  * additional hyperparameters and the trials of searches, so they would train the wrong network.
  * Workers before version 3 would misread labels that are stored as floats or tags, and store models
- * without the derived inputs of their columns. They know neither trees nor folds that learn the
+ * without the derived inputs of their columns. They know neither trees nor folds that train on the
  * test items.
  */
 final class RecordProtocol {

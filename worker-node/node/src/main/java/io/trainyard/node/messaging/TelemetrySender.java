@@ -106,7 +106,7 @@ public final class TelemetrySender implements AutoCloseable {
     return endPosition(Partition.ofKey(Topics.METRICS, runId));
   }
 
-  /** The same for the run's next log line. */
+  /** Returns the position of the run's next log line. */
   public StreamPosition logsPosition(String runId) {
     return endPosition(Partition.ofKey(Topics.LOGS, runId));
   }

@@ -94,7 +94,7 @@ public final class LoadMeter {
             .sum();
   }
 
-  /** From 0 to 1, with three digits, which keeps heartbeats short. */
+  /** Returns a fraction from 0 to 1 with three digits, which keeps heartbeats short. */
   public static double share(double value) {
     return Math.round(Math.max(0, Math.min(1, value)) * 1e3) / 1e3;
   }

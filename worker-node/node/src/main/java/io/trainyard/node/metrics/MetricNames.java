@@ -11,7 +11,6 @@ public final class MetricNames {
   /** Records skipped because they are foreign or unreadable, by reader. */
   public static final String RECORDS_SKIPPED = "trainyard.records.skipped";
 
-  /** Open event streams. */
   public static final String LIVE_STREAMS = "trainyard.live.streams";
 
   /** Event streams closed because the client read nothing for too long. */
@@ -23,7 +22,6 @@ public final class MetricNames {
   /** Records not yet written to the run history. */
   public static final String HISTORY_LAG = "trainyard.history.lag";
 
-  /** Records written to the run history. */
   public static final String HISTORY_WRITTEN = "trainyard.history.written";
 
   /** Chunks found in Redis with the right hash. */
@@ -44,7 +42,6 @@ public final class MetricNames {
   /** Time to copy, encode, store and verify a checkpoint. */
   public static final String CHECKPOINT_SAVED = "trainyard.checkpoint.saved";
 
-  /** Total size of the stored checkpoints in bytes. */
   public static final String CHECKPOINT_BYTES = "trainyard.checkpoint.bytes";
 
   /** Checkpoints that could not be stored; the run continues and tries again later. */
@@ -64,7 +61,6 @@ public final class MetricNames {
 
   public static final String OUTCOME = "outcome";
 
-  /** Tag: the name of a stream event. */
   public static final String EVENT = "event";
 
   /** Time to answer a request, by route, method and status. */
@@ -73,10 +69,8 @@ public final class MetricNames {
   /** Answered requests for predictions, by client: desktop or other. */
   public static final String HTTP_PREDICTIONS = "trainyard.http.predictions";
 
-  /** Open connections. */
   public static final String HTTP_CONNECTIONS = "trainyard.http.connections";
 
-  /** Open event streams. */
   public static final String HTTP_STREAMS = "trainyard.http.streams";
 
   /** Events that slow stream clients missed. */
@@ -97,7 +91,6 @@ public final class MetricNames {
   /** Attempts that ended without ending their run, by {@link #REASON}. */
   public static final String LOSSES = "trainyard.losses";
 
-  /** Runs that wait for a slot. */
   public static final String RUNS_QUEUED = "trainyard.runs.queued";
 
   /** Runs with an open or owned attempt. */
@@ -139,7 +132,7 @@ public final class MetricNames {
   /** The node's health as in /health: 0 UP, 1 DEGRADED, 2 DOWN. */
   public static final String HEALTH_STATE = "trainyard.health.state";
 
-  /** The same for each service that the node depends on, by {@link #DEPENDENCY}. */
+  /** The health of each service that the node depends on, by {@link #DEPENDENCY}. */
   public static final String DEPENDENCY_STATE = "trainyard.dependency.state";
 
   public static final String DEPENDENCY = "dependency";

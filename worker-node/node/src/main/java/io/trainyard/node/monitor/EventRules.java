@@ -24,7 +24,7 @@ final class EventRules {
   static final double FULLEST_HEAP = 0.95;
   static final Duration HEAP_FULL_FOR = Duration.ofMinutes(5);
 
-  /** In this time, clients find a service again that is back. */
+  /** Within this time, clients reconnect to a service that is back. */
   private static final Duration RECONNECTING = Duration.ofSeconds(20);
 
   private final EventLog log;
@@ -98,7 +98,7 @@ final class EventRules {
     }
   }
 
-  /** Also one that has been lost for so long that the master no longer lists it. */
+  /** This includes a computer that has been lost for so long that the master no longer lists it. */
   private void noteLeaving(String name, Instant now) {
     connected.remove(name);
     Instant gone = log.withdraw(Code.COMPUTER_LOST, name).orElse(now);

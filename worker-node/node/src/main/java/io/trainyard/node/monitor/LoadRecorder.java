@@ -142,7 +142,9 @@ final class LoadRecorder {
     return samples;
   }
 
-  /** The items per second that these workers learn, for their own runs or for those of others. */
+  /**
+   * The items per second that these workers train on, for their own runs or for those of others.
+   */
   private static double speed(Observation now, List<WorkerView> workers) {
     Set<String> ids = workers.stream().map(WorkerView::workerId).collect(Collectors.toSet());
     return now.workers().stream()

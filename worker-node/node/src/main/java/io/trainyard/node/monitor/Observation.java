@@ -37,7 +37,7 @@ public record Observation(
     return health.dependencies().stream().filter(check -> STORES.contains(check.name())).toList();
   }
 
-  /** By name; without the workers that name no computer. */
+  /** Groups the workers by computer, and leaves out those that name none. */
   static Map<String, List<WorkerView>> byComputer(List<WorkerView> workers) {
     return workers.stream()
         .filter(worker -> worker.computer() != null)
@@ -50,7 +50,7 @@ public record Observation(
     return Objects.requireNonNull(worker.computer());
   }
 
-  /** Null if the worker is lost, because its last figures are old. */
+  /** Returns null if the worker is lost, because its last figures are old. */
   static Computer.@Nullable Load loadOf(WorkerView worker) {
     return worker.isUp() && worker.computer() != null ? worker.computer().load() : null;
   }

@@ -61,7 +61,7 @@ final class Timelines {
     }
   }
 
-  /** So a long run keeps an even resolution. A gap within the pair counts as waiting. */
+  /** Joining keeps a long run's resolution even. A gap within the pair counts as waiting. */
   private static void joinShortest(List<Slice> slices) {
     int at =
         IntStream.range(1, slices.size())

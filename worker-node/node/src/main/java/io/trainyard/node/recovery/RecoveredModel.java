@@ -34,7 +34,7 @@ record RecoveredModel(
         blob, ModelFile.check(file), ModelFile.readAssessment(file, Assessment.class));
   }
 
-  /** Its old id if that is known and free, because the run history is stored under it. */
+  /** Returns the old id if it is known and free, because the run history is stored under it. */
   String freeRunId(RunRegistry registry) {
     String id = blob.attributes().getOrDefault(BlobRecord.RUN, idFrom(blob.id()));
     while (registry.isIdTaken(id)) {

@@ -125,7 +125,7 @@ public final class RecoveryService implements Recovery {
     return deleted;
   }
 
-  /** No upload or import of this master is still busy with what was stored until then. */
+  /** Returns a time before which no upload or import of this master is still storing anything. */
   private Instant settled() {
     return Collections.max(List.of(startedAt, clock.instant().minus(UNTIL_NAMED)));
   }

@@ -28,7 +28,6 @@ public record Attempt(
     @Nullable Instant endedAt,
     @Nullable Long lastIteration) {
 
-  /** How far an attempt is, or how it ended. */
   public enum Outcome {
     OPEN,
     OWNED,

@@ -30,7 +30,6 @@ public final class EndReasons {
 
   private EndReasons() {}
 
-  /** The reason as users see it. */
   static String displayText(String reason) {
     return reason.equals(CLUSTER_RESTARTED) ? "the whole cluster restarted" : reason;
   }

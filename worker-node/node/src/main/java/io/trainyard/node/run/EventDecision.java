@@ -5,7 +5,6 @@ import io.trainyard.contract.run.RunState;
 /** Whether an event of the journal counts. */
 public sealed interface EventDecision {
 
-  /** The event counts. */
   record Counted() implements EventDecision {}
 
   /** The event is late, repeated, or not from the attempt's owner. Nothing changes. */
@@ -14,7 +13,6 @@ public sealed interface EventDecision {
   /** The run's state does not allow the user's request. */
   record Rejected(RunState state, String why) implements EventDecision {}
 
-  /** No run has this id. */
   record UnknownRun() implements EventDecision {}
 
   default boolean counted() {

@@ -23,7 +23,6 @@ import java.util.Optional;
 public final class JournalReducer {
   private JournalReducer() {}
 
-  /** The new registry and the decision on the event. */
   public record Transition(RunRegistry registry, EventDecision decision) {
     static Transition counted(RunRegistry registry) {
       return new Transition(registry, new EventDecision.Counted());

@@ -37,7 +37,7 @@ public record KeptCheckpoints(
                 .thenComparingLong(Checkpoint::iteration));
   }
 
-  /** Whether the checkpoint is newer than all of the current attempt. */
+  /** Returns whether the checkpoint is newer than all of the current attempt. */
   boolean advancesAttempt(Checkpoint checkpoint) {
     return checkpoint.iteration() > latestIteration;
   }

@@ -12,7 +12,7 @@ import java.util.Optional;
 final class ModelRules {
   private ModelRules() {}
 
-  /** Empty if the event is not about a model. */
+  /** Returns empty if the event is not about a model. */
   static Optional<Transition> apply(RunEventContext context) {
     JournalEvent event = context.entry().event();
     if (event instanceof ModelLabelled labelled) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class RequestRules {
   private RequestRules() {}
 
-  /** Empty if the event is not a user's request. */
+  /** Returns empty if the event is not a user's request. */
   static Optional<Transition> apply(RunEventContext context) {
     if (!(context.entry().event() instanceof RunEvent event)) {
       return Optional.empty();

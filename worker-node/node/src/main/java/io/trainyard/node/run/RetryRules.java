@@ -44,7 +44,7 @@ final class RetryRules {
 
   private RetryRules() {}
 
-  /** Empty if the event does not end an attempt without a result. */
+  /** Returns empty if the event does not end an attempt without a result. */
   static Optional<Transition> apply(
       RunEventContext context, RunPhase.Owned owned, OwnerEvent event) {
     return interruption(event)

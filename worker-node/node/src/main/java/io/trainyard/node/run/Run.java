@@ -59,7 +59,6 @@ public record Run(
     return submission.runId();
   }
 
-  /** The journal offset of its Submitted event. */
   public long submittedOffset() {
     return submission.offset();
   }
@@ -88,7 +87,7 @@ public record Run(
     return phase() instanceof RunPhase.Ended;
   }
 
-  /** Whether it is paused or pausing because its search requested it. */
+  /** Returns whether it is paused or pausing because its search requested it. */
   public boolean isPausedBySearch() {
     return phase() instanceof RunPhase.Owned owned
         ? owned.intent() == RunPhase.Intent.PAUSE && owned.why() != null
@@ -102,18 +101,21 @@ public record Run(
         : lastAttempt().map(Attempt::worker).orElse(null);
   }
 
-  /** Null unless it has succeeded. */
+  /** Returns null unless it has succeeded. */
   public @Nullable RunResult result() {
     return phase() instanceof RunPhase.Succeeded succeeded ? succeeded.result() : null;
   }
 
-  /** As users see it: with an estimate, and while it has its model, with that for the threshold. */
+  /**
+   * Returns the result as users see it: with an estimate, and while the run has its model, with the
+   * estimate for the threshold.
+   */
   public @Nullable RunResult shownResult() {
     RunResult stored = result();
     return stored == null ? null : hasModel() ? annotations.applyTo(stored) : stored.withEstimate();
   }
 
-  /** Without its threshold, whose estimate older versions would refuse in an export. */
+  /** Returns the run without its threshold, whose estimate older versions refuse in an export. */
   public Run asTrained() {
     return with(annotations.with(JournalEvent.Annotated.ofThreshold(id(), Threshold.EVEN)));
   }
@@ -128,22 +130,21 @@ public record Run(
         : 0;
   }
 
-  /** Null unless it has failed. */
+  /** Returns null unless it has failed. */
   public @Nullable RunError error() {
     return phase() instanceof RunPhase.Failed failed ? failed.error() : null;
   }
 
-  /** Whether it has trained a model that still exists. */
+  /** Returns whether it has trained a model that still exists. */
   public boolean hasModel() {
     return modelId().isPresent();
   }
 
-  /** Whether it has trained this model and it still exists. */
+  /** Returns whether it has trained this model and it still exists. */
   public boolean hasModel(String id) {
     return modelId().filter(id::equals).isPresent();
   }
 
-  /** The id of its model; empty if it has none. */
   public Optional<String> modelId() {
     return phase() instanceof RunPhase.Succeeded succeeded && !modelRemoved
         ? Optional.ofNullable(succeeded.result().modelId())
@@ -245,7 +246,7 @@ public record Run(
         });
   }
 
-  /** The same run after its search was removed. */
+  /** Returns the run as it is after its search was removed. */
   Run withoutTrial() {
     return copy(parts -> parts.submission = submission.withoutTrial());
   }

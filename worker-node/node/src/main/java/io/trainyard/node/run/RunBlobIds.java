@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 public final class RunBlobIds {
   private RunBlobIds() {}
 
-  /** Ids of the models and checkpoints that runs need. */
   public static Set<String> of(RunRegistry registry) {
     return registry.runs().values().stream().flatMap(RunBlobIds::of).collect(Collectors.toSet());
   }

@@ -26,12 +26,10 @@ record RunEventContext(RunRegistry registry, Run run, JournalEntry entry) {
     return Transition.ignored(registry, why);
   }
 
-  /** The run's state does not allow the user's request. */
   Transition rejected(String why) {
     return new Transition(registry, new EventDecision.Rejected(run.state(), why));
   }
 
-  /** The event counts, and the run waits for a slot. */
   Transition queued(Run next, String reason) {
     return entered(next, new RunPhase.Queued(), reason);
   }
@@ -53,7 +51,6 @@ record RunEventContext(RunRegistry registry, Run run, JournalEntry entry) {
     return ended(next, new RunPhase.Cancelled(reason), reason.sentence());
   }
 
-  /** The event counts, and the run reaches a final state. */
   Transition ended(Run next, RunPhase.Ended phase, String reason) {
     KeptCheckpoints kept =
         phase instanceof RunPhase.Succeeded succeeded
@@ -62,7 +59,6 @@ record RunEventContext(RunRegistry registry, Run run, JournalEntry entry) {
     return entered(next.with(kept), phase, reason);
   }
 
-  /** The event counts, and the run enters a phase. */
   Transition entered(Run next, RunPhase phase, String reason) {
     return counted(next.enterPhase(phase, appendedAt(), reason));
   }
@@ -71,7 +67,6 @@ record RunEventContext(RunRegistry registry, Run run, JournalEntry entry) {
     return run.attempts().get(run.attempts().size() - 1);
   }
 
-  /** The run after its last attempt was closed. */
   Run withClosedAttempt(Attempt.Outcome how, @Nullable String why, @Nullable Long lastIteration) {
     return run.withLastAttempt(lastAttempt().closed(how, why, appendedAt(), lastIteration));
   }

@@ -9,10 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** The state of a run in the protocol. Transitions are methods of the phase that allows them. */
 public sealed interface RunPhase {
 
-  /** The state that users see. */
   RunState state();
 
-  /** The run waits for a slot. */
   record Queued() implements RunPhase {
     @Override
     public RunState state() {
@@ -92,7 +90,6 @@ public sealed interface RunPhase {
     }
   }
 
-  /** A final state. */
   sealed interface Ended extends RunPhase {}
 
   record Succeeded(RunResult result) implements Ended {

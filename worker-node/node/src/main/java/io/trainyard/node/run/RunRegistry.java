@@ -55,7 +55,6 @@ public record RunRegistry(
           HashTreePMap.empty(),
           SearchRegistry.EMPTY);
 
-  /** All runs, newest submission first. */
   public Stream<Run> newestFirst() {
     return submissionOrder.descendingMap().values().stream()
         .map(id -> Objects.requireNonNull(runs.get(id)));
@@ -93,12 +92,11 @@ public record RunRegistry(
     return search.trials().stream().flatMap(trial -> find(trial.runId()).stream());
   }
 
-  /** Whether a run has this id or had it before it was removed. */
+  /** Returns whether a run has this id or had it before it was removed. */
   public boolean isIdTaken(String runId) {
     return runs.containsKey(runId) || removed.contains(runId);
   }
 
-  /** The newest known incarnation of a worker. */
   public OptionalLong incarnation(String workerId) {
     WorkerProcess process = workers.get(workerId);
     return process == null ? OptionalLong.empty() : OptionalLong.of(process.incarnation());
@@ -109,13 +107,12 @@ public record RunRegistry(
     return queued.values();
   }
 
-  /** The same registry at a later offset, after a record without effect. */
+  /** Returns the registry at a later offset, after a record that had no effect. */
   public RunRegistry atOffset(long newOffset) {
     return new RunRegistry(
         newOffset, runs, submissionOrder, removed, queued, dispatched, workers, labels, searches);
   }
 
-  /** The number of runs ahead of this one in the queue. */
   public int countAhead(Run run) {
     return queued.headMap(run.queuePosition()).size();
   }

@@ -19,7 +19,7 @@ public final class RunViews {
   /** How much a view contains. A run may have had thousands of attempts. */
   public enum Detail {
     FULL(50, 100),
-    /** For lists: also without the confusion matrix. */
+    /** The view for lists, which also leaves out the confusion matrix. */
     SUMMARY(3, 3);
 
     private final int maxAttempts;

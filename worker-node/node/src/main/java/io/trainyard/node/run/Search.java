@@ -30,7 +30,6 @@ public record Search(
     PVector<SearchTrial> trials,
     @Nullable End end) {
 
-  /** What happens to the trials. */
   public enum Phase {
     /** Trials start whenever a worker is free. */
     RUNNING,
@@ -42,7 +41,6 @@ public record Search(
     CANCELLED
   }
 
-  /** The end of a search. */
   public record End(SearchEnded event, Instant at) {}
 
   public Search {
@@ -69,7 +67,6 @@ public record Search(
     return submission.spec();
   }
 
-  /** Whether it will submit another trial. */
   public boolean hasNextTrial() {
     return (phase == Phase.RUNNING || phase == Phase.PAUSED) && trials.size() < settings.size();
   }

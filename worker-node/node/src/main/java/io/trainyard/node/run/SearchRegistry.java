@@ -54,12 +54,11 @@ public record SearchRegistry(
         removedIds);
   }
 
-  /** Removes a search that has ended. */
   SearchRegistry without(Search search) {
     return new SearchRegistry(searches.minus(search.id()), activeIds, removedIds.plus(search.id()));
   }
 
-  /** Whether a search has this id or had it before it was removed. */
+  /** Returns whether a search has this id or had it before it was removed. */
   boolean isIdTaken(String searchId) {
     return searches.containsKey(searchId) || removedIds.contains(searchId);
   }

@@ -27,7 +27,7 @@ public record SearchTrial(String runId, int epochs, PVector<Report> reports) {
     return new SearchTrial(run.id(), run.spec().hyperparameters().epochs(), TreePVector.empty());
   }
 
-  /** Whether its worker should report the epoch. */
+  /** Returns whether its worker should report the epoch. */
   public boolean needsReport(int epoch) {
     int interval = (epochs + MAX_REPORTS - 1) / MAX_REPORTS;
     return advances(epoch) && epoch % interval == 0;

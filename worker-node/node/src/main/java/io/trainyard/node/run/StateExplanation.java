@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record StateExplanation(String sentence, @Nullable CodedReason coded) {
   static final StateExplanation CANCELLED_BY_USER = of(ReasonCode.CANCELLED);
 
-  /** With the sentence that the catalogue has for the code. */
+  /** Creates an explanation with the sentence that the catalogue has for the code. */
   public static StateExplanation of(ReasonCode code, Object... values) {
     CodedReason coded = CodedReason.of(code, values);
     return new StateExplanation(coded.sentence(), coded);

@@ -13,7 +13,7 @@ public sealed interface TrialEndReason {
     return coded().sentence();
   }
 
-  /** The same for other languages. */
+  /** Returns the reason as a code, for other languages. */
   CodedReason coded();
 
   /** ASHA has stopped the trial because of its validation score after an epoch. */
@@ -46,7 +46,6 @@ public sealed interface TrialEndReason {
     }
   }
 
-  /** The search has ended before the trial. */
   enum Cancelled implements TrialEndReason {
     WITH_SEARCH(ReasonCode.CANCELLED_WITH_SEARCH),
     TIME_UP(ReasonCode.SEARCH_TIME_USED_UP);

@@ -14,7 +14,8 @@ final class BestModelLabel {
   private BestModelLabel() {}
 
   /**
-   * Empty if no user has named the search, or if the name has no character that a label can have.
+   * Returns empty if no user has named the search, or if the name has no character that a label can
+   * have.
    */
   static Optional<String> of(@Nullable String name) {
     if (name == null || RunNames.isOfSearch(name)) {

@@ -19,7 +19,7 @@ record BestTrial(Run run, Score score) {
     return best(search, registry, Run::hasModel);
   }
 
-  /** The best so far, which may still learn; without trials that failed or were stopped. */
+  /** The best so far, which may still be training; without trials that failed or were stopped. */
   static Optional<BestTrial> soFar(Search search, RunRegistry registry) {
     return best(
         search, registry, run -> !run.hasEnded() || run.phase() instanceof RunPhase.Succeeded);

@@ -87,7 +87,7 @@ final class RepeatCommand {
     return known.type().toText(settings.get(known, model));
   }
 
-  /** In quotes for a shell, if it needs them. */
+  /** Quotes a word for a shell, if it needs that. */
   private static String quoted(String word) {
     return word.matches("[\\w./+:@%,=~-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }

@@ -23,7 +23,6 @@ public final class RunIds {
     return Checksums.sha256OfText(key).substring(0, 2 * ID_BYTES);
   }
 
-  /** The SHA-256 of the bytes in hex. */
   public static String hash(byte[] bytes) {
     return Checksums.sha256(ByteBuffer.wrap(bytes));
   }

@@ -54,7 +54,7 @@ public final class SearchLookup {
   }
 
   /**
-   * Whether a list of runs contains a run.
+   * Returns whether a list of runs contains a run.
    *
    * @param trials as in {@link RunQuery}
    */

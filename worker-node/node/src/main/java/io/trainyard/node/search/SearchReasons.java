@@ -56,7 +56,6 @@ final class SearchReasons {
     return trials + (trials == 1 ? " trial" : " trials");
   }
 
-  /** The number of trials that have not ended. */
   static int countActive(Search search, RunRegistry registry) {
     return active(search, registry).size();
   }

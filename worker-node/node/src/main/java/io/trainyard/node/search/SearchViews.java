@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 public final class SearchViews {
   private SearchViews() {}
 
-  /** The view for a list of searches, without trials. */
   public static SearchView summary(Search search, RunRegistry registry, Instant now) {
     return view(search, registry, List.of(), now);
   }

@@ -31,7 +31,6 @@ import java.util.function.Function;
  */
 record TrialControls(RunRegistry registry, Search search, Instant now) {
 
-  /** A trial whose run has not ended. */
   private record ActiveTrial(SearchTrial trial, Run run) {
     boolean isHeld() {
       return run.phase() instanceof RunPhase.Owned;
@@ -125,7 +124,7 @@ record TrialControls(RunRegistry registry, Search search, Instant now) {
   }
 
   /**
-   * A trial that has not completed an epoch and does not learn has no result to wait for, and one
+   * A trial that has not completed an epoch and is not training has no result to wait for, and one
    * that a user has paused would keep the search from ending.
    */
   private static Optional<JournalEvent> finish(ActiveTrial trial) {

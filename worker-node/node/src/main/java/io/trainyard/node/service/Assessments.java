@@ -30,7 +30,7 @@ public interface Assessments {
   SimilarPictures withPictures(SimilarPictures positions);
 
   /**
-   * Whether a model is better than an earlier one.
+   * Returns whether a model is better than an earlier one.
    *
    * @param since null for the model of an earlier version that it comes from, or else the newest
    */

@@ -14,7 +14,6 @@ public record DatasetUpload(String name, Content content, UploadOptions options,
     this(name, content, options, false);
   }
 
-  /** The files, by format. */
   public sealed interface Content {
     /**
      * IDX files, compressed with gzip or not.

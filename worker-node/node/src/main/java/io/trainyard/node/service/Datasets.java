@@ -39,7 +39,7 @@ public interface Datasets {
     return List.of(find(ref));
   }
 
-  /** The same, each with what a new version may change, which costs the read of a manifest. */
+  /** Lists the versions with what a new version may change, which reads a manifest for each. */
   default List<DatasetView> versionsWithAllowedChanges(String ref) {
     return versions(ref);
   }
@@ -57,7 +57,6 @@ public interface Datasets {
   /** The items at these positions of a split, with their origins, in the order of the positions. */
   SampleList items(String ref, Split split, List<Long> positions, int pictureSide);
 
-  /** The manifest of the dataset with this complete id. */
   DatasetManifest manifest(String id);
 
   /**

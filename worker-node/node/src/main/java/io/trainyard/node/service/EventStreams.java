@@ -22,8 +22,8 @@ public interface EventStreams {
     void onEvent(ServerSentEvent event);
 
     /**
-     * Whether the subscriber accepts another event now; until then events are queued. A subscriber
-     * that accepts none for too long receives a gap event and is closed.
+     * Returns whether the subscriber accepts another event now; until then events are queued. A
+     * subscriber that accepts none for too long receives a gap event and is closed.
      */
     default boolean isReady() {
       return true;
@@ -46,7 +46,6 @@ public interface EventStreams {
     }
   }
 
-  /** An open stream. */
   interface Subscription extends AutoCloseable {
 
     /** Closes the stream. Does not block; may be called repeatedly and from any thread. */

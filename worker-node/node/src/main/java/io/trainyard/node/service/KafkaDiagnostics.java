@@ -9,6 +9,5 @@ public interface KafkaDiagnostics {
   /** Reports an outage as DOWN, never throws for it. */
   KafkaStatus status();
 
-  /** Sends a record to the test topic. */
   TestRecord sendTestRecord();
 }

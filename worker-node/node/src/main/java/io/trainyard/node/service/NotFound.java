@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 public final class NotFound {
   private NotFound() {}
 
-  /** Empty if the look-up fails with this code. */
+  /** Returns empty if the look-up fails with this code. */
   public static <T> Optional<T> asEmpty(ErrorCode removed, Supplier<T> lookup) {
     try {
       return Optional.of(lookup.get());

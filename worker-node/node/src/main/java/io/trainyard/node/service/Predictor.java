@@ -66,7 +66,6 @@ public interface Predictor {
 
   /** Many items, which are read while others are classified. */
   sealed interface Items {
-    /** Items of one kind that are read one by one. */
     record Listed(Class<? extends Item> kind, ItemReader reader) implements Items {}
 
     /**
@@ -77,7 +76,6 @@ public interface Predictor {
     record Table(UploadedFile file, Path scratch) implements Items {}
   }
 
-  /** Reads items one by one. */
   interface ItemReader {
     /** The next item; empty after the last one. */
     Optional<ReadItem> next() throws IOException;
@@ -105,7 +103,7 @@ public interface Predictor {
     /** Called once, before the first prediction, with the names of the columns of each item. */
     void begin(List<String> columns, LabelType label) throws IOException;
 
-    /** Whether it wants the total of each series of a forecast, in place of its steps. */
+    /** Returns whether it wants the total of each series of a forecast, in place of its steps. */
     default boolean onlyTotals() {
       return false;
     }
@@ -117,7 +115,10 @@ public interface Predictor {
      */
     void add(List<String> cells, ItemPrediction prediction) throws IOException;
 
-    /** The same in two parts. Several threads may call this at once; the results run in order. */
+    /**
+     * Adds a prediction in two parts. Several threads may call this at once; the results run in
+     * order.
+     */
     default Delivery format(List<String> cells, ItemPrediction prediction) {
       return () -> add(cells, prediction);
     }

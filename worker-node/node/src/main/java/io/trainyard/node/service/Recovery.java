@@ -7,7 +7,7 @@ import io.trainyard.contract.cluster.RecoveryReport;
 public interface Recovery {
   Leftovers leftovers();
 
-  /** Only the models of unknown runs and the manifests. Waits for no other call. */
+  /** Lists only the models of unknown runs and the manifests. Waits for no other call. */
   Leftovers unlisted();
 
   /** Registers the models and datasets among the leftovers, and deletes nothing. */

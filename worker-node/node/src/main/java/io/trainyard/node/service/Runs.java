@@ -44,7 +44,6 @@ public interface Runs {
    */
   String idOf(String reference);
 
-  /** The run with this id. */
   RunView find(String runId);
 
   /** Requests to cancel the run; 409 if it has ended. */
@@ -62,7 +61,6 @@ public interface Runs {
   /** Changes the run's priority in the queue; 409 if it has ended. */
   RunView prioritize(String runId, PriorityRequest request);
 
-  /** Changes the name, tags and notes of a run in any state. */
   RunView annotate(String runId, AnnotateRequest request);
 
   /** Submits a run with the same settings; 409 if this one is active. See {@link #submit}. */
@@ -77,7 +75,6 @@ public interface Runs {
   /** Removes an ended run with its history and its model. */
   void remove(String runId);
 
-  /** All metrics of the run. */
   MetricSource metrics(String runId);
 
   /**
@@ -88,6 +85,5 @@ public interface Runs {
    */
   MetricSource metrics(String runId, int points);
 
-  /** The last {@code limit} log lines. */
   LogHistory logs(String runId, int limit);
 }

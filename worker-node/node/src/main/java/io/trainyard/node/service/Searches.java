@@ -23,7 +23,6 @@ public interface Searches {
   /** All searches, newest first, without their trials. */
   SearchList list();
 
-  /** A search with its trials. */
   SearchView find(String search);
 
   /** Pauses, resumes or cancels a search; 409 if its state does not allow it. */

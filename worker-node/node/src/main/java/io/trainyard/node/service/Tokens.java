@@ -11,10 +11,10 @@ public interface Tokens {
   /** The beginning of each secret, by which workers and scanners for leaked secrets know it. */
   String PREFIX = "typ_";
 
-  /** Blocking. */
+  /** Creates a token. Blocking. */
   NewToken create(TokenRequest request);
 
-  /** Blocking. */
+  /** Lists the tokens. Blocking. */
   TokenList list();
 
   /** Revokes the token with this id or name. Blocking. */

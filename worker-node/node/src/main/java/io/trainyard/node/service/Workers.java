@@ -7,6 +7,5 @@ import io.trainyard.contract.cluster.WorkerList;
 public interface Workers {
   WorkerList list();
 
-  /** A supervisor reports that a worker process has ended. */
   void reportExit(String workerId, WorkerExit exit);
 }

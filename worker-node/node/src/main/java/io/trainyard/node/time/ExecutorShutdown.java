@@ -19,7 +19,7 @@ public final class ExecutorShutdown {
     }
   }
 
-  /** The same, but then interrupts the tasks that are left. */
+  /** Waits for the threads, and then interrupts the tasks that are left. */
   public static void awaitOrInterrupt(ExecutorService threads, Duration limit) {
     if (!await(threads, limit)) {
       threads.shutdownNow();

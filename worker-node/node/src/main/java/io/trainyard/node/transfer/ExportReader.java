@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * no entry is unpacked beyond the size in the index, and every hash is checked. Used by one thread.
  */
 final class ExportReader implements AutoCloseable {
-  /** About 200,000 entries, as for a dataset of a terabyte. */
+  /** This allows about 200,000 entries, as for a dataset of a terabyte. */
   private static final long MAX_DIRECTORY_BYTES = 32L << 20;
 
   private static final int MAX_INDEX_BYTES = 48 << 20;

@@ -56,7 +56,6 @@ import org.jspecify.annotations.Nullable;
 public record Exporter(
     Supplier<RunRegistry> registry, ExportSource source, Cluster cluster, Clock clock) {
 
-  /** Reads the data to export. */
   public interface ExportSource {
     /** Waits until the history of these runs is complete; throws if that takes too long. */
     void awaitHistory(Collection<String> runIds);
@@ -243,7 +242,7 @@ public record Exporter(
         out -> source.lastLogLines(run).forEach(line -> writeLine(line, out)));
   }
 
-  /** With them, the model predicts in a cluster that has no network. */
+  /** With the weights, the model can predict in a cluster without internet access. */
   private void addWeights(ExportWriter writer, Run run) throws IOException {
     for (WeightsFile file :
         Encoder.of(run.spec().hyperparameters()).map(source::storedWeights).orElse(List.of())) {

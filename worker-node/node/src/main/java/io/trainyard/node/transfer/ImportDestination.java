@@ -16,10 +16,8 @@ import java.util.List;
 public interface ImportDestination {
   StoreAnswer importDataset(ImportableDataset dataset);
 
-  /** Stores a model or checkpoint of a run. */
   void put(BlobKind kind, ByteBuffer bytes, String runId);
 
-  /** The files of an encoder that the cluster lacks. */
   List<WeightsFile> missingWeights(Encoder encoder);
 
   void putWeights(WeightsFile file, BlobContent content) throws IOException;
@@ -28,6 +26,5 @@ public interface ImportDestination {
 
   void appendLogs(List<LogLine> lines);
 
-  /** Deletes the metrics and log lines of a run. */
   void removeHistory(String runId);
 }

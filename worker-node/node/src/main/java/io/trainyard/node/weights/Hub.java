@@ -22,7 +22,7 @@ public final class Hub {
 
   private static final String SLOW_ADVICE = "try again; the download resumes where it stopped";
 
-  /** These outlast a short loss of the Wi-Fi, and three of the hub's periods for rate limits. */
+  /** The retries outlast a short loss of Wi-Fi, and three of the hub's periods for rate limits. */
   private static final Patience PATIENCE =
       new Patience(Duration.ofSeconds(30), Duration.ofMinutes(15));
 

@@ -20,7 +20,7 @@ final class HubProbes {
   /** How long a probe or a failed fetch answers for the hub, so that users need not wait again. */
   static final Duration ANSWER_LIFETIME = Duration.ofSeconds(20);
 
-  /** So long after a fetch has found no way, it decides where a probe cannot tell. */
+  /** For this long after a fetch has found no way, its result counts where a probe cannot tell. */
   private static final Duration FETCH_LIFETIME = Duration.ofMinutes(10);
 
   private final WeightsFinder finder;

@@ -27,9 +27,8 @@ import org.slf4j.LoggerFactory;
 final class WeightsFetch {
   private static final Logger LOG = LoggerFactory.getLogger(WeightsFetch.class);
 
-  /** How far a fetch is. */
   sealed interface Status {
-    /** It looks whether the files are stored. */
+    /** The fetch checks whether the files are stored already. */
     record Checking() implements Status {}
 
     /**

@@ -92,7 +92,7 @@ public record WeightsFinder(
     }
   }
 
-  /** Whether a download of one of the files has begun on this computer. */
+  /** Returns whether a download of one of the files has begun on this computer. */
   boolean hasPart(List<WeightsFile> files) {
     return files.stream().anyMatch(file -> partOf(file).toFile().length() > 0);
   }

@@ -20,13 +20,13 @@ import org.slf4j.LoggerFactory;
 record WeightsFolder(Path path) {
   private static final Logger LOG = LoggerFactory.getLogger(WeightsFolder.class);
 
-  /** Enough for the cache of the hub's own clients, from the home folder on. */
+  /** This reaches the cache of the hub's own clients from the home folder. */
   private static final int MAX_DEPTH = 8;
 
   /** Ends the search soon if somebody names a whole disk. */
   static final int MAX_ENTRIES = 20_000;
 
-  /** Whether a file has exactly the pinned bytes. */
+  /** Returns whether a file has exactly the pinned bytes. */
   static boolean matches(WeightsFile file, Path candidate) throws IOException {
     return Files.size(candidate) == file.bytes()
         && Checksums.sha256OfFile(candidate).equals(file.sha256());

@@ -13,7 +13,7 @@ import java.util.function.LongConsumer;
 
 /** The files of encoders that the cluster has. Blocking; thread-safe. */
 public interface WeightsStore {
-  /** False also if the stored file is damaged beyond repair. */
+  /** Returns false also if the stored file is damaged beyond repair. */
   boolean has(WeightsFile file);
 
   /** Where it is stored as a file of this computer, so that the nodes need no copy. Unchecked. */
@@ -30,7 +30,7 @@ public interface WeightsStore {
   /** Stores a file, of which only a few parts are in memory at a time. */
   void put(WeightsFile file, BlobContent content) throws IOException;
 
-  /** The same for a local file. {@code progress} receives roughly how many bytes are done. */
+  /** Stores a local file. {@code progress} receives roughly how many bytes are done. */
   default void put(WeightsFile file, Path content, LongConsumer progress) throws IOException {
     AtomicLong read = new AtomicLong();
     put(

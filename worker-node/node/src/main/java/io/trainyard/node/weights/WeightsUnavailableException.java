@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 final class WeightsUnavailableException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** What stands in the way. */
   enum Obstacle {
     /** This computer clearly cannot get the files from the hub. */
     NO_WAY,

@@ -55,7 +55,6 @@ final class AttemptController implements TrainingSessionListener {
   private boolean suspended;
   private long suspendedTicks;
 
-  /** Starts the training. */
   AttemptController(
       WorkerContext context, AttemptSpec attemptSpec, AttemptOwnership ownership, Runnable onEnd) {
     this.appender = context.appender();
@@ -68,7 +67,7 @@ final class AttemptController implements TrainingSessionListener {
     this.session = context.dependencies().backend().start(attemptSpec, this);
   }
 
-  /** Any thread may call. */
+  /** Any thread may call this. */
   RunProgress progress() {
     return session.progress();
   }
@@ -160,7 +159,7 @@ final class AttemptController implements TrainingSessionListener {
     return ticks;
   }
 
-  /** For a training that does not react: hands over the run, then ends the process. */
+  /** Hands over the run of a training that does not react, and then ends the process. */
   private void handOverAndExit(String why) {
     terminalEventAppended = true;
     log(Level.ERROR, "the training hangs; handing over the run and ending the process: " + why);

@@ -23,18 +23,18 @@ record AttemptOwnership(String runId, int attempt, Owner owner) {
     return phaseIn(registry).isPresent();
   }
 
-  /** Whether this process owns the attempt and has not started it. */
+  /** Returns whether this process owns the attempt and has not started it. */
   boolean isUnstarted(RunRegistry registry) {
     return phaseIn(registry).filter(owned -> !owned.started()).isPresent();
   }
 
-  /** Whether a checkpoint of this iteration is newer than the run's newest. */
+  /** Returns whether a checkpoint of this iteration is newer than the run's newest. */
   boolean wouldAdvance(RunRegistry registry, long iteration) {
     return isOwner(registry)
         && registry.find(runId).orElseThrow().checkpoints().latestIteration() < iteration;
   }
 
-  /** Whether the run is a trial of a search that still needs the report of this epoch. */
+  /** Returns whether the run is a trial of a search that still needs the report of this epoch. */
   boolean isReportWanted(RunRegistry registry, int epoch) {
     return isOwner(registry)
         && registry
@@ -44,14 +44,14 @@ record AttemptOwnership(String runId, int attempt, Owner owner) {
             .isPresent();
   }
 
-  /** Whether this process still has to apply the steering request. */
+  /** Returns whether this process still has to apply the steering request. */
   boolean isSteeringPending(RunRegistry registry, long request) {
     return isOwner(registry)
         && registry.find(runId).orElseThrow().steering().requests().stream()
             .anyMatch(steering -> steering.request() == request && !steering.applied());
   }
 
-  /** Whether the attempt can still be claimed. */
+  /** Returns whether the attempt can still be claimed. */
   boolean isOpen(RunRegistry registry) {
     return registry
         .find(runId)

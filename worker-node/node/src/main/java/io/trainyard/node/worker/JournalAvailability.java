@@ -44,7 +44,7 @@ public final class JournalAvailability {
     return now - lastConfirmed <= MAX_AGE_NANOS;
   }
 
-  /** Whether the journal was unavailable for 30 s. */
+  /** Returns whether the journal was unavailable for 30 s. */
   public boolean mustSuspend(long now) {
     return now - lastConfirmed > SUSPEND_AFTER.toNanos();
   }

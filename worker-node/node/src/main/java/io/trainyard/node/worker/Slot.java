@@ -12,7 +12,6 @@ final class Slot {
   private @Nullable AttemptController attempt;
   private boolean open;
 
-  /** Creates a closed slot. */
   Slot(Runnable onChange) {
     this.onChange = onChange;
   }
@@ -50,7 +49,7 @@ final class Slot {
     onChange.run();
   }
 
-  /** Whether neither an attempt nor a claim occupies the slot. */
+  /** Returns whether neither an attempt nor a claim occupies the slot. */
   synchronized boolean isEmpty() {
     return task == null;
   }

@@ -32,7 +32,6 @@ final class StallDetector {
   private long workSinceStep;
   private long workAtLastSign;
 
-  /** What a tick has found. */
   enum Finding {
     NOTHING,
     /** It computes, but has shown no progress for a while. Found every 30 ticks. */

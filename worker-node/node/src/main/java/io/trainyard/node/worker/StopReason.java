@@ -16,12 +16,10 @@ enum StopReason {
     this.reasonCode = reasonCode;
   }
 
-  /** The reason as it stands in HandedOver. */
   String reasonCode() {
     return reasonCode;
   }
 
-  /** The reason for the log of the run. */
   String words() {
     return switch (this) {
       case PAUSE -> "the run is paused";

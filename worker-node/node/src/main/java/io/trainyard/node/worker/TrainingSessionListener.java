@@ -34,7 +34,6 @@ public interface TrainingSessionListener {
    */
   void epochValidated(int epoch, Score score, double loss);
 
-  /** A checkpoint was stored and verified. */
   void checkpointSaved(Checkpoint checkpoint);
 
   /** The training has ended; no other call follows. */
@@ -49,7 +48,6 @@ public interface TrainingSessionListener {
    */
   record TrainingStart(long resumedFrom, StreamPosition metrics, StreamPosition logs) {}
 
-  /** How a training ended. */
   sealed interface SessionOutcome {
     /** The number of iterations done in all attempts. */
     long lastIteration();
@@ -61,7 +59,7 @@ public interface TrainingSessionListener {
       }
     }
 
-    /** As requested. */
+    /** The training has stopped because that was requested. */
     record Stopped(long lastIteration) implements SessionOutcome {}
 
     /** Another attempt would fail in the same way. */

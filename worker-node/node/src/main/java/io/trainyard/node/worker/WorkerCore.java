@@ -134,7 +134,6 @@ public final class WorkerCore {
     return slot.freeSlots();
   }
 
-  /** The progress of the current run, if there is one. */
   public Optional<RunProgress> progress() {
     return slot.attempt().map(AttemptController::progress);
   }
@@ -144,12 +143,11 @@ public final class WorkerCore {
     return context.journalPoller().lag();
   }
 
-  /** Total seconds for which trainings were suspended. */
   public long suspendedSeconds() {
     return suspendedSeconds.get();
   }
 
-  /** Whether the brokers answer and all events are applied. */
+  /** Returns whether the brokers answer and all events are applied. */
   public boolean hasJournal() {
     return context.availability().isAvailable(executor.nanoTime());
   }

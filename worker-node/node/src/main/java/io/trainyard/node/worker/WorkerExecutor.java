@@ -31,7 +31,6 @@ record WorkerExecutor(MonotonicTimer timer) {
     task.run();
   }
 
-  /** Handles the result of a future on the worker's thread. */
   <T> void whenDone(CompletableFuture<T> future, Consumer<T> done, Consumer<Throwable> failed) {
     var unused =
         future.whenComplete(

@@ -10,7 +10,7 @@ public interface BlobBytes {
   /** The ids of all blobs that have bytes, also without a record. Slow. */
   List<String> ids();
 
-  /** 0 if there are no bytes. */
+  /** Returns 0 if the blob has no bytes. */
   long newestWriteTime(String id);
 
   /** Deletes the bytes unless they were written after this time. */

@@ -8,7 +8,6 @@ import java.util.function.IntFunction;
 
 /** How the bytes of a blob are encoded where they are stored. */
 public enum BlobCompression {
-  /** Not compressed. */
   NONE {
     @Override
     ByteBuffer encode(ByteBuffer raw) {
@@ -60,6 +59,6 @@ public enum BlobCompression {
     return decode(stored, byte[]::new);
   }
 
-  /** The same; if it needs an array, it overwrites one from {@code arrays}. */
+  /** Decodes the bytes. If it needs an array, it overwrites one from {@code arrays}. */
   abstract Optional<ByteBuffer> decode(ByteBuffer stored, IntFunction<byte[]> arrays);
 }

@@ -7,9 +7,7 @@ public enum BlobKind {
   MANIFEST(BlobCompression.NONE),
   /** The file of a trained model. Compression would not make it smaller. */
   MODEL(BlobCompression.NONE),
-  /** The saved state of a run. */
   CHECKPOINT(BlobCompression.NONE),
-  /** A file of a pretrained encoder. */
   WEIGHTS(BlobCompression.NONE);
 
   private final BlobCompression codec;

@@ -20,7 +20,7 @@ public final class BlobRecognition {
 
   private BlobRecognition() {}
 
-  /** Empty if the content does not have this id. */
+  /** Returns empty if the content does not have this id. */
   public static Optional<BlobRecord> of(String id, Path file) throws IOException {
     long size = Files.size(file);
     Instant at = Files.getLastModifiedTime(file).toInstant();

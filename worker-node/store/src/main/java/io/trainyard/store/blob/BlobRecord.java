@@ -54,7 +54,7 @@ public record BlobRecord(
     return Math.toIntExact((storedBytes + PART_BYTES - 1) / PART_BYTES);
   }
 
-  /** Whether a put() can keep the stored bytes: replicated, intact and referenced. */
+  /** Returns whether a put() can keep the stored bytes: replicated, intact and referenced. */
   boolean isReusable() {
     return !underReplicated
         && !isDamaged()
@@ -62,7 +62,7 @@ public record BlobRecord(
         && !attributes.containsKey(DISCARDED);
   }
 
-  /** Whether every replica is known to be damaged. */
+  /** Returns whether every replica is known to be damaged. */
   public boolean isDamaged() {
     return attributes.containsKey(DAMAGED_SINCE);
   }

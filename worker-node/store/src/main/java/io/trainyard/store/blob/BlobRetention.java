@@ -25,7 +25,7 @@ public record BlobRetention(
    */
   record Delays(Duration untilMark, Duration untilDeletion) {}
 
-  /** Whether a record says that the blob may go once nothing references it. */
+  /** Returns whether a record says that the blob may go once nothing references it. */
   boolean isGivenUp(BlobRecord blob) {
     String run = blob.attributes().get(BlobRecord.RUN);
     return isDropped(blob)

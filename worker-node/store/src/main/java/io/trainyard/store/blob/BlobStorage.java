@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public interface BlobStorage {
-  /** In lower case, for metrics. */
+  /** Returns the name in lower case, for metrics. */
   String name();
 
   /** Number of copies of each blob when all are up. */
@@ -24,7 +24,7 @@ public interface BlobStorage {
     return request.get();
   }
 
-  /** Empty only if there certainly is no such blob. */
+  /** Returns empty only if there certainly is no such blob. */
   Optional<BlobRecord> find(String id);
 
   /** May miss a blob while replicas are down. */

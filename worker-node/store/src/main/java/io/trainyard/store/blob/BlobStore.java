@@ -124,7 +124,7 @@ public final class BlobStore {
     return blob;
   }
 
-  /** The same for a blob of any size that is not compressed. */
+  /** Stores and verifies an uncompressed blob of any size. */
   public BlobRecord putVerified(
       BlobKind kind, BlobContent content, Map<String, String> attributes) {
     BlobRecord blob = put(kind, content, attributes);
@@ -251,7 +251,7 @@ public final class BlobStore {
     return embeddings;
   }
 
-  /** For the garbage collection. */
+  /** Returns the storage, for the garbage collection. */
   BlobStorage storage() {
     return storage;
   }

@@ -24,7 +24,6 @@ public final class Checksums {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  /** The SHA-256 in hex of a text in UTF-8. */
   public static String sha256OfText(String text) {
     return sha256(StandardCharsets.UTF_8.encode(text));
   }
@@ -37,12 +36,10 @@ public final class Checksums {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  /** A new SHA-256 digest, for bytes that come in pieces. */
   public static MessageDigest sha256() {
     return digest("SHA-256");
   }
 
-  /** A new digest of an algorithm that every JDK has. */
   public static MessageDigest digest(String algorithm) {
     try {
       return MessageDigest.getInstance(algorithm);

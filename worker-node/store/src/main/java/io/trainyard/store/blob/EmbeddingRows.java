@@ -16,7 +16,7 @@ public interface EmbeddingRows {
   /** Replaces any earlier row. */
   void write(EmbeddingKey key, Stored row);
 
-  /** One entry for each key. */
+  /** Returns one entry for each key. */
   List<Optional<Stored>> read(List<EmbeddingKey> keys);
 
   List<EmbeddingKey> keysOf(String chunkId);
@@ -24,6 +24,5 @@ public interface EmbeddingRows {
   /** The ids of all chunks that have embeddings. Slow. */
   List<String> chunkIds();
 
-  /** Deletes the embeddings of a chunk, by all encoders. */
   void delete(String chunkId);
 }

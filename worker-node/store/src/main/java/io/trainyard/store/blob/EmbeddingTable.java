@@ -26,7 +26,7 @@ public record EmbeddingTable(EmbeddingRows rows) {
     rows.write(key, new EmbeddingRows.Stored(entry.worker(), stored, Checksums.crc32c(stored)));
   }
 
-  /** Empty for each row that is missing or damaged. */
+  /** Returns empty for each row that is missing or damaged. */
   public List<Optional<Entry>> read(List<EmbeddingKey> keys) {
     return rows.read(keys).stream().map(row -> row.flatMap(EmbeddingTable::decode)).toList();
   }

@@ -17,7 +17,7 @@ public record EncodedBlob(String id, BlobCompression codec, ByteBuffer bytes) {
     return raw(byte[]::new);
   }
 
-  /** The same; decompresses into an array of the right length from {@code arrays}. */
+  /** Decompresses into an array of the right length from {@code arrays}. */
   public Optional<ByteBuffer> raw(IntFunction<byte[]> arrays) {
     return codec.decode(bytes, arrays).filter(raw -> Checksums.sha256(raw).equals(id));
   }

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Holds the stored bytes of chunks for a while. No method fails with the cache. Thread-safe. */
 public interface ChunkCache {
-  /** Empty if the cache does not have the chunk, or does not answer in time. */
+  /** Returns empty if the cache does not have the chunk, or does not answer in time. */
   Optional<byte[]> get(String blobId);
 
   /** Stores in the background. Returns whether the next read will be as fast as it can be. */
@@ -19,6 +19,6 @@ public interface ChunkCache {
   /** The ids that the cache has, without counting as use; empty if that is not known. */
   Optional<Set<String>> findCached(Collection<String> blobIds);
 
-  /** For a run's log: where the chunks came from that this cache had, and that it lacked. */
+  /** Says where the chunks came from that this cache had and lacked, for the log of a run. */
   String describeReads(long hits, long misses);
 }

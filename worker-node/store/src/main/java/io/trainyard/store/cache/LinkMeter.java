@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Measures for how long, and how fast, a worker uses its link to the exchange. Thread-safe. */
 public final class LinkMeter {
-  /** The time of fewer bytes is mostly latency. */
+  /** For fewer bytes than this, the time is mostly latency. */
   private static final int TELLING_BYTES = 100_000;
 
   private final LongSupplier nanoTime;
@@ -27,7 +27,7 @@ public final class LinkMeter {
     }
   }
 
-  /** It has been answered, or has failed. Requests that overlap count once. */
+  /** Notes that a request has been answered or has failed. Overlapping ones count once. */
   public synchronized void ended(int moved) {
     bytes += moved;
     if (--inFlight == 0) {
@@ -47,7 +47,7 @@ public final class LinkMeter {
     return nanos;
   }
 
-  /** Per second; null until a large value has travelled. */
+  /** Returns megabits per second, or null until a large value has been sent. */
   public synchronized @Nullable Double megabits() {
     return nanosPerByte == 0 ? null : 8e3 / nanosPerByte;
   }

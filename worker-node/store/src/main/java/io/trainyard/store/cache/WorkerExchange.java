@@ -8,12 +8,12 @@ import java.util.Optional;
  * {@link ExchangeException} if the exchange does not answer.
  */
 public interface WorkerExchange {
-  /** False if a worker can get no help through this exchange, and give none. */
+  /** Returns false if a worker can get no help through this exchange, and give none. */
   default boolean reachesOthers() {
     return true;
   }
 
-  /** Empty if no link is involved. */
+  /** Returns empty if no link is involved. */
   default Optional<LinkMeter> link() {
     return Optional.empty();
   }

@@ -91,7 +91,6 @@ final class BlobPartTable implements PartReplicas, BlobBytes {
     session.writeWithQuorum(INSERT_AT, id, part, bytes, Checksums.crc32c(bytes), at);
   }
 
-  /** A part as a node stores it, intact or damaged. */
   record StoredPart(ByteBuffer bytes, int crc32c, long writtenAt) {
     boolean hasValidChecksum() {
       return Checksums.crc32c(bytes) == crc32c;
@@ -152,7 +151,7 @@ final class BlobPartTable implements PartReplicas, BlobBytes {
     }
   }
 
-  /** Whether one node answered alone with too few parts; it may have missed the write. */
+  /** Returns whether one node answered alone with too few parts; it may have missed the write. */
   static boolean isIncomplete(BlobRecord blob, int from, QuorumResult<List<Row>> rows) {
     return !rows.quorum() && rows.value().size() < Math.min(PARTS_PER_READ, blob.parts() - from);
   }

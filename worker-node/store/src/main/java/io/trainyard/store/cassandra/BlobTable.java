@@ -119,7 +119,7 @@ record BlobTable(CassandraSession session) implements BlobRecords {
         .toList();
   }
 
-  /** Empty for the rest of a row that was updated during its deletion. */
+  /** Returns empty for the rest of a row that was updated during its deletion. */
   private static Optional<TimestampedBlobRecord> fromRow(Row row) {
     String kind = row.getString("kind");
     if (kind == null || row.isNull("written_at")) {

@@ -92,7 +92,7 @@ public final class CassandraDatasets implements DatasetTable {
     return rows.stream().flatMap(row -> toDatasetRow(row).stream()).toList();
   }
 
-  /** Empty for the rest of a row to which a source was added during its deletion. */
+  /** Returns empty for the rest of a row to which a source was added during its deletion. */
   private static Optional<DatasetRow> toDatasetRow(Row row) {
     Set<String> sources = row.getSet("sources", String.class);
     return Optional.ofNullable(row.getString("description"))

@@ -69,7 +69,7 @@ final class DamagedBlobRepair {
     }
   }
 
-  /** Whether the damaged copy was overwritten, or is on a node that is down. */
+  /** Returns whether the damaged copy was overwritten, or is on a node that is down. */
   private boolean isRepaired(IntactBlob intact, ReplicaScan scan) {
     if (overwriteDamaged(intact, scan)) {
       return true;
@@ -120,7 +120,7 @@ final class DamagedBlobRepair {
     return true;
   }
 
-  /** The same for the parts of one read. */
+  /** Overwrites the damaged copies among the parts of one read. */
   private boolean overwriteDamaged(IntactBlob intact, ReplicaScan scan, int from) {
     List<String> hashes = intact.partHashes();
     int end = Math.min(from + BlobPartTable.PARTS_PER_READ, hashes.size());

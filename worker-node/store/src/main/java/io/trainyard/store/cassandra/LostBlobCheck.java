@@ -14,8 +14,9 @@ record LostBlobCheck(
     BlobTable blobTable, RepairMarks repairMarks, BlobReferences references, int replicas) {
 
   /**
-   * Whether the blob is no longer lost. Then removes its mark, and marks datasets again that could
-   * not get all replicas because of it. Otherwise records which datasets reference the blob.
+   * Returns whether the blob is no longer lost. Then removes its mark, and marks datasets again
+   * that could not get all replicas because of it. Otherwise records which datasets reference the
+   * blob.
    */
   boolean isResolved(Mark mark) {
     Optional<TimestampedBlobRecord> row = blobTable.findWithQuorum(mark.id());
@@ -30,7 +31,7 @@ record LostBlobCheck(
     return true;
   }
 
-  /** Only once, as it reads manifests. */
+  /** This is done only once, because it reads manifests. */
   private void recordReferences(TimestampedBlobRecord lost) {
     if (!lost.blob().attributes().containsKey(BlobRecord.REFERENCED_BY)) {
       List<DatasetView> datasets = references.datasetsUsing(lost.blob().id());

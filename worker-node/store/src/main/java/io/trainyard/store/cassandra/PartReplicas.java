@@ -11,7 +11,6 @@ import java.util.Map;
  * TrainyardExceptions.
  */
 interface PartReplicas {
-  /** The copy of a blob on one node. */
   @FunctionalInterface
   interface Replica {
     Map<Integer, StoredPart> read(int from);

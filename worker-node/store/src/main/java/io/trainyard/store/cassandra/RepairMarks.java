@@ -28,13 +28,9 @@ public record RepairMarks(CassandraSession session) {
       "DELETE FROM trainyard.under_replicated USING TIMESTAMP ?"
           + " WHERE yard = ? AND kind = ? AND id = ?";
 
-  /** What a mark refers to, and why. */
   public enum Kind {
-    /** An under-replicated blob. */
     BLOB,
-    /** An under-replicated dataset. */
     DATASET,
-    /** A blob whose replicas are all damaged. */
     LOST
   }
 

@@ -25,7 +25,7 @@ final class ReplicaScan {
   private final int expectedCopies;
   private final List<ReplicaCopy> copies = new ArrayList<>();
 
-  /** Of each part one copy with a valid checksum, for a blob that no replica has as a whole. */
+  /** Combines one valid copy of each part, for a blob that no replica has as a whole. */
   private final WholeBlobCheck combined;
 
   private ReplicaScan(BlobRecord blob, PartReplicas nodes) {
@@ -45,10 +45,8 @@ final class ReplicaScan {
     return scan;
   }
 
-  /** A part on one replica. */
   private record ScannedPart(String hash, boolean hasValidChecksum, long writtenAt) {}
 
-  /** What is known of one replica. */
   private record ReplicaCopy(
       PartReplicas.Replica replica, WholeBlobCheck whole, Map<Integer, ScannedPart> parts) {
     /** Returns the parts with valid checksums. */
@@ -121,7 +119,7 @@ final class ReplicaScan {
     return copies.stream().map(ReplicaCopy::replica).toList();
   }
 
-  /** Whether a replica lacks the correct bytes of a part, or their checksum. */
+  /** Returns whether a replica lacks the correct bytes of a part, or their checksum. */
   boolean isDamaged(int part, String correctHash) {
     return copies.stream().anyMatch(copy -> !copy.isIntact(part, correctHash));
   }

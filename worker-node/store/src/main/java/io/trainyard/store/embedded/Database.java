@@ -33,7 +33,7 @@ final class Database implements AutoCloseable {
   enum Durability {
     /** Before the call returns, together with all earlier transactions of any process. */
     AT_ONCE("FULL"),
-    /** With the next one that is synced. */
+    /** The change reaches the disk with the next one that is synced. */
     LATER("NORMAL");
 
     private final String synchronous;
@@ -130,7 +130,7 @@ final class Database implements AutoCloseable {
     }
   }
 
-  /** Empty if the last transaction of this process has succeeded. */
+  /** Returns empty if the last transaction of this process has succeeded. */
   Optional<String> lastWriteFailure() {
     return lastWriteFailure;
   }

@@ -76,7 +76,7 @@ record DatabaseFile(Path path) {
         row -> row.getString(1));
   }
 
-  /** False also if the query meets damage. */
+  /** Returns false also if the query meets damage. */
   boolean holdsUndamaged(Database.Query<Boolean> condition) throws SQLException, IOException {
     try {
       return read(condition);

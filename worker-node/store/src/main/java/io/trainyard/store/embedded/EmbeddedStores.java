@@ -54,7 +54,7 @@ public final class EmbeddedStores implements Stores {
     return new EmbeddedStores(new StoreFolder(absolute), Database.open(absolute), clock, meters);
   }
 
-  /** Opening has done this, so it only checks them. */
+  /** Opening has created the tables, so this only checks them. */
   @Override
   public void createTables() {
     if (folder.database().toFile().length() <= MAX_BYTES_CHECKED_AT_START) {
@@ -135,7 +135,7 @@ public final class EmbeddedStores implements Stores {
     return () -> check.nameUsersOfLostBlobs(references).ifPresent(lost::set);
   }
 
-  /** From now on, closing makes a copy, too. */
+  /** Once this was called, closing makes a copy, too. */
   @Override
   public Runnable backup() {
     keepsCopies = true;

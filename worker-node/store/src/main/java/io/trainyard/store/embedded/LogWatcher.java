@@ -52,7 +52,7 @@ final class LogWatcher implements AutoCloseable {
     thread.execute(this::watch);
   }
 
-  /** As of the last look at the database. */
+  /** Returns the range that the last look at the database has found. */
   Range range(Partition partition) {
     return ranges.getOrDefault(partition, Range.EMPTY);
   }
@@ -66,7 +66,6 @@ final class LogWatcher implements AutoCloseable {
     listeners.remove(listener);
   }
 
-  /** Looks at the database now. */
   synchronized void refresh() {
     Map<Partition, Range> now = table.ranges();
     if (!now.equals(ranges)) {

@@ -29,7 +29,7 @@ final class LoneExchange implements WorkerExchange {
   @Override
   public void push(String list, byte[] value) {}
 
-  /** Takes its time, so that a caller's loop does not spin. */
+  /** Waits as a real exchange would, so that a caller's loop does not spin. */
   @Override
   public Optional<byte[]> pop(String list, Duration patience) {
     try {

@@ -189,7 +189,7 @@ record RecordTable(Database database) {
     return new Partition(Topics.TASKS, (int) (number % Topics.TASKS.partitions()));
   }
 
-  /** For a query whose first columns are the topic and the partition. */
+  /** The first columns of the query must be the topic and the partition. */
   private <T> Map<Partition, T> toMap(String query, Sql.RowReader<T> value, Object... values) {
     Sql.RowReader<Map.Entry<Partition, T>> entry =
         row ->

@@ -17,7 +17,7 @@ import org.sqlite.SQLiteConfig;
 
 /** One connection to the database. For one thread at a time. */
 final class Sql implements AutoCloseable {
-  /** Longer than any transaction takes, and shorter than the time limit of a journal event. */
+  /** This is longer than any transaction, and shorter than the time limit of a journal event. */
   private static final int BUSY_TIMEOUT_MILLIS = 5_000;
 
   private final Connection connection;
@@ -25,7 +25,6 @@ final class Sql implements AutoCloseable {
   /** Preparing a statement takes longer than running it, and there are only a few dozen. */
   private final Map<String, PreparedStatement> prepared = new HashMap<>();
 
-  /** Converts the current row of a result. */
   interface RowReader<T> {
     T read(ResultSet row) throws SQLException;
   }

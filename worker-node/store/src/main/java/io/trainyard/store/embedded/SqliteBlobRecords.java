@@ -32,7 +32,7 @@ record SqliteBlobRecords(Database database) implements BlobRecords {
         TimestampedBlobRecord.toMicros(Instant.now()));
   }
 
-  /** Yields to a put() or a deletion of the same blob. */
+  /** A concurrent put() or deletion of the same blob takes precedence. */
   void restore(BlobRecord blob, Path file) {
     database.change(
         Durability.LATER,

@@ -41,7 +41,7 @@ record SqliteDatasets(Database database) implements DatasetTable {
     return new Listing(allWithQuorum(), true);
   }
 
-  /** Sorted by id, as in Cassandra. */
+  /** Returns the datasets sorted by id, as Cassandra does. */
   @Override
   public List<DatasetRow> allWithQuorum() {
     return database.query(

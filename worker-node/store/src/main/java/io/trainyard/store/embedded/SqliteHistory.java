@@ -97,7 +97,7 @@ record SqliteHistory(Database database) implements HistoryTable {
 
   private record Line(int attempt, long sequence, String node, long at, String text) {}
 
-  /** In pages, because SQLite cannot reuse its write-ahead log while a query is open. */
+  /** Reads in pages, because SQLite cannot reuse its write-ahead log while a query is open. */
   private List<Line> after(String runId, Line last) {
     return database.query(
         "SELECT attempt, sequence, node_id, at, line FROM run_logs"

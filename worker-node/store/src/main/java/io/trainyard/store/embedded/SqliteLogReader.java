@@ -36,7 +36,7 @@ final class SqliteLogReader implements LogReader {
   private final LogWatcher watcher;
   private final Options options;
 
-  /** In the order of their next turn, so that a busy partition does not hold up the others. */
+  /** The partitions take turns in this order, so that a busy one does not hold up the others. */
   private final Deque<Partition> assigned = new ArrayDeque<>();
 
   private final Map<Partition, Long> positions = new HashMap<>();

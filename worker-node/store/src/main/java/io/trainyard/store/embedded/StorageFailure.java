@@ -15,7 +15,7 @@ final class StorageFailure {
 
   private StorageFailure() {}
 
-  /** Has the code for which callers wait and try again. */
+  /** Returns an error with the code for which callers wait and try again. */
   static TrainyardException of(Path file, Exception cause) {
     if (isDamage(cause)) {
       return new TrainyardException(

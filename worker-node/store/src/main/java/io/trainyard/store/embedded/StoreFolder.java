@@ -69,7 +69,7 @@ record StoreFolder(Path root) {
     return others;
   }
 
-  /** Whether other files show that there once was a database. */
+  /** Returns whether other files show that there once was a database. */
   boolean lacksDatabase() throws IOException, SQLException {
     return (Files.exists(blobs()) || !copies().isEmpty())
         && !new DatabaseFile(database()).hasTables();

@@ -7,7 +7,7 @@ import org.apache.kafka.common.utils.Utils;
 public final class KeyHash {
   private KeyHash() {}
 
-  /** Never negative. */
+  /** Returns a hash that is never negative. */
   public static int of(String key) {
     return Utils.toPositive(Utils.murmur2(key.getBytes(StandardCharsets.UTF_8)));
   }

@@ -19,7 +19,6 @@ public record Partition(Topics topic, int number) {
     return new Partition(topic, KeyHash.of(key) % topic.partitions());
   }
 
-  /** All partitions of these topics, in order. */
   public static List<Partition> allOf(Topics... topics) {
     return Stream.of(topics)
         .flatMap(t -> IntStream.range(0, t.partitions()).mapToObj(i -> new Partition(t, i)))

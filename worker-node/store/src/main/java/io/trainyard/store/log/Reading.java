@@ -8,7 +8,7 @@ public enum Reading {
   REPLAY(5_000, false),
   /** Follows the same partitions for good. */
   FOLLOW(500, false),
-  /** The same, but must not miss a record without noticing it. */
+  /** Follows the same partitions, and notices if it has missed a record. */
   TAIL(500, true),
   /** Jumps between positions and often asks for offsets. */
   CATCH_UP(500, true);
@@ -26,8 +26,8 @@ public enum Reading {
   }
 
   /**
-   * Whether a position without a record is a {@link LogException.OffsetGone}. Other readers then go
-   * on at the first record.
+   * Returns whether a position without a record is a {@link LogException.OffsetGone}. Other readers
+   * then go on at the first record.
    */
   public boolean isStrict() {
     return strict;

@@ -21,7 +21,7 @@ public interface RecordLog {
   /** The group whose bookmark says where a starting worker begins to read the journal. */
   String WORKER_START_GROUP = "trainyard.worker-start";
 
-  /** Permanent, and different for each log. */
+  /** Returns an id that never changes and is different for each log. */
   String id();
 
   /**

@@ -4,10 +4,10 @@ import io.trainyard.store.Stores;
 
 /** A part of the data that is copied and checked as a whole, such as one blob. */
 interface Piece {
-  /** Names it for the user. */
+  /** Returns the name that users see. */
   String name();
 
-  /** Roughly its bytes, for the progress. */
+  /** Returns the approximate bytes of the piece, for the progress. */
   long weight();
 
   void copy(Stores from, Stores to);
@@ -23,6 +23,6 @@ interface Piece {
     return fingerprint;
   }
 
-  /** Reads all of it. */
+  /** Reads the whole piece into the fingerprint. */
   void addTo(Fingerprint fingerprint, Stores stores);
 }

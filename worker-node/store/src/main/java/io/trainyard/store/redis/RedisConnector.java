@@ -28,7 +28,7 @@ final class RedisConnector implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RedisConnector.class);
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
-  /** Longer than a command's: a busy computer would fail each login, and so never connect. */
+  /** This is longer than for a command: a busy computer would fail each login and never connect. */
   private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(5);
 
   /** The client refuses more commands than this at once. */

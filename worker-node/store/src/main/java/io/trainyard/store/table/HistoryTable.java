@@ -41,7 +41,6 @@ public interface HistoryTable {
 
   void deleteSample(String runId);
 
-  /** Deletes the metrics, log lines and sample of a run. */
   void remove(String runId);
 
   /** All runs that have metrics or log lines. Slow. */

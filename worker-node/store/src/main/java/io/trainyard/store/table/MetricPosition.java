@@ -4,7 +4,6 @@ import io.trainyard.contract.telemetry.Metric;
 
 /** The position of a metric in the history of its run, which is sorted by attempt and sequence. */
 public record MetricPosition(int attempt, long sequence) {
-  /** Before the first metric. */
   public static final MetricPosition START = new MetricPosition(Integer.MIN_VALUE, 0);
 
   public static MetricPosition of(Metric metric) {

@@ -12,7 +12,6 @@ public interface MetricStore {
   void forEachMetric(
       String runId, MetricPosition after, Counting counting, Consumer<Metric> action);
 
-  /** The sample that was stored last. */
   Optional<byte[]> sample(String runId);
 
   void storeSample(String runId, byte[] sample);

@@ -111,7 +111,6 @@ public record RunHistory(HistoryTable table) implements MetricStore {
     return table.runIds();
   }
 
-  /** Deletes the history of a run. */
   public void remove(String runId) {
     table.remove(runId);
   }

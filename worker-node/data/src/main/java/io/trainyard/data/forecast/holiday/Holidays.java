@@ -40,7 +40,8 @@ public final class Holidays {
   }
 
   /**
-   * Empty if none were asked for. Throws INVALID_DATASET for an unknown calendar or a wrong date.
+   * Returns empty if none were asked for. Throws INVALID_DATASET for an unknown calendar or a wrong
+   * date.
    */
   public static Optional<Holidays> of(ForecastSource source) {
     boolean corrected = source.reading() != null && source.reading().calendarEdition() != null;

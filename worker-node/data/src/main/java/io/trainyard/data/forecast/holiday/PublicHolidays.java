@@ -107,7 +107,7 @@ final class PublicHolidays {
         .collect(Collectors.joining(", "));
   }
 
-  /** Null on other days. */
+  /** Returns null on other days. */
   @Nullable Name nameOf(LocalDate date) {
     return years.computeIfAbsent(date.getYear(), this::ofYear).get(date);
   }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 record FormSearch(TableHead head, UploadOptions options, @Nullable ForecastPreparation model) {
 
-  /** By name, or by number from 1. */
+  /** Finds a column by its name, or by its number counted from 1. */
   Optional<TableColumn> named(@Nullable String asked) {
     return head.columns().stream().filter(column -> is(column, asked)).findFirst();
   }
@@ -82,7 +82,7 @@ record FormSearch(TableHead head, UploadOptions options, @Nullable ForecastPrepa
         .orElse(single.stream().toList());
   }
 
-  /** Whether the times are dates already, and not just years or counters. */
+  /** Returns whether the times are dates already, and not just years or counters. */
   boolean hasDates() {
     List<TableColumn> time = time();
     return time.size() > 1
@@ -98,7 +98,7 @@ record FormSearch(TableHead head, UploadOptions options, @Nullable ForecastPrepa
     return new ArrayList<>(head.table().header());
   }
 
-  /** Whether a share of the cells of a column passes the test. */
+  /** Returns whether a share of the cells of a column passes the test. */
   boolean most(TableColumn column, double share, Predicate<String> test) {
     long allowed = (long) ((1 - share) * head.rows().size());
     return head.cells(column).filter(test.negate()).skip(allowed).findAny().isEmpty();

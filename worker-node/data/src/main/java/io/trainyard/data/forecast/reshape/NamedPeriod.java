@@ -28,7 +28,7 @@ record NamedPeriod(Length length, LocalDate start) {
 
   private static final Pattern WITHOUT_YEAR = Pattern.compile("[^\\d]+|\\D*\\d\\d?\\D*");
 
-  /** The shortest first. */
+  /** The lengths of periods, the shortest first. */
   enum Length {
     WEEK(53, "w|wk|week|cw|kw|woche|kalenderwoche"),
     MONTH(12, "m|month|monat"),
@@ -90,7 +90,7 @@ record NamedPeriod(Length length, LocalDate start) {
                     year(yearFirst ? first : last), Integer.parseInt(yearFirst ? last : first)));
   }
 
-  /** Such as 202413 or 13/2024. Only the other cells of a column tell that it is no month. */
+  /** Parses a week such as 202413 or 13/2024. Only other cells can show that it is no month. */
   static Optional<NamedPeriod> bareWeek(String cell) {
     Matcher found = BARE_WEEK.matcher(cell.strip());
     if (!found.matches()) {
@@ -101,7 +101,7 @@ record NamedPeriod(Length length, LocalDate start) {
         year(found.group(yearFirst ? 1 : 4)), Integer.parseInt(found.group(yearFirst ? 2 : 3)));
   }
 
-  /** Such as Jan, M01, Q1, 1. Quartal or KW 5, which lack their year. */
+  /** Parses a period without a year, such as Jan, M01, Q1, 1. Quartal or KW 5. */
   static Optional<NamedPeriod> withoutYear(String cell) {
     return WITHOUT_YEAR.matcher(cell).matches() ? of(cell + " 2001") : Optional.empty();
   }

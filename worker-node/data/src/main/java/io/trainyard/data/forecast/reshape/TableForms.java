@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * stores nothing about the others. Closing deletes what was written. Not thread-safe.
  */
 public final class TableForms implements Closeable {
-  /** Each works on the result of those before it. */
+  /** Each form is applied to the result of the forms before it. */
   private static final List<Function<FormSearch, Optional<TableReshape>>> FORMS =
       List.of(
           WideForms::timesAcross,

@@ -114,7 +114,7 @@ final class TimeForms {
                     cell -> cell.matches("(\\d{4}\\D?)?(0?\\d|1[0-2])(\\D\\d{4})?")));
   }
 
-  /** Such as 2024-25. */
+  /** Recognises a season such as 2024-25. */
   private static boolean isSeason(String cell) {
     return cell.matches("\\d{4}\\D\\d\\d")
         && (Integer.parseInt(cell.substring(0, 4)) + 1) % 100
@@ -205,7 +205,7 @@ final class TimeForms {
         : cell;
   }
 
-  /** Whether most days have each of the times, and about equally often. */
+  /** Returns whether most days have each of the times, and about equally often. */
   private static boolean isRegular(
       TableHead head, Function<List<String>, String> day, TableColumn hour) {
     Map<String, Long> rows =

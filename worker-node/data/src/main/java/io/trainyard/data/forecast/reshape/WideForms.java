@@ -30,7 +30,7 @@ final class WideForms {
 
   private static final String SERIES = "series";
 
-  /** As the label, it asks for a forecast of each column. */
+  /** A label with this name asks for a forecast of each column. */
   private static final String ALL = "all";
 
   /** Such columns measure different things, and one of them is usually wanted. */

@@ -25,7 +25,6 @@ public record PictureAugmentation(
         hyperparameters.get(HyperparameterCatalog.BRIGHTNESS, model));
   }
 
-  /** Whether it leaves all pictures as they are. */
   public boolean isNone() {
     return shift == 0 && rotation == 0 && zoom == 0 && !mirror && brightness == 0;
   }

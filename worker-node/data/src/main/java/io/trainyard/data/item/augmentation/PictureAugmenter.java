@@ -8,8 +8,8 @@ import io.trainyard.data.item.SeedMixer;
 
 /**
  * Changes training pictures at random. What happens to a picture depends only on the seed, the
- * epoch and its position in the epoch, so all workers and attempts learn from the same pictures.
- * Not thread-safe.
+ * epoch and its position in the epoch, so all workers and attempts train on the same pictures. Not
+ * thread-safe.
  */
 public final class PictureAugmenter {
   private static final long SALT = 0x4155474D454E54L;

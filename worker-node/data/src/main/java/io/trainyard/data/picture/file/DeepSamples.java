@@ -37,7 +37,7 @@ final class DeepSamples {
     }
   }
 
-  /** Without the band for transparency. */
+  /** Counts the bands without the one for transparency. */
   private static int bands(BufferedImage image) {
     int colours = image.getColorModel().getNumColorComponents();
     boolean deep = image.getSampleModel().getSampleSize(0) == BITS;

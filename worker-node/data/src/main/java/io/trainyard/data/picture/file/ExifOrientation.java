@@ -42,7 +42,7 @@ final class ExifOrientation {
     }
   }
 
-  /** Whether width and height are swapped when the picture is turned upright. */
+  /** Returns whether width and height are swapped when the picture is turned upright. */
   static boolean isSideways(int orientation) {
     return orientation >= 5;
   }

@@ -8,7 +8,7 @@ import java.util.Iterator;
  * scan.
  */
 final class JpegScans {
-  /** Ordinary files have about ten. */
+  /** Ordinary files have about ten scans. */
   private static final int MAX_SCANS = 200;
 
   /** Where the data of a frame header states the number of colours. */
@@ -28,7 +28,7 @@ final class JpegScans {
     }
   }
 
-  /** Whether the pixels are spread over several scans. */
+  /** Returns whether the pixels are spread over several scans. */
   static boolean areSeveral(byte[] file) {
     int colours = 0;
     for (Iterator<JpegSegment> all = JpegSegment.in(file).iterator(); all.hasNext(); ) {

@@ -15,12 +15,10 @@ final class MemoryBudget {
     this.free = new Semaphore(this.total, true);
   }
 
-  /** An empty share. */
   Share share() {
     return new Share();
   }
 
-  /** What one thread has taken. */
   final class Share implements AutoCloseable {
     private int taken;
 

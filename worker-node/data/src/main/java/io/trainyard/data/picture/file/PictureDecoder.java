@@ -19,26 +19,22 @@ import javax.imageio.stream.ImageInputStream;
  * header is checked before any pixel is decoded, and of large pictures only every n-th pixel is.
  */
 public final class PictureDecoder {
-  /** Maximum number of decoded pixels. */
   private static final long MAX_DECODED_PIXELS = 4_000_000;
 
-  /** Drawings are decoded with down to this many pixels a side. */
+  /** Drawings may be decoded at a reduced size, down to this many pixels a side. */
   private static final int MAX_DRAWING_SIDE = 1024;
 
   private PictureDecoder() {}
 
-  /** The size that a picture's header declares. */
   public record Header(int rows, int columns) {
     public long pixels() {
       return (long) rows * columns;
     }
   }
 
-  /** Checks each header before the picture is decoded. */
   public interface HeaderCheck {
     HeaderCheck NONE = header -> {};
 
-    /** Throws an exception to reject the picture. */
     void check(Header header) throws UnreadablePictureException;
   }
 
@@ -107,7 +103,7 @@ public final class PictureDecoder {
     }
   }
 
-  /** Whether a file is neither a picture nor of another known format. */
+  /** Returns whether a file is neither a picture nor of another known format. */
   public static boolean isUnknown(byte[] file) {
     return PictureFormat.of(file).isEmpty()
         && !HeifFile.matches(file)

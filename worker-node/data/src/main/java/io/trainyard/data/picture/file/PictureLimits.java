@@ -5,13 +5,12 @@ import java.io.IOException;
 
 /** Limits that keep memory and time small, whatever a picture file claims to contain. */
 final class PictureLimits {
-  /** Maximum number of pixels in a file. */
   static final long MAX_PIXELS = 64_000_000;
 
   /** Other JPEGs are decoded line by line. The largest sensors of phones have 201 million. */
   private static final long MAX_JPEG_PIXELS = 210_000_000;
 
-  /** For JPEGs with several scans, which take up to 6 bytes of native memory for each pixel. */
+  /** The limit for JPEGs with several scans, which take up to 6 bytes of native memory a pixel. */
   private static final long MAX_SCANNED_PIXELS = 32_000_000;
 
   /** WebP is decoded in Java, which takes several times as long. */

@@ -15,13 +15,13 @@ public final class PictureMemory {
   private static final MemoryBudget FILES = new MemoryBudget(HEAP / 8);
   static final MemoryBudget DECODING = new MemoryBudget(HEAP / 8 * 3);
 
-  /** In pixels. Limits the memory of the converters, and that of their results. */
+  /** This budget counts pixels. It limits the memory of the converters and of their results. */
   private static final MemoryBudget CONVERTING = new MemoryBudget(50_000_000);
 
   /** A converter is a process, which takes memory however small the picture is. */
   private static final long MIN_CONVERTED_PIXELS = 6_000_000;
 
-  /** Four channels of 16 bits. */
+  /** The deepest pixel has four channels of 16 bits. */
   private static final int DEEPEST_PIXEL_BYTES = 8;
 
   /** A drawing is copied several times as floats. */
@@ -32,12 +32,10 @@ public final class PictureMemory {
 
   private PictureMemory() {}
 
-  /** Reads a file, perhaps twice. */
   public interface Source {
     byte[] read() throws IOException, UnreadablePictureException;
   }
 
-  /** Makes something small of a file. */
   public interface Use<T> {
     T apply(byte[] file) throws UnreadablePictureException;
   }
@@ -51,7 +49,7 @@ public final class PictureMemory {
     }
   }
 
-  /** The same, but HEIC and AVIF files are converted first, which delays no other formats. */
+  /** Converts HEIC and AVIF files before it uses them, which delays no other formats. */
   public static <T> T withConvertedFile(long bytes, Source source, Use<byte[]> convert, Use<T> use)
       throws IOException, UnreadablePictureException {
     long pixels;

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
  * a chunk claims to need.
  */
 final class PngChunkCheck {
-  /** Length, type and checksum of a chunk. */
+  /** The bytes of the length, the type and the checksum of a chunk. */
   static final int CHUNK_OVERHEAD = 12;
 
   static final int END = 0x49454E44;

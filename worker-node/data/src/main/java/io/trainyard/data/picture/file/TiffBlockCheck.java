@@ -28,7 +28,7 @@ final class TiffBlockCheck {
     }
   }
 
-  /** A double, because the product may exceed the largest long. */
+  /** The result is a double, because the product may exceed the largest long. */
   static double blockBytes(ImageReader reader) throws IOException {
     long rows = Integer.toUnsignedLong(reader.getTileHeight(0));
     long columns = Integer.toUnsignedLong(reader.getTileWidth(0));

@@ -8,7 +8,7 @@ public final class UnreadablePictureException extends Exception {
   private static final long serialVersionUID = 1L;
   private final boolean translatable;
 
-  /** For a reason that clients do not translate. */
+  /** Creates the exception for a reason that clients do not translate. */
   public UnreadablePictureException(String why) {
     this(why, null);
   }
@@ -28,7 +28,7 @@ public final class UnreadablePictureException extends Exception {
     translatable = true;
   }
 
-  /** Whether the message is an {@link ImportNote}, which clients have in their language. */
+  /** Returns whether the message is an {@link ImportNote}, which clients have in their language. */
   public boolean isTranslatable() {
     return translatable;
   }

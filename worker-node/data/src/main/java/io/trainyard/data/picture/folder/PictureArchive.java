@@ -65,7 +65,6 @@ public final class PictureArchive implements PendingPictures, AutoCloseable {
     return archive.forEach(within(sizeLimit, visitor));
   }
 
-  /** The number of files that have the name of a picture. */
   @Override
   public int pictures() throws IOException {
     return archive.files();

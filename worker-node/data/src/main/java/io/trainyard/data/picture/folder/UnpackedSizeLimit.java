@@ -14,7 +14,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * and JPEG files reaches. So a zip bomb costs no more than a large upload. Thread-safe.
  */
 public final class UnpackedSizeLimit implements PictureDecoder.HeaderCheck {
-  /** Limit for a single picture file. */
   static final int MAX_FILE_BYTES = PictureUse.MAX_STORED_FILE_BYTES;
 
   private static final long FREE_BYTES = 64L << 20;

@@ -4,7 +4,7 @@ import io.trainyard.data.picture.file.ChannelPixels;
 
 /** A rectangle of pixels, without its right and bottom edge. */
 record Box(int left, int top, int right, int bottom) {
-  /** The union of nothing. */
+  /** The empty box, from which unions start. */
   static final Box NONE = new Box(Integer.MAX_VALUE, Integer.MAX_VALUE, 0, 0);
 
   /** The box around the pixels that reach a value, or {@link #NONE}. */

@@ -24,7 +24,7 @@ record InkFinder(PictureStyle.Ink style) {
   /** Most people draw dark on light. */
   private static final double LIGHT_HANDICAP = 1.1;
 
-  /** What is so many times less prominent than its opposite is only a hole in that. */
+  /** What is this many times less prominent than its opposite is only a hole in that. */
   private static final double HOLE_RATIO = 4;
 
   /** Empty if nothing stands out from plain paper in the way that {@code invert} asks for. */

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 
 /** Paints scaled ink into a box of an item, on the paper of a style. */
 record InkPainter(PictureStyle style, ItemShape shape, Box place) {
-  /** So much of the mean colour is mixed in, which fills the sides of widened lines. */
+  /** This fraction of the mean colour is mixed in, which fills the sides of widened lines. */
   private static final float MEAN_WEIGHT = 1;
 
   static byte[] blank(PictureStyle style, ItemShape shape) {

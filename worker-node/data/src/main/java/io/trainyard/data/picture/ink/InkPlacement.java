@@ -19,7 +19,7 @@ import java.util.Optional;
  *     label may depend on them
  */
 public record InkPlacement(PictureStyle style, ItemShape shape, boolean insists) {
-  /** Lines below this share of the style's width are widened. */
+  /** Lines below this fraction of the style's width are widened. */
   private static final double THIN = 0.8;
 
   /** Lines are widened in a drawing of at least so many pixels, so that the result is smooth. */

@@ -78,7 +78,7 @@ public record ItemLook(
     return Planes.like(grey, i -> Math.max(0, gain * (grey.values()[i] - level)));
   }
 
-  /** Empty for a blank item. */
+  /** Returns empty for a blank item. */
   Optional<Figure> figure(boolean light) {
     if (contrast(light) < MIN_CONTRAST) {
       return Optional.empty();
@@ -96,7 +96,7 @@ public record ItemLook(
             ink.stroke() / Math.min(columns, rows)));
   }
 
-  /** Whether the item could be one of the pictures in which a style was measured. */
+  /** Returns whether the item could be one of the pictures in which a style was measured. */
   public boolean has(PictureStyle style) {
     boolean light = style.ink().light();
     return within(style.paper().level(), paper, BRIGHTNESS_MARGIN)

@@ -30,7 +30,7 @@ record PaperRemoval(ChannelPixels picture, boolean light, PictureStyle.Ink style
 
   private static final float VISIBLE_SHADE = 16;
 
-  /** The share of the contrast from which a pixel is not paper. */
+  /** A pixel is not paper if it has at least this fraction of the contrast. */
   private static final float VISIBLE = 0.08f;
 
   private static final double MAX_BUSY_SHARE = 0.2;

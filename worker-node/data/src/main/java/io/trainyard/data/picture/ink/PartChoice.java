@@ -16,7 +16,7 @@ final class PartChoice {
 
   private static final double SMALL = 0.03;
 
-  /** As a share of the size of the main part. */
+  /** The distance that counts as near, as a fraction of the size of the main part. */
   private static final double NEARBY = 0.3;
 
   /** With a smaller share of all outlines, the drawing is a random piece of a busy picture. */

@@ -30,7 +30,7 @@ record PlainPaper(List<Integer> colour, boolean light, boolean framed) {
   private static final double MAX_PAPER_DIFFERENCE = 0.1;
   private static final double MIN_CONTRAST = 0.19;
 
-  /** Ink departs from its paper to one side, at least so many times further than to the other. */
+  /** Ink departs from its paper to one side, at least this many times further than to the other. */
   private static final double ONE_SIDED = 3;
 
   private record Sample(

@@ -10,7 +10,6 @@ final class Planes {
 
   private Planes() {}
 
-  /** The value of a pixel by its index. */
   interface Pixel {
     float at(int index);
   }

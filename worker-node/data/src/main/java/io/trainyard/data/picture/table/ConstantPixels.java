@@ -19,7 +19,7 @@ public final class ConstantPixels {
     }
   }
 
-  /** Their values by their positions. */
+  /** Returns the value of each constant pixel by its position. */
   public Map<Integer, Integer> values() {
     return IntStream.range(0, first.length)
         .filter(at -> !varying.get(at))

@@ -55,7 +55,7 @@ public final class EmbeddedPictures implements PendingPictures, Closeable {
     }
   }
 
-  /** Empty if the file has no such pictures. */
+  /** Returns empty if the file has no such pictures. */
   public static Optional<EmbeddedPictures> open(DatasetFile file, Path folder) throws IOException {
     Optional<String> column = columnIn(file, folder);
     if (column.isEmpty()) {
@@ -84,14 +84,13 @@ public final class EmbeddedPictures implements PendingPictures, Closeable {
         .toList();
   }
 
-  /** The same without the names of the files, which are no labels. */
+  /** Leaves out the column with the names of the files, which are no labels. */
   public List<Integer> besides() {
     return others().stream()
         .filter(at -> !table.layout().names().get(at).equals(pictures.pathColumn()))
         .toList();
   }
 
-  /** The picture of a row. */
   public PendingPicture in(Row row) {
     String cell = row.cell(pictures.index()).toString();
     // Only a part that lacks the column has an empty cell.

@@ -29,7 +29,7 @@ public final class PictureLikeness {
         && (cells.clue() == PixelCells.Clue.PIXELS || hasNeighbours(sample, cells.columns()));
   }
 
-  /** Empty unless most rows can be read. */
+  /** Returns empty unless most rows can be read. */
   private static List<int[]> sample(PixelCells cells, DataRows.Source rows) throws IOException {
     List<int[]> sample = new ArrayList<>();
     int wanted = Math.max(2, Math.min(MAX_ROWS, MAX_PIXELS / cells.size()));

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** What the options of an upload say about reading the rows of a table as pictures. */
 public final class PictureRowOptions {
-  /** So many columns, such as a coarser label, may stand beside a column of whole pictures. */
+  /** This many columns, such as a coarser label, may stand beside a column of whole pictures. */
   private static final int MAX_OTHER_COLUMNS = 3;
 
   private final UploadOptions options;
@@ -24,7 +24,6 @@ public final class PictureRowOptions {
     this.options = options;
   }
 
-  /** Whether the user asks for pictures. */
   public boolean asked() {
     return options.series().as() == SeriesOptions.ReadAs.PICTURES;
   }
@@ -38,15 +37,15 @@ public final class PictureRowOptions {
     }
   }
 
-  /** Whether it is left to the master what the rows are. */
+  /** Returns whether it is left to the master what the rows are. */
   public boolean isOpen() {
     return options.series().equals(SeriesOptions.NONE);
   }
 
   /**
-   * Whether nothing would be lost that a table uses: no option, and no further inputs.
+   * Returns whether nothing would be lost that a table uses: no option, and no further inputs.
    *
-   * @param whole whether one column has the whole pictures, which a table cannot learn from
+   * @param whole whether one column has the whole pictures, which a table cannot use as an input
    */
   public boolean allowGuess(ColumnsBesidePictures others, boolean whole) {
     return hasNoTableOption() && others.informative().size() <= 1 + (whole ? MAX_OTHER_COLUMNS : 0);

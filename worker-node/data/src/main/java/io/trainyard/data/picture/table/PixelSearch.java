@@ -31,7 +31,7 @@ public record PixelSearch(List<String> names, DataRows.Source rows) {
     return columns.isPresent() ? columns : inOneCell();
   }
 
-  /** The same for a single row, whose cells have names. */
+  /** Searches a single row whose cells have names. */
   public static Optional<PixelCells> inRow(List<String> names, List<String> cells) {
     return NumberedColumns.among(names, -1)
         .flatMap(PixelSearch::of)

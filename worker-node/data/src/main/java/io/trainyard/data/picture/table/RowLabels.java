@@ -76,7 +76,6 @@ public final class RowLabels {
     return column;
   }
 
-  /** Takes a row that has a label. */
   public interface Visitor {
     void visit(Row row, SplitAndClass place, ItemOrigin origin) throws IOException;
   }

@@ -14,15 +14,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds and reads the pixels of new rows for a model of pictures.
  *
- * @param trained null unless the model has learned from a table
+ * @param trained null unless the model was trained on a table
  * @param itemPixels how many pixels its items have
  */
 public record TrainedPixels(@Nullable PictureColumns trained, int itemPixels) {
-  /** A picture, and how many of its pixels were missing. */
   public record Filled(RgbPixels picture, int gaps) {}
 
   /**
-   * Prefers all the columns that were learned, then pixels in another form, then some of these
+   * Prefers all the columns of the training, then pixels in another form, then some of these
    * columns.
    *
    * @param found what the form of the table suggests
@@ -38,7 +37,7 @@ public record TrainedPixels(@Nullable PictureColumns trained, int itemPixels) {
     return learned
         .filter(cells -> !cells.positions().contains(-1) && (!cells.isOneCell() || found.isEmpty()))
         .or(() -> fitting)
-        // Columns without names are not the learned ones just because they have their numbers.
+        // Columns without names are not those of the training just because they have their numbers.
         .or(() -> learned.filter(cells -> cells.clue() != PixelCells.Clue.NOTHING));
   }
 

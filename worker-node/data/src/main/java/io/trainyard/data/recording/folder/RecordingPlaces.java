@@ -49,7 +49,7 @@ final class RecordingPlaces {
     return new SensorArchive.Place(new SplitAndClass(place.split(), Optional.empty()), name);
   }
 
-  /** That of its folder if it has only a number, as for Gyroscope(1).csv. */
+  /** A file with only a number, such as Gyroscope(1).csv, takes the name of its folder. */
   private static String name(ArchivePath recording) {
     String name = recording.file().replaceFirst("(?i)\\.zip$", "").strip();
     List<String> folders = recording.folders();

@@ -28,14 +28,11 @@ public final class SensorArchive implements Closeable {
   private final SensorFiles files;
   private final Path folder;
 
-  /** Receives the recordings one after the other. */
   public interface Visitor {
     void recording(String name, Place place, List<Sensor> sensors) throws IOException;
 
-    /** A zip file that cannot be opened. */
     void damaged(String name, TrainyardException why) throws IOException;
 
-    /** A file that is no sensor of a recording. */
     void unused(String file);
   }
 

@@ -51,7 +51,7 @@ final class SensorFiles implements Closeable {
     return zip.file().name();
   }
 
-  /** Of other files than tables and zip files, there can be too many to keep. */
+  /** Files other than tables and zip files can be too many to keep. */
   private void add(ArchivePath path, ZipEntry entry) {
     pictures |= path.hasEnding() && path.isPicture();
     if (TableArchive.isTable(path) || path.ending().equals("zip")) {

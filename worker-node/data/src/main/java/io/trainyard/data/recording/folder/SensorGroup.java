@@ -93,7 +93,7 @@ record SensorGroup(
         : new ArchivePath(folder.subList(0, last), folder.get(last));
   }
 
-  /** Whether the names leave no doubt that most of the tables are parts of recordings. */
+  /** Returns whether the names leave no doubt that most of the tables are parts of recordings. */
   static boolean areClear(Collection<ArchivePath> tables) {
     long clear =
         of(tables, file -> false).stream()
@@ -104,8 +104,8 @@ record SensorGroup(
   }
 
   /**
-   * Whether the folders below the classes all have the same files, as left.csv and right.csv.
-   * Numbers, as in trial1.csv, count recordings.
+   * Returns whether the folders below the classes all have the same files, as left.csv and
+   * right.csv. Numbers, as in trial1.csv, count recordings.
    */
   static boolean arePossible(Collection<ArchivePath> tables) {
     Map<List<String>, List<ArchivePath>> folders = byFolder(tables);

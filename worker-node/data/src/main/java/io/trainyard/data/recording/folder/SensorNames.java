@@ -44,7 +44,7 @@ final class SensorNames {
     return WHOLE_NAME.matcher(of(file)).matches();
   }
 
-  /** Empty unless the name has a sensor and something else. */
+  /** Returns empty unless the name has a sensor and something else. */
   static Optional<Parts> parts(ArchivePath file) {
     Matcher name = IN_NAME.matcher(of(file));
     if (isSensor(file) || !name.find()) {

@@ -28,7 +28,7 @@ final class SensorChannels {
   /** One app calls the same axis X (m/s^2) on iOS, and Acceleration x (m/s^2) on Android. */
   private static final Pattern AXIS = Pattern.compile("(?i)(?:.* )?([xyz])(?:-axis)?(?: \\(.*)?");
 
-  /** They tell when and where a recording was made, which would give its label away. */
+  /** These sensors tell when and where a recording was made, which would give its label away. */
   private static final Pattern WHEREABOUTS =
       Pattern.compile("(?i)(epoch|latitude|longitude)(\\W.*)?");
 

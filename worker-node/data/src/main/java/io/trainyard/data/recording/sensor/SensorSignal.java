@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  */
 @SuppressWarnings("ArrayRecordComponent")
 record SensorSignal(List<String> channels, float[][] values, double[] times) {
-  /** A sensor with so many times fewer steps than the fastest one is slow. */
+  /** A sensor with this many times fewer steps than the fastest one is slow. */
   private static final int SLOW = 5;
 
   /** A value that is more steps away from a reading is a gap. */
@@ -22,7 +22,7 @@ record SensorSignal(List<String> channels, float[][] values, double[] times) {
     return values[0].length;
   }
 
-  /** Whether both ran at the same time, by the same clock. A slow one may report seldom. */
+  /** Returns whether both ran at the same time, by the same clock. A slow one may report seldom. */
   boolean fits(SensorSignal fastest) {
     double[] own = clockBeside(fastest);
     double[] other = fastest.clockBeside(this);
@@ -65,7 +65,7 @@ record SensorSignal(List<String> channels, float[][] values, double[] times) {
         .toList();
   }
 
-  /** Its values at the steps of another. A slow one keeps each value until it reports the next. */
+  /** Resamples to the steps of another sensor. A slow one keeps each value until its next. */
   float[][] at(SensorSignal fastest) {
     double[] own = clockBeside(fastest);
     double[] wanted = fastest.clockBeside(this);

@@ -15,7 +15,7 @@ final class Mp3Decoder implements SoundDecoder {
   /** The library fills its static tables with the first frame of any decoder, without a lock. */
   private static final Object TABLES = new Object();
 
-  /** So many samples of silence precede the sound in a file of LAME or FFmpeg. */
+  /** This many samples of silence precede the sound in a file of LAME or FFmpeg. */
   private static final int DELAY = 1105;
 
   private final Bitstream stream;

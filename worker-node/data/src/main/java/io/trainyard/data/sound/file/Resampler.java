@@ -9,7 +9,7 @@ import java.util.Arrays;
 final class Resampler {
   private static final int ZERO_CROSSINGS = 24;
 
-  /** The share of the lower rate's frequencies that is kept. */
+  /** The fraction of the lower rate's frequencies that is kept. */
   private static final double KEPT = 0.95;
 
   /** All usual rates need fewer. Others are off by less than a thousandth of a sample. */

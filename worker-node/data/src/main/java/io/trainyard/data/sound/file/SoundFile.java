@@ -86,7 +86,6 @@ public final class SoundFile {
     return file.complete;
   }
 
-  /** Whether a file starts like a sound. */
   public static boolean isSound(IOSupplier<InputStream> source) throws IOException {
     try (BufferedInputStream in = new BufferedInputStream(source.get())) {
       return SoundFormat.of(in).isPresent();

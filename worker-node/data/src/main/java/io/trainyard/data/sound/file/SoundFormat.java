@@ -56,7 +56,7 @@ enum SoundFormat {
     return first;
   }
 
-  /** Empty if only a converter reads this file. */
+  /** Returns empty if only a converter reads this file. */
   Optional<SoundDecoder> open(BufferedInputStream in) throws IOException {
     String first = peek(in);
     return switch (this) {

@@ -21,7 +21,7 @@ final class VorbisDecoder implements SoundDecoder {
   private static final int MAX_PACKET_BYTES = 8 << 20;
   private static final int CODEBOOK_START = 0x564342;
 
-  /** Encoders write some ten thousands. */
+  /** Encoders write only some tens of thousands of these numbers. */
   private static final long MAX_CODEBOOK_NUMBERS = 1 << 21;
 
   private static final byte[] NO_COMMENTS = "\3vorbis\0\0\0\0\0\0\0\0\1".getBytes(ISO_8859_1);

@@ -24,7 +24,7 @@ final class WavDecoder implements SoundDecoder {
   private static final int BLOCK_BYTES = 1 << 15;
   private static final int EXAMINED_BYTES = 4 << 20;
 
-  /** Programs that write to a pipe state a size from here on. */
+  /** Programs that write to a pipe declare this size or a larger one. */
   private static final long STREAMED = 0x7FFF_0000L;
 
   private final BufferedInputStream in;
@@ -130,7 +130,7 @@ final class WavDecoder implements SoundDecoder {
     return layout.read(block) * 0x1p-31f;
   }
 
-  /** The 16 bits of a byte of G.711. */
+  /** Expands a byte of G.711 to 16 bits. */
   private int expanded(int stored) {
     int bits = coding == A_LAW ? stored ^ 0x55 : ~stored;
     int exponent = (bits >> 4) & 7;

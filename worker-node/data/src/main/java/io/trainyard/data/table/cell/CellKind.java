@@ -30,7 +30,7 @@ public enum CellKind {
     return date ? DATE : WORDS;
   }
 
-  /** Whether the cell has a number or a date. */
+  /** Returns whether the cell has a number or a date. */
   public boolean isMeasured() {
     return this == NUMBER || this == DATE;
   }

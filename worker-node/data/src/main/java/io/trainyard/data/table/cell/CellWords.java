@@ -28,7 +28,6 @@ public final class CellWords {
     return sorted(List.of(DecoratedNumber.CURRENCIES, DecoratedNumber.UNITS));
   }
 
-  /** Those of the units that are currencies. */
   public static List<String> currencies() {
     return sorted(List.of(DecoratedNumber.CURRENCIES));
   }

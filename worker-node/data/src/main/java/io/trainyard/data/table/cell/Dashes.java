@@ -15,7 +15,7 @@ public final class Dashes {
 
   private Dashes() {}
 
-  /** Whether the text is a dash with a currency before or behind it. */
+  /** Returns whether the text is a dash with a currency before or behind it. */
   public static boolean hasCurrency(CharSequence text) {
     if (text.length() > MAX_LENGTH || !StringUtils.containsAny(text, MARKS)) {
       return false;
@@ -30,17 +30,19 @@ public final class Dashes {
     return before.isEmpty() != behind.isEmpty() && DecoratedNumber.isCurrency(before + behind);
   }
 
-  /** Whether the text is a dash alone, which is a gap in most columns. */
+  /** Returns whether the text is a dash alone, which is a gap in most columns. */
   public static boolean isBare(CharSequence text) {
     return GapWords.isPossible(text) && StringUtils.containsOnly(text, MARKS);
   }
 
-  /** Whether numbers with this unit, which may be empty, can be money. */
+  /** Returns whether numbers with this unit, which may be empty, can be money. */
   public static boolean suit(String unit) {
     return DecoratedNumber.isCurrency(unit);
   }
 
-  /** A model may have learned the dashes among its amounts as gaps, and then needs them as such. */
+  /**
+   * A model may have been trained with dashes among amounts as gaps, and then needs them as such.
+   */
   public static ZeroCells zerosOf(NumberInput input) {
     if (input.zeros() != null) {
       return input.zeros();

@@ -19,7 +19,7 @@ public final class DateCells {
   /** The day 0 of spreadsheets, 1899-12-30, in days since 1970. */
   private static final long SPREADSHEET_DAY_ZERO = -25_569;
 
-  /** A number of so many digits counts days; these are the years from 1927 to 2173. */
+  /** A number of this many digits counts days; these are the years from 1927 to 2173. */
   private static final int DAY_COUNT_LENGTH = 5;
 
   /** With fewer than eight decimals, a fraction of a second is only an error of rounding. */

@@ -8,7 +8,7 @@ public enum DateOrder {
   DAY_FIRST,
   MONTH_FIRST;
 
-  /** Takes how a column of the training data was written. */
+  /** Takes the format that a column had in the training data. */
   public NumericColumnFormat applyTo(NumericColumnFormat trained) {
     if (this == AS_TRAINED || !trained.isDate()) {
       return trained;

@@ -25,7 +25,7 @@ public enum TextLikeness {
   private static final Set<UnicodeScript> DENSE =
       EnumSet.of(UnicodeScript.HAN, UnicodeScript.HIRAGANA, UnicodeScript.HANGUL);
 
-  /** The same, but with letters for sounds, so that names are about twice as long. */
+  /** Scripts without blanks whose letters stand for sounds, so names are about twice as long. */
   private static final Set<UnicodeScript> UNSPACED =
       EnumSet.of(
           UnicodeScript.KATAKANA,

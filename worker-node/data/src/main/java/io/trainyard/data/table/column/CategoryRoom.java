@@ -2,9 +2,10 @@ package io.trainyard.data.table.column;
 
 /** Limits what columns that become categories may add to a dataset. Not thread-safe. */
 final class CategoryRoom {
-  /** To all rows together (200 MB), and to one. */
+  /** The most floats that such columns may add to all rows together (200 MB). */
   private static final long MAX_NUMBERS = 50_000_000;
 
+  /** The most inputs that such columns may add to one row. */
   private static final int MAX_INPUTS = 2000;
 
   /** What a category takes before it shares the room for frequent words. */

@@ -12,21 +12,21 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Whether the cells of a column of words have parts to learn from.
+ * Whether the cells of a column of words have parts that can be inputs.
  *
  * @param inputs about how many different parts they have
  */
 public record CellShape(Form form, long inputs) {
   static final CellShape PLAIN = new CellShape(Form.PLAIN, 0);
 
-  /** Fewer codes are learned one by one. */
+  /** Up to this many codes are each treated as a value of their own. */
   private static final int FEW_CODES = 20;
 
   /** Short, with at most a few numbers. Hashes have more; file names have an ending. */
   private static final Pattern CODE =
       Pattern.compile("(?=.{1,24}$)(?!.*\\.\\p{Alpha}\\w{1,6}$)\\D*+(\\d++\\D*+){0,3}");
 
-  /** Parts with so many combinations for each cell are drawn to tell things apart. */
+  /** Parts with this many combinations for each cell are drawn to tell things apart. */
   private static final int SPARSE = 1000;
 
   /** The mean length of items; clauses of sentences are longer. */
@@ -35,9 +35,9 @@ public record CellShape(Form form, long inputs) {
   /** How the cells are built. */
   public enum Form {
     PLAIN,
-    /** Such as wifi|pool. */
+    /** A list, such as wifi|pool. */
     LIST,
-    /** Such as C85, 309_1 or B/0/P. */
+    /** A code, such as C85, 309_1 or B/0/P. */
     CODE
   }
 

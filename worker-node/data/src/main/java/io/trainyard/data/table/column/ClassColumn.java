@@ -43,10 +43,10 @@ final class ClassColumn {
   /** A column of numbers with more different ones is taken for classes only by its name. */
   private static final int MAX_NUMBERS = 10;
 
-  /** Below so many classes, anything goes. */
+  /** Up to this many classes, no minimum of rows for each class applies. */
   private static final int FEW_CLASSES = 20;
 
-  /** Where there are more classes, each needs so many rows on average. */
+  /** Where there are more classes, each needs this many rows on average. */
   static final int MIN_ROWS_OF_NUMBER = 5;
 
   private static final int MIN_ROWS_OF_WORD = 2;
@@ -154,7 +154,7 @@ final class ClassColumn {
     return names.contains(name) || names.contains(name.replaceFirst(".*[^\\p{L}]", ""));
   }
 
-  /** Whether a column has few different values, each in several rows. */
+  /** Returns whether a column has few different values, each in several rows. */
   private static boolean isCandidate(TableColumn column, int maxNumbers) {
     ColumnProfile profile = column.profile();
     long rows = profile.values() + profile.possibleGaps();
@@ -203,7 +203,7 @@ final class ClassColumn {
     throw question(last);
   }
 
-  /** Whether the column has fewer different values than every other candidate. */
+  /** Returns whether the column has fewer different values than every other candidate. */
   private boolean hasFewestValues(TableColumn column) {
     return candidates.stream()
         .allMatch(

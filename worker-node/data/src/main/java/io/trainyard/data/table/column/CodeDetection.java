@@ -26,8 +26,8 @@ public final class CodeDetection {
   private CodeDetection() {}
 
   /**
-   * Whether new rows have the same codes, and have them before their label is known. Then it is no
-   * leak if the codes tell the label.
+   * Returns whether new rows have the same codes, and have them before their label is known. Then
+   * it is no leak if the codes tell the label.
    */
   public static boolean namesPlacesOrProducts(TableColumn column) {
     return STANDING.matcher(words(column)).matches();
@@ -37,7 +37,6 @@ public final class CodeDetection {
     return String.join(" ", UninformativeColumns.words(column.name()));
   }
 
-  /** Whether the column has numbers that its name calls codes. */
   public static boolean hasNumericCodes(TableColumn column) {
     String name = words(column);
     return CODE_NAME.matcher(name).matches()
@@ -64,7 +63,7 @@ public final class CodeDetection {
     return all;
   }
 
-  /** Whether a column of any name has whole numbers that repeat as codes do. */
+  /** Returns whether a column of any name has whole numbers that repeat as codes do. */
   public static boolean mayHaveCodes(TableColumn column) {
     return column.use() == ColumnUse.NUMBER
         && column.range().isWhole()
@@ -73,7 +72,7 @@ public final class CodeDetection {
         && UninformativeColumns.reason(column.asCategory(), true, true) == null;
   }
 
-  /** Codes that seldom repeat stay numbers, of which at least the order can be learned. */
+  /** Codes that seldom repeat stay numbers, so that a model can at least use their order. */
   private static boolean isCategory(TableColumn column) {
     return column.use() == ColumnUse.NUMBER && hasNumericCodes(column) && mayHaveCodes(column);
   }

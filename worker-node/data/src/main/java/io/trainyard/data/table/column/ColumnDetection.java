@@ -57,7 +57,6 @@ public final class ColumnDetection {
     }
   }
 
-  /** Creates an empty profile for each column of a table. */
   public static List<ColumnProfile> profiles(int columns) {
     int texts = Math.max(MIN_TEXTS_OF_COLUMN, Math.min(MAX_TEXTS_OF_COLUMN, MAX_TEXTS / columns));
     return Stream.generate(() -> new ColumnProfile(texts)).limit(columns).toList();
@@ -114,7 +113,7 @@ public final class ColumnDetection {
     };
   }
 
-  /** Whether numbers probably have a decimal comma where their column leaves it open. */
+  /** Returns whether numbers probably have a decimal comma where their column leaves it open. */
   public static boolean suggestDecimalComma(TableLayout layout, List<ColumnProfile> profiles) {
     long evidence = decimalPointEvidence(profiles);
     return evidence == 0 ? layout.hasSemicolons() : evidence < 0;
@@ -136,12 +135,12 @@ public final class ColumnDetection {
         : List.of();
   }
 
-  /** Whether its dates have two meanings, and are written like 03.04.2026. */
+  /** Returns whether its dates have two meanings, and are written like 03.04.2026. */
   public static boolean hasDatesWithPoints(ColumnProfile column) {
     return column.dates().isAmbiguous() && column.texts().word(0).matches("\\d\\d?\\.\\d\\d?\\..*");
   }
 
-  /** Whether it is clear from the table or the options what 1.234 means. */
+  /** Returns whether it is clear from the table or the options what 1.234 means. */
   public static boolean areDecimalsClear(
       TableLayout layout, List<ColumnProfile> profiles, UploadOptions options) {
     return options.decimalComma() != null
@@ -218,7 +217,7 @@ public final class ColumnDetection {
     return used;
   }
 
-  /** Short or repeated texts count, too, if nothing else can be learned from. */
+  /** Short or repeated texts count, too, if there is no other input. */
   private List<TableColumn> withOnlyText(List<TableColumn> columns) {
     long inputs = columns.stream().filter(this::isInformative).count();
     return columns.stream()
@@ -239,7 +238,7 @@ public final class ColumnDetection {
         && TextDetection.isTextAlone(column, column.isInput());
   }
 
-  /** Uses numbers that only look like ids after all if nothing else can be learned from. */
+  /** Uses numbers that only look like ids after all if there is no other input. */
   private List<TableColumn> withIds(List<TableColumn> columns) {
     List<TableColumn> restored =
         columns.stream()
@@ -276,7 +275,7 @@ public final class ColumnDetection {
         : "";
   }
 
-  /** Whether the header says that the column has ids; new rows always have other ones. */
+  /** Returns whether the header says that the column has ids; new rows always have other ones. */
   private boolean isNamedId(TableColumn column) {
     return layout.header()
         && (layout.unnamed().get(column.index()) || UninformativeColumns.isIdName(column.name()));

@@ -74,7 +74,7 @@ public final class ColumnProfile {
     finish(null);
   }
 
-  /** The same with what the user said about the gaps of the column; null for nothing. */
+  /** Finishes with what the user said about the gaps of the column, or null for nothing. */
   public void finish(@Nullable Missing asked) {
     examineCounted();
     if (numbers.count() > 0 || (values() == 0 && dashes.withCurrency() > 0)) {
@@ -153,7 +153,6 @@ public final class ColumnProfile {
     }
   }
 
-  /** The number of rows. */
   public long cells() {
     return cells;
   }
@@ -177,7 +176,7 @@ public final class ColumnProfile {
     return dashes;
   }
 
-  /** Whether its cells that are not empty differ. */
+  /** Returns whether its cells that are not empty differ. */
   public boolean varies() {
     return manyTexts || texts.size() > 1 || (zeros == ZeroCells.GAPS && empty > 0);
   }
@@ -197,19 +196,19 @@ public final class ColumnProfile {
     return yes + no + otherWords;
   }
 
-  /** Whether a word such as "none" is frequent enough to be a value among other words. */
+  /** Returns whether a word such as "none" is frequent enough to be a value among other words. */
   boolean areGapWordsValues() {
     return possibleGaps > 0 && Shares.reaches(possibleGaps, cells, 5);
   }
 
-  /** Whether the words are only opposites such as yes and no. */
+  /** Returns whether the words are only opposites such as yes and no. */
   boolean isYesNo() {
     return yes > 0 && no > 0 && values() == yes + no && !areGapWordsValues();
   }
 
   /**
-   * Whether so many cells are the rule in this column, and the others are exceptions: few, or all
-   * with the same one or two words.
+   * Returns whether so many cells are the rule in this column, and the others are exceptions: few,
+   * or all with the same one or two words.
    */
   boolean areMost(long count) {
     boolean twoThirds = 3 * count >= 2 * values();

@@ -61,7 +61,6 @@ record ColumnTypeDetection(boolean decimalComma, @Nullable Boolean dayFirst) {
     return profile.isYesNo() ? ColumnUse.YES_NO : ColumnUse.CATEGORY;
   }
 
-  /** Whether all numbers are dates such as 20260324. */
   private static boolean hasCompactDates(ColumnProfile profile) {
     NumberProfile range = profile.numbers().range(false);
     return range.isWhole()

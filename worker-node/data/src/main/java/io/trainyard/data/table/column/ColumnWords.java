@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 public final class ColumnWords implements CellParser {
   private final WordCounts texts;
 
-  /** For each text the number of its value; NaN if it means a missing value. */
+  /** For each text, the number of its value, or NaN if it means a missing value. */
   private final double[] numbers;
 
   private final List<Value> values;
@@ -105,7 +105,6 @@ public final class ColumnWords implements CellParser {
     return values.stream().map(value -> value.name).toList();
   }
 
-  /** How many cells have one of these values. */
   long total() {
     return values.stream().mapToLong(value -> value.count).sum();
   }

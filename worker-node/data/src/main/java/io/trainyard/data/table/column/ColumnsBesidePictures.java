@@ -55,7 +55,9 @@ public final class ColumnsBesidePictures {
         && IntStream.range(0, texts.size()).allMatch(at -> splitOf(texts.word(at)).isPresent());
   }
 
-  /** The names of those that a table would learn from or predict: no ids, constants or splits. */
+  /**
+   * The names of those that a table would use as inputs or predict: no ids, constants or splits.
+   */
   public List<String> informative() {
     return columns.stream()
         .filter(column -> !namesSplits(column))
@@ -68,7 +70,7 @@ public final class ColumnsBesidePictures {
         .toList();
   }
 
-  /** Those with a usual name for a label or, without any, the informative ones. */
+  /** Returns the columns with a usual name for a label, or else the informative ones. */
   public List<String> possibleLabels() {
     List<String> named =
         columns.stream().filter(ClassColumn::hasClassName).map(TableColumn::name).toList();
@@ -79,12 +81,10 @@ public final class ColumnsBesidePictures {
     return columns.size() == 1 && !layout.header() ? List.of(columns.get(0).name()) : informative();
   }
 
-  /** Whether the column has a name such as label. */
   public static boolean hasLabelName(String column) {
     return ClassColumn.isClassName(column);
   }
 
-  /** Asks for the option label. */
   public static TrainyardException question(List<String> possible) {
     return DatasetErrors.unclearLabel(
         "Which column has the labels of the pictures? It could be one of these: %s. Name it with the option label (--label)."

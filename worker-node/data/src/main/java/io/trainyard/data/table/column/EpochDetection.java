@@ -25,13 +25,13 @@ public final class EpochDetection {
 
   private static final Pattern SMALL_UNIT = Pattern.compile(" (ms|millis|us|µs|micros|ns|nanos)$");
 
-  /** Such as 2026032417. */
+  /** Matches a date with an hour, such as 2026032417. */
   private static final Pattern COMPACT_HOUR =
       Pattern.compile("(19|20)\\d\\d(0[1-9]|1[0-2])([0-2]\\d|3[01])([01]\\d|2[0-3])");
 
   private EpochDetection() {}
 
-  /** Whether both the name and the numbers of a column show such times. */
+  /** Returns whether both the name and the numbers of a column show such times. */
   public static boolean isClear(String name, ColumnProfile profile) {
     if (!profile.areMost(profile.numbers().count()) || !fits(profile)) {
       return false;
@@ -43,7 +43,7 @@ public final class EpochDetection {
         && !(seconds && SMALL_UNIT.matcher(words).find());
   }
 
-  /** Whether all numbers can be such times, in one unit. */
+  /** Returns whether all numbers can be such times, in one unit. */
   static boolean fits(ColumnProfile profile) {
     NumberProfile range = profile.numbers().range(false);
     return !profile.hasUnit()

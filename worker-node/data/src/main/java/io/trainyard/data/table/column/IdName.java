@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 public enum IdName {
   /** Ids of people, animals or devices, such as {@code patient_id}. */
   ID_OF_INDIVIDUAL,
-  /** Such as {@code subject}, which can also have words. */
+  /** The id of an individual, such as {@code subject}, which can also have words. */
   INDIVIDUAL,
-  /** Such as {@code store_id}, which can also be a category. */
+  /** Another id, such as {@code store_id}, which can also be a category. */
   ID,
   OTHER;
 

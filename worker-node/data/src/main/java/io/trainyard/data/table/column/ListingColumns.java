@@ -48,7 +48,7 @@ public final class ListingColumns {
     return label(column(layout.names().indexOf(name)), kind);
   }
 
-  /** The same for labels that were collected elsewhere. */
+  /** Creates the column of labels that were collected elsewhere. */
   public static TableColumn label(String name, ColumnProfile labels, @Nullable LabelKind kind) {
     return label(new ColumnTypeDetection(false, null).understand(0, name, labels, null), kind);
   }

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether the label of a table is classes or a number. */
 final class NumberLabelDetection {
-  /** So many different numbers are always classes. */
+  /** Up to this many different numbers are always classes. */
   private static final int ALWAYS_CLASSES = 5;
 
-  /** So many are classes if they repeat. */
+  /** Up to this many different numbers are classes if they repeat. */
   private static final int FEW = 20;
 
   static final String DATES =
@@ -36,7 +36,7 @@ final class NumberLabelDetection {
               .strip()
               .split("\\s", -1));
 
-  /** Such as 12, $250k or 1.5 kg. */
+  /** Matches amounts such as 12, $250k or 1.5 kg. */
   private static final Pattern AMOUNT = Pattern.compile("[-+\\p{Sc} ]*+\\d[\\d.,' ]*+\\D{0,4}");
 
   private NumberLabelDetection() {}
@@ -54,7 +54,7 @@ final class NumberLabelDetection {
     return column.asClass();
   }
 
-  /** Whether the column is a number, and its name ends with a word such as price. */
+  /** Returns whether the column is a number, and its name ends with a word such as price. */
   static boolean isNamedQuantity(TableColumn column) {
     return hasQuantityName(column) && isNumber(column);
   }
@@ -63,7 +63,7 @@ final class NumberLabelDetection {
     return QUANTITY_NAMES.contains(UninformativeColumns.lastWord(column.name()));
   }
 
-  /** Whether a label that is read as classes may well be meant as a number. */
+  /** Returns whether a label that is read as classes may well be meant as a number. */
   static boolean mayBeQuantity(TableColumn label) {
     ColumnProfile profile = label.profile();
     int different = profile.texts().size();
@@ -111,7 +111,7 @@ final class NumberLabelDetection {
         && (!hasCodes(column, repeated) || isNumberByCounts(column));
   }
 
-  /** Whether numbers that could be the codes of classes are spread like a quantity. */
+  /** Returns whether numbers that could be the codes of classes are spread like a quantity. */
   static boolean isNumberByCounts(TableColumn column) {
     return column.profile().texts().size() > FEW
         && !ClassColumn.isQuantity(column)
@@ -124,7 +124,7 @@ final class NumberLabelDetection {
     return ClassColumn.hasClassName(column) || UninformativeColumns.isIdName(column.name());
   }
 
-  /** Whether the numbers stand for classes: the name says so, or they count from 0 or 1. */
+  /** Returns whether the numbers stand for classes: the name says so, or they count from 0 or 1. */
   static boolean hasCodes(TableColumn column, boolean repeated) {
     NumberProfile range = column.range();
     boolean named = hasCodeName(column);

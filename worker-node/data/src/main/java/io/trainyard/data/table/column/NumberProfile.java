@@ -20,12 +20,12 @@ final class NumberProfile {
   private static final int FAR = 3;
 
   /**
-   * From so many ranges of the others on, a float cannot hold both the number and their
+   * At this multiple of the others' range, a float cannot hold both the number and their
    * differences.
    */
   private static final double WILD = 1e6;
 
-  /** At most one cell in so many is wild. */
+  /** At most one in this many cells is an outlier. */
   private static final int RARE = 10;
 
   private final Extreme top = new Extreme();
@@ -41,7 +41,7 @@ final class NumberProfile {
   private boolean steady = true;
   private boolean repeated;
 
-  /** Adds a value that so many cells have. */
+  /** Adds a value that this many cells have. */
   void add(double value, long cells) {
     if (count == 0) {
       first = value;
@@ -142,17 +142,16 @@ final class NumberProfile {
         .reduce(known, (a, b) -> low ? Math.min(a, b) : Math.max(a, b));
   }
 
-  /** Whether all numbers are whole. */
   boolean isWhole() {
     return whole;
   }
 
-  /** Whether every new value is larger than all before it. */
+  /** Returns whether every new value is larger than all before it. */
   boolean isAscending() {
     return ascending;
   }
 
-  /** Whether the numbers count the rows, with few rows missing. */
+  /** Returns whether the numbers count the rows, with few rows missing. */
   boolean countsRows(boolean fromAnyNumber) {
     if (!whole || repeated || count < 2) {
       return false;

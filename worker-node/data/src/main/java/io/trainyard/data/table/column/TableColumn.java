@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param syntax how its numbers are written; null for words
  * @param reason why it is left out or used in an unexpected way, as a sentence
  * @param gapNumbers numbers such as -999 that stand for missing values
- * @param text whether it is learned from as text; its use is then CATEGORY
+ * @param text whether it is an input as text; its use is then CATEGORY
  */
 public record TableColumn(
     int index,
@@ -26,7 +26,7 @@ public record TableColumn(
     List<Double> gapNumbers,
     ColumnProfile profile,
     boolean text) {
-  /** Fewer gaps teach a network nothing. */
+  /** With fewer gaps than this, a network cannot use them as a signal. */
   public static final int MIN_GAPS = 5;
 
   public TableColumn {
@@ -48,7 +48,6 @@ public record TableColumn(
     return columns.stream().filter(c -> c.use() == ColumnUse.CLASS).findFirst().orElseThrow();
   }
 
-  /** Whether the network learns from the column. */
   public boolean isInput() {
     return use != ColumnUse.CLASS && use != ColumnUse.LEFT_OUT;
   }
@@ -85,7 +84,6 @@ public record TableColumn(
         index, name, ColumnUse.CATEGORY, null, null, List.of(), profile, /* text= */ true);
   }
 
-  /** The room for each of the column's texts, in bytes. */
   public int textBytes() {
     return profile.wording().width();
   }
@@ -100,7 +98,6 @@ public record TableColumn(
         index, name, ColumnUse.CLASS, syntax, null, range().gapNumbers(), profile);
   }
 
-  /** Whether the column is the label, and that is a number. */
   public boolean isNumberLabel() {
     return use == ColumnUse.CLASS && syntax != null;
   }
@@ -110,22 +107,18 @@ public record TableColumn(
     return syntax == null || syntax.isNumber() ? profile.zeros() : ZeroCells.NONE;
   }
 
-  /** The values of a column of words or classes. */
   public ColumnWords words() {
     return profile.words();
   }
 
-  /** How the cells of a category are built. */
   public CellShape.Form form() {
     return use == ColumnUse.CATEGORY && !text ? VariedColumns.form(this) : CellShape.Form.PLAIN;
   }
 
-  /** The lowest number or date as text. */
   String lowest() {
     return valueText(range().lowest());
   }
 
-  /** The highest number or date as text. */
   String highest() {
     return valueText(range().highest());
   }
@@ -139,7 +132,6 @@ public record TableColumn(
         syntax);
   }
 
-  /** The range of the numbers or dates. */
   NumberProfile range() {
     if (syntax == null) {
       throw new IllegalStateException(name + " has words");

@@ -6,9 +6,9 @@ import io.trainyard.data.staging.DatasetErrors;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Decides which columns of words are learned from as text. */
+/** Decides which columns of words are treated as text. */
 public final class TextDetection {
-  /** So few different sentences are the answers of a form, or the names of classes. */
+  /** Up to this many different sentences are the answers of a form, or the names of classes. */
   private static final int FEW_VALUES = 20;
 
   /** A category has no number of its own for more values. */
@@ -26,20 +26,20 @@ public final class TextDetection {
 
   private TextDetection() {}
 
-  /** Whether the name of a column says that it has texts, as review_text does. */
+  /** Returns whether the name of a column says that it has texts, as review_text does. */
   public static boolean isTextName(String name) {
     return TEXT_NAME.matcher(UninformativeColumns.lastWord(name)).matches();
   }
 
-  /** Whether it says that the column has names, addresses or links. */
+  /** Returns whether it says that the column has names, addresses or links. */
   static boolean isOtherName(String name) {
     return OTHER_NAME.matcher(UninformativeColumns.lastWord(name)).matches();
   }
 
   /**
-   * Whether a column is text, whatever the other columns are.
+   * Returns whether a column is text, whatever the other columns are.
    *
-   * @param category whether its values repeat enough to be learned from as a category
+   * @param category whether its values repeat enough to be treated as a category
    */
   static boolean isText(TableColumn column, boolean category) {
     boolean named = isTextName(column.name());
@@ -50,7 +50,7 @@ public final class TextDetection {
             || (named && column.profile().wording().hasPhrases()));
   }
 
-  /** Whether a column is text if the table has nothing else to learn from. */
+  /** Returns whether a column is text if the table has no other input. */
   static boolean isTextAlone(TableColumn column, boolean category) {
     TextProfile wording = column.profile().wording();
     return hasWords(column)

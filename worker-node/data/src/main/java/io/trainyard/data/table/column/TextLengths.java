@@ -4,10 +4,10 @@ import io.trainyard.contract.dataset.TextColumn;
 
 /** Chooses the room for the texts of a column from their lengths. Not thread-safe. */
 public final class TextLengths {
-  /** New texts may be longer than all that were learned from. */
+  /** New texts may be longer than all texts of the training data. */
   private static final int MIN_BYTES = 256;
 
-  /** One long text among so many does not make all items larger. */
+  /** One long text among this many does not make all items larger. */
   private static final int TEXTS_PER_CUT_ONE = 1000;
 
   private static final int SIZES = Integer.numberOfTrailingZeros(TextColumn.MAX_BYTES / MIN_BYTES);
@@ -29,7 +29,6 @@ public final class TextLengths {
     }
   }
 
-  /** The size of the column's slot in bytes. */
   public int width() {
     int size = 0;
     while (size < SIZES && longer[size] * TEXTS_PER_CUT_ONE > texts) {

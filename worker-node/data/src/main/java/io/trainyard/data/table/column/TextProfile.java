@@ -6,7 +6,7 @@ import io.trainyard.data.table.cell.TextLikeness;
 
 /** What the words of a column would be as texts. Not thread-safe. */
 final class TextProfile {
-  /** Beyond so many different cells, only some are examined, which keeps large tables fast. */
+  /** Beyond this many different cells, only some are examined, which keeps large tables fast. */
   private static final int ALL_EXAMINED = 2000;
 
   private static final int STEP = 17;
@@ -40,7 +40,6 @@ final class TextProfile {
     return phrases > 0 && Shares.isHalfOrMore(phrases, examined);
   }
 
-  /** The start of the first text. */
   String example() {
     return example;
   }

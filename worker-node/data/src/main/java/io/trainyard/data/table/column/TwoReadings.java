@@ -68,7 +68,7 @@ final class TwoReadings {
     return onlyFirst - onlySecond;
   }
 
-  /** Whether some values have another meaning in the other reading. */
+  /** Returns whether some values have another meaning in the other reading. */
   boolean isAmbiguous() {
     return ambiguous > 0;
   }

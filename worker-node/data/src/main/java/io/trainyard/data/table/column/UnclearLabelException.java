@@ -22,14 +22,13 @@ public final class UnclearLabelException extends TrainyardException {
     this.number = number;
   }
 
-  /** The options with the classes as the label. */
+  /** Returns the options with the guessed column of classes as the label. */
   public UploadOptions guess(UploadOptions options) {
     Map<String, String> fields = options.fields();
     fields.put("label", classes);
     return UploadOptions.of(fields);
   }
 
-  /** Says what was guessed. */
   public DataWarning warning() {
     return DataWarning.of(ImportNote.LABEL_GUESSED, Map.of("label", number), classes, number);
   }

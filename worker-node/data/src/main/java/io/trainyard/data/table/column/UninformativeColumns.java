@@ -47,7 +47,7 @@ final class UninformativeColumns {
     return hasOneValue(column) && !isMark(column.profile());
   }
 
-  /** Whether only its gaps tell the rows of an input apart. */
+  /** Returns whether only its gaps tell the rows of an input apart. */
   static boolean hasOneValue(TableColumn column) {
     return switch (column.use()) {
       case NUMBER, DATE -> column.range().lowest() == column.range().highest();
@@ -119,7 +119,7 @@ final class UninformativeColumns {
         : ImportNote.COLUMN_DIFFERENT_TEXTS.sentence(different, rows);
   }
 
-  /** Whether a word such as id ends the name, as in PassengerId or customer_id. */
+  /** Returns whether a word such as id ends the name, as in PassengerId or customer_id. */
   static boolean isIdName(String name) {
     List<String> words = words(name);
     return words.isEmpty()
@@ -135,7 +135,7 @@ final class UninformativeColumns {
         .toList();
   }
 
-  /** Empty if the name has no words. */
+  /** Returns empty if the name has no words. */
   static String lastWord(String name) {
     return words(name).stream().reduce("", (earlier, later) -> later);
   }

@@ -11,7 +11,7 @@ final class ValueCounts {
   /** The most that neighbours differ, as a share of how much any two counts do. */
   private static final double ROUGHNESS = 0.4;
 
-  /** Each end is one in so many values. */
+  /** Each end is one in this many values. */
   private static final int ENDS = 8;
 
   /** The most rows of an end, as a share of those of the fullest stretch of its length. */
@@ -20,8 +20,9 @@ final class ValueCounts {
   private ValueCounts() {}
 
   /**
-   * Whether the counts rise and fall smoothly. Those of classes are equal or unrelated to their
-   * order. Counts that only fall prove nothing, because classes are often numbered by frequency.
+   * Returns whether the counts rise and fall smoothly. Those of classes are equal or unrelated to
+   * their order. Counts that only fall prove nothing, because classes are often numbered by
+   * frequency.
    *
    * @param column with more than 20 whole numbers that count from 0 or 1
    */

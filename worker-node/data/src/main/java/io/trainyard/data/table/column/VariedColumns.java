@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * Finds the columns with many different cells that can be learned from after all: thousands of
- * values that repeat, lists and codes with parts.
+ * Finds the columns with many different cells that can be inputs after all: thousands of values
+ * that repeat, lists and codes with parts.
  */
 final class VariedColumns {
   private VariedColumns() {}
 
   /**
-   * Whether it is worth reading a column again to count its texts.
+   * Returns whether it is worth reading a column again to count its texts.
    *
    * @param asked whether the user wants it to be a category
    */

@@ -75,7 +75,6 @@ final class WordCounts {
     return place;
   }
 
-  /** The texts at these positions, with their counts. */
   WordCounts only(int[] positions) {
     WordCounts some = new WordCounts(limit);
     for (int position : positions) {
@@ -85,7 +84,6 @@ final class WordCounts {
     return some;
   }
 
-  /** How many cells were counted. */
   long total() {
     return Arrays.stream(counts).sum();
   }
@@ -102,7 +100,6 @@ final class WordCounts {
     return counts[index];
   }
 
-  /** How many different words can be counted. */
   int limit() {
     return limit;
   }

@@ -25,7 +25,7 @@ public record WordSurvey(
     boolean repeats,
     int longest,
     CellShape shape) {
-  /** A value that so many rows share can be learned from. */
+  /** A value that this many rows have is frequent enough to train on. */
   public static final int FREQUENT = 3;
 
   /** The different texts that are counted in a column, and in all columns together. */
@@ -34,7 +34,7 @@ public record WordSurvey(
   private static final int MAX_TEXTS = 600_000;
   private static final int MAX_CHARACTERS = 20_000_000;
 
-  /** More than a category has inputs for. */
+  /** This is more than the values for which a category has inputs. */
   private static final int MAX_KEPT_TEXTS = 10_000;
 
   /**

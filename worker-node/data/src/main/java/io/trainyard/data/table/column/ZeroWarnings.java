@@ -25,7 +25,7 @@ public final class ZeroWarnings {
     return withGuess(columns).map(column -> ofDashes(column, options)).toList();
   }
 
-  /** The same without the option, which a prediction does not have. */
+  /** Returns the warnings without naming the option, which a prediction does not have. */
   public static List<String> ofNewRows(List<TableColumn> columns) {
     return withGuess(columns)
         .map(
@@ -52,7 +52,7 @@ public final class ZeroWarnings {
         column.name());
   }
 
-  /** Empty unless the rows with a gap as their label are enough to change a sum. */
+  /** Returns empty unless the rows with a gap as their label are enough to change a sum. */
   public static Optional<DataWarning> ofGaps(TableColumn label, UploadOptions options) {
     ColumnProfile profile = label.profile();
     long gaps =

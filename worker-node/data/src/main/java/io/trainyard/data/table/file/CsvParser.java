@@ -37,7 +37,7 @@ final class CsvParser implements Closeable {
     this.quotes = dialect.quotes();
   }
 
-  /** For the first lines only. */
+  /** Creates a parser for the first lines only. */
   static CsvParser ofHead(TableText text, CsvDialect dialect) throws IOException {
     return new CsvParser(text.name(), new StringReader(text.head()), dialect);
   }
@@ -57,7 +57,6 @@ final class CsvParser implements Closeable {
     return true;
   }
 
-  /** Whether the text ended inside a quoted cell. */
   boolean endedInQuotes() {
     return inQuotes;
   }

@@ -56,7 +56,6 @@ public final class DataRows implements Closeable {
     this.below = new RowsBelowData(layout, skipped);
   }
 
-  /** Opens a table. */
   public static DataRows open(
       TableText text, TableLayout layout, RaggedRows ragged, SkippedRows skipped)
       throws IOException {
@@ -210,7 +209,7 @@ public final class DataRows implements Closeable {
     secondTableWidth = secondTableRows == 0 ? 0 : secondTableWidth;
   }
 
-  /** Whether the row has another length, or words in all columns of numbers. */
+  /** Returns whether the row has another length, or words in all columns of numbers. */
   private boolean startsTable(Row row) {
     if (!hasWidth(row)) {
       return row.size() > 1;
@@ -224,7 +223,6 @@ public final class DataRows implements Closeable {
     parser.close();
   }
 
-  /** Opens the rows of a table again. */
   @FunctionalInterface
   public interface Source {
     DataRows open() throws IOException;

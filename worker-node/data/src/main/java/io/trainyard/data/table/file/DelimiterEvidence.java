@@ -81,7 +81,7 @@ record DelimiterEvidence(List<String> names, HeaderRule header) {
         .reduce((upper, lower) -> lower);
   }
 
-  /** As "Export, March" does: programs write no blank after a delimiter. */
+  /** Recognises a title such as "Export, March": programs put no blank after a delimiter. */
   private static boolean readsLikeTitle(Line line, CsvDialect dialect, String head) {
     return LINE_END
         .splitAsStream(head)

@@ -67,7 +67,7 @@ enum OtherFormat {
     }
   }
 
-  /** Whether a file starts like a format that is not made of text. */
+  /** Returns whether a file starts like a format that is not made of text. */
   static boolean isBinary(byte[] head) {
     OtherFormat found = find(head);
     return found != null && found.compareTo(WEB_PAGE) < 0;

@@ -35,7 +35,7 @@ public final class ParquetParts {
   /** The column that tells train-0.parquet from test-0.parquet, if their rows are pictures. */
   public static final String SPLIT_COLUMN = "split of the file";
 
-  /** So many other files, such as a README, may lie in one folder beside the parts. */
+  /** This many other files, such as a README, may lie in one folder beside the parts. */
   private static final int MAX_OTHER_FILES = 10;
 
   private record Entry(PartPath part, ZipEntry entry) {

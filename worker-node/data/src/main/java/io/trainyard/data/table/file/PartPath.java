@@ -27,7 +27,7 @@ public record PartPath(ArchivePath path) {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
   private static final String NO_VALUE = "__HIVE_DEFAULT_PARTITION__";
 
-  /** Whether a program wrote these tables, apart from a README.txt, as the parts of one. */
+  /** Returns whether a program wrote these tables, apart from a README.txt, as the parts of one. */
   public static boolean areOneTable(Stream<ArchivePath> tables) {
     List<PartPath> paths =
         tables
@@ -38,7 +38,7 @@ public record PartPath(ArchivePath path) {
         && paths.stream().map(PartPath::table).distinct().count() == 1;
   }
 
-  /** Whether it is a file such as _SUCCESS or _temporary/0.parquet. */
+  /** Returns whether it is a file such as _SUCCESS or _temporary/0.parquet. */
   boolean isIgnored() {
     return path.file().startsWith("_")
         || path.folders().stream()
@@ -70,14 +70,14 @@ public record PartPath(ArchivePath path) {
     return List.of(others, split.find() ? split.group(1) : "");
   }
 
-  /** Is equal for the parts of all splits of one table. */
+  /** Returns a path that is equal for the parts of all splits of one table. */
   List<String> withoutSplit() {
     return path.folders().stream()
         .filter(folder -> !isPartition(folder) && SplitName.of(folder).isEmpty())
         .toList();
   }
 
-  /** That of the last name in the path that has one, as in train-0.parquet or test/0.parquet. */
+  /** Returns the split of the last name in the path that has one, as in test/0.parquet. */
   Split split() {
     return Stream.concat(
             path.folders().stream().filter(folder -> !isPartition(folder)), Stream.of(path.file()))

@@ -20,7 +20,6 @@ public final class Row {
     line = startLine;
   }
 
-  /** Exchanges the cells of two rows. */
   void swap(Row other) {
     char[] otherText = other.text;
     int[] otherEnds = other.ends;
@@ -63,7 +62,6 @@ public final class Row {
     ends[cells++] = length;
   }
 
-  /** The length of all cells together. */
   int length() {
     return length;
   }
@@ -77,7 +75,6 @@ public final class Row {
     return column == 0 ? 0 : ends[column - 1];
   }
 
-  /** The number of cells. */
   public int size() {
     return cells;
   }

@@ -34,7 +34,7 @@ final class RowsBelowData {
     this.totalsAreValues = wideRowsAreData || skipped == SkippedRows.NOTES;
   }
 
-  /** Learns from the first row, above which there is no data. */
+  /** Examines the first row, above which there is no data. */
   void start(Row row) {
     if (totals.mayHave(row)) {
       totals.refute();

@@ -8,7 +8,7 @@ import java.io.Reader;
  * not quote them, and a text that starts with a quote would swallow the lines below it. Used once.
  */
 final class StrayQuotes {
-  /** Those of the first line that has any, which is the header or a row. */
+  /** The tabs of the first line that has any, which is the header or a row. */
   private int tabsOfRow;
 
   private long otherLines;

@@ -64,12 +64,11 @@ public record TableLayout(
     return letters.isEmpty() ? name : letters;
   }
 
-  /** The character between two cells. */
   public String delimiter() {
     return String.valueOf(dialect.delimiter());
   }
 
-  /** Whether semicolons separate the cells, as where commas separate decimals. */
+  /** Returns whether semicolons separate the cells, as where commas separate decimals. */
   public boolean hasSemicolons() {
     return dialect.delimiter() == ';';
   }

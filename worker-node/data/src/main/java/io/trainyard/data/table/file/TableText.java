@@ -84,7 +84,6 @@ public final class TableText implements Closeable {
         file.name(), converted, TextEncoding.detect(file.name(), converted.path()));
   }
 
-  /** Takes the cells of rows. */
   @FunctionalInterface
   public interface Rows {
     void add(List<String> cells) throws IOException;
@@ -114,7 +113,6 @@ public final class TableText implements Closeable {
     return new TableText(name, text, TextEncoding.detect(name, text.path()));
   }
 
-  /** The name of the file for messages. */
   public String name() {
     return name;
   }
@@ -141,7 +139,7 @@ public final class TableText implements Closeable {
     return file.origin() == Origin.TEXT ? null : ',';
   }
 
-  /** Whether the last column is the label by the convention of the format, as in ARFF. */
+  /** Returns whether the last column is the label by the convention of the format, as in ARFF. */
   public boolean hasLabelLast() {
     return file.origin() == Origin.ARFF || hasClassesLast();
   }
@@ -151,12 +149,12 @@ public final class TableText implements Closeable {
     return file.origin() == Origin.ARFF_OF_CLASSES;
   }
 
-  /** Whether the format names the columns, so that the first row is the header. */
+  /** Returns whether the format names the columns, so that the first row is the header. */
   boolean declaresColumns() {
     return file.origin() != Origin.TEXT && file.origin() != Origin.SHEET;
   }
 
-  /** Whether rows end with their last cell that is not empty, as in spreadsheets. */
+  /** Returns whether rows end with their last cell that is not empty, as in spreadsheets. */
   boolean omitsEmptyCells() {
     return file.origin() != Origin.TEXT;
   }
@@ -176,7 +174,6 @@ public final class TableText implements Closeable {
     return head;
   }
 
-  /** Whether the first lines are the whole text. */
   boolean isHeadComplete() {
     return headComplete;
   }

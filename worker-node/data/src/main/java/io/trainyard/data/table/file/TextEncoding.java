@@ -88,7 +88,7 @@ record TextEncoding(Charset charset, int markBytes, @Nullable String doubt) {
     return new String(start, markBytes, start.length - markBytes, charset);
   }
 
-  /** The share of zeros among every other byte. */
+  /** Returns the fraction of zeros among every other byte. */
   private static double zeroShare(byte[] head, int first) {
     int zeros = 0;
     for (int i = first; i < head.length; i += 2) {

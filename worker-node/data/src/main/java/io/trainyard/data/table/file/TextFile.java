@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param doubt a sentence about its encoding; null if that is certain
  */
 public record TextFile(String text, @Nullable String doubt) {
-  /** In every encoding, so many bytes are more than a slot holds. */
+  /** In every encoding, this many bytes are more than a slot holds. */
   public static final int READ_BYTES = 4 * TextColumn.MAX_BYTES;
 
   /** Control characters that no text has. */

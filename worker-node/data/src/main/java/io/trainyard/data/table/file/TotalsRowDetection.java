@@ -42,7 +42,7 @@ public final class TotalsRowDetection {
 
   private boolean refuted;
 
-  /** Whether the row has such a word, followed by nothing but numbers. */
+  /** Returns whether the row has such a word, followed by nothing but numbers. */
   boolean mayHave(Row row) {
     if (refuted) {
       return false;
@@ -65,7 +65,6 @@ public final class TotalsRowDetection {
     refuted = true;
   }
 
-  /** Whether a cell says that its row has totals. */
   public static boolean isTotal(CharSequence cell) {
     if (cell.isEmpty() || cell.length() > MAX_LENGTH || !Character.isLetter(cell.charAt(0))) {
       return false;

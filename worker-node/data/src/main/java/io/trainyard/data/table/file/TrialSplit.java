@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * @param width the most frequent number of cells above 1; 0 if no line is split
  */
 record TrialSplit(CsvDialect dialect, List<Line> lines, int width) {
-  /** The header is among so many lines. */
+  /** The header is among this many first lines. */
   private static final int TOP_LINES = 30;
 
   /**
@@ -63,7 +63,6 @@ record TrialSplit(CsvDialect dialect, List<Line> lines, int width) {
         dialect, lines, Collections.max(sizes.entrySet(), Map.Entry.comparingByValue()).getKey());
   }
 
-  /** The lines that have the usual number of cells. */
   List<Line> fitting() {
     return lines.stream().filter(line -> line.size() == width).toList();
   }
@@ -94,12 +93,12 @@ record TrialSplit(CsvDialect dialect, List<Line> lines, int width) {
         .orElse(0);
   }
 
-  /** Whether a column has numbers or dates, except perhaps in the first fitting line. */
+  /** Returns whether a column has numbers or dates, except perhaps in the first fitting line. */
   boolean hasNumbers() {
     return numberColumns().findAny().isPresent();
   }
 
-  /** Whether the first fitting line has a word above numbers or dates. */
+  /** Returns whether the first fitting line has a word above numbers or dates. */
   boolean hasClearHeader() {
     List<Line> fitting = fitting();
     return numberColumns()

@@ -23,7 +23,7 @@ import java.util.zip.ZipFile;
 
 /** Finds the table in a zip archive, which may also be a spreadsheet or another document. */
 final class ZippedTable {
-  /** Enough for 20,000 parts with the long names that Spark gives them. */
+  /** This is enough for 20,000 parts with the long names that Spark gives them. */
   static final long MAX_DIRECTORY_BYTES = 4 << 20;
 
   private ZippedTable() {}

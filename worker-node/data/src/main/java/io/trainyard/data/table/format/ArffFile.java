@@ -55,19 +55,17 @@ public final class ArffFile {
     this.in = in;
   }
 
-  /** Whether a text that starts like this is such a table. */
   public static boolean startsLike(String head) {
     return START.matcher(head).lookingAt();
   }
 
-  /** Reads the preamble. */
   public static ArffFile open(String name, Reader in) throws IOException {
     ArffFile arff = new ArffFile(name, in);
     arff.readColumns();
     return arff;
   }
 
-  /** Whether the last column is declared by a list of its values. */
+  /** Returns whether the last column is declared by a list of its values. */
   public boolean endsWithClasses() {
     return lastNominal;
   }

@@ -50,7 +50,6 @@ final class CommaTextWriter implements Closeable {
     filledCells++;
   }
 
-  /** Writes a whole row. */
   void row(Collection<String> cells) throws IOException {
     int index = 0;
     for (String text : cells) {
@@ -68,7 +67,7 @@ final class CommaTextWriter implements Closeable {
     TableLimits.checkBytes(name, written);
   }
 
-  /** Whether at least a header and a row were written. */
+  /** Returns whether at least a header and a row were written. */
   boolean hasTable() {
     return filledRows > 1;
   }

@@ -17,7 +17,7 @@ import java.util.zip.ZipFile;
 
 /** Tells dates from other numbers, because Excel stores them as numbers with a format. */
 record ExcelFormats(List<Kind> kinds, boolean from1904) {
-  /** Excel shows so many digits; the others come from the binary form of the number. */
+  /** Excel shows this many digits; the others come from the binary form of the number. */
   private static final MathContext SHOWN_DIGITS = new MathContext(15, RoundingMode.HALF_EVEN);
 
   private static final LocalDateTime DAY_ZERO = LocalDateTime.of(1899, 12, 30, 0, 0);
@@ -37,7 +37,6 @@ record ExcelFormats(List<Kind> kinds, boolean from1904) {
 
   private static final Pattern DIGIT = Pattern.compile("[0#?]|general|standard");
 
-  /** How the numbers of a cell format are to be read. */
   enum Kind {
     NUMBER,
     DATE,

@@ -20,7 +20,7 @@ public record FixedWidthFile(int[] starts) {
   private static final Pattern RULE = Pattern.compile(" *-+(?: +-+)+ *");
   private static final Pattern DASHES = Pattern.compile("-+");
 
-  /** Whether a text that starts like this is such a table; the last line may be cut off. */
+  /** Returns whether a text that starts like this is such a table; the last line may be cut off. */
   public static boolean startsLike(String head) {
     List<String> lines = head.lines().toList();
     int rule = findRule(lines);

@@ -59,7 +59,7 @@ final class ParquetFile {
     return columns;
   }
 
-  /** As a double, which the counts of a damaged file cannot overflow. */
+  /** The result is a double, which the counts of a damaged file cannot overflow. */
   double rows() {
     return groups.stream().mapToDouble(RowGroup::getNum_rows).sum();
   }
@@ -69,7 +69,7 @@ final class ParquetFile {
   }
 
   /**
-   * Whether a column has neither lists nor binary data.
+   * Returns whether a column has neither lists nor binary data.
    *
    * @param list whether a plain list is wanted
    */
@@ -90,7 +90,6 @@ final class ParquetFile {
     return true;
   }
 
-  /** What the writing program has noted under a key. */
   Optional<String> metadata(String key) {
     return metadata.stream()
         .filter(pair -> key.equals(pair.getKey()))

@@ -24,7 +24,7 @@ public final class ParquetPictures implements Closeable {
   private static final String BYTES = ".bytes";
   private static final int TRIED_VALUES = 10;
 
-  /** More than any format needs to be recognised. */
+  /** This is more than any format needs to be recognised. */
   private static final int START_BYTES = 4096;
 
   private final String name;
@@ -95,7 +95,6 @@ public final class ParquetPictures implements Closeable {
     return column;
   }
 
-  /** The column that may have the names of the files. */
   public String pathColumn() {
     return column.substring(0, column.length() - BYTES.length()) + ".path";
   }

@@ -142,7 +142,6 @@ public final class ParquetTable {
     return DatasetErrors.invalidFile(ReasonCode.VERSIONED_TABLE, name, format);
   }
 
-  /** The columns with lists, maps or binary data. */
   public List<String> unreadColumns() {
     return List.copyOf(unread);
   }

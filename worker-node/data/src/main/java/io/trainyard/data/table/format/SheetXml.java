@@ -107,7 +107,7 @@ record SheetXml(String name, InputStream in, XMLStreamReader reader) implements 
     return "";
   }
 
-  /** Whether an attribute with this name, in any namespace, has this value. */
+  /** Returns whether an attribute with this name, in any namespace, has this value. */
   boolean has(String attribute, String value) {
     return IntStream.range(0, reader.getAttributeCount())
         .anyMatch(

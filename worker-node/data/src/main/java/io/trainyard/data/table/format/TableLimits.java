@@ -14,7 +14,6 @@ public final class TableLimits {
   /** A longer cell means a missing quote or another file format. */
   public static final int MAX_CELL_LENGTH = 1_000_000;
 
-  /** Characters in all cells of a row. */
   public static final int MAX_ROW_LENGTH = 10_000_000;
 
   private TableLimits() {}
@@ -39,7 +38,7 @@ public final class TableLimits {
     }
   }
 
-  /** For an unpacked part, and for the text that is made from it. */
+  /** Checks the size of an unpacked part, or of the text that is made from it. */
   static void checkBytes(String name, long bytes) {
     if (bytes > MAX_UNPACKED_BYTES) {
       throw tooLarge(name, MAX_UNPACKED_BYTES);

@@ -19,7 +19,7 @@ import java.util.List;
 
 /** Takes cells column by column and gives them row by row, through a file. Not thread-safe. */
 final class TransposedCells implements Closeable {
-  /** The buffers of all columns together. */
+  /** The size of the buffers of all columns together. */
   private static final int BUFFER_BYTES = 4 << 20;
 
   private final String name;
@@ -58,7 +58,7 @@ final class TransposedCells implements Closeable {
     }
   }
 
-  /** Writes so many rows; each column must have as many cells. */
+  /** Writes this many rows; each column must have as many cells. */
   void writeRows(long rows, CommaTextWriter text) throws IOException {
     out.flush();
     int buffer = 1 + (int) (Math.min(size, BUFFER_BYTES) / starts.size());

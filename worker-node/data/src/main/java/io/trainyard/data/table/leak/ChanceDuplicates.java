@@ -12,17 +12,17 @@ final class ChanceDuplicates {
   /** Columns depend on each other, so chance makes more equal pairs than the estimate says. */
   private static final int MAX_EXCESS = 5;
 
-  /** If one in so many possible rows occurs, equal ones are to be expected. */
+  /** If one in this many possible rows occurs, equal ones are to be expected. */
   private static final int DENSE = 4;
 
-  /** Of the different rows that chance makes, at least one in so many occurs only once. */
+  /** Of the different rows that chance makes, at least one in this many occurs only once. */
   private static final int SINGLE = 20;
 
   private static final int MANY_ROWS = 50;
 
   private ChanceDuplicates() {}
 
-  /** Whether chance explains the equal rows of a sample. It writes no equal texts. */
+  /** Returns whether chance explains the equal rows of a sample. It writes no equal texts. */
   static boolean explains(RowSample sample) {
     long[] rows = sample.texts().clone();
     for (int input = 0; input < sample.inputs().length; input++) {

@@ -7,10 +7,10 @@ import java.util.stream.IntStream;
 
 /** Tells classes by the combination of the values of columns that have few of them. */
 final class CombinationFit implements DeterminingColumns.Fit {
-  /** So many rows must share a combination on average, or it is pure by chance. */
+  /** This many rows must share a combination on average, or it is pure by chance. */
   private static final int ROWS_OF_COMBINATION = 8;
 
-  /** Rows outside the largest class, likewise. */
+  /** The fewest rows that must lie outside the largest class. */
   private static final int MIN_MINORITY_ROWS = 25;
 
   private final int[][] values;

@@ -14,24 +14,22 @@ import java.util.stream.Stream;
 final class DeterminingColumns {
   private static final int MAX_COLUMNS = 4;
 
-  /** Of the label's variance or Gini impurity; what rounding leaves. */
+  /** The fraction of the label's variance or Gini impurity that rounding can leave. */
   private static final double NOTHING = 1e-5;
 
-  /** With fewer, some of many columns could fit by chance. */
+  /** With fewer rows, some of many columns could fit by chance. */
   private static final int MIN_ROWS = 50;
 
   private DeterminingColumns() {}
 
-  /** How well some columns tell the label. */
   interface Fit {
-    /** The columns that this kind of fit can use. */
     List<Integer> candidates();
 
     /** The share of the label's spread that remains: 0 if they determine it, at most 1. */
     double unexplained(List<Integer> columns);
   }
 
-  /** Their positions among the inputs, in order; none if there are no such columns. */
+  /** Returns the positions of such columns among the inputs, in order, or none. */
   static List<Integer> find(RowSample sample, boolean number) {
     if (sample.rows() < MIN_ROWS) {
       return List.of();

@@ -19,12 +19,12 @@ import java.util.List;
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 record EqualRows(int[] groups, boolean copies, List<DataWarning> warnings) {
-  /** Up to one copy in so many rows changes no score enough to mention it. */
+  /** Up to one copy in this many rows changes no score enough to mention it. */
   private static final int HARMLESS = 100;
 
   private static final int FEW = 2;
 
-  /** Rows that are equal by chance stay together only if no such group has one row in so many. */
+  /** Rows that are equal by chance stay together only if no such group has one row in this many. */
   private static final int LARGE = 20;
 
   static EqualRows of(TableScan table, SplitChoice choice, int inputs) throws IOException {

@@ -34,10 +34,10 @@ public final class RepeatedIds {
   private static final int MIN_INDIVIDUALS = 10;
   static final int MIN_IDS = 20;
 
-  /** Of the rows of individuals, one in so many must repeat an id. */
+  /** At least one in this many rows of individuals must repeat an id. */
   private static final int RARE = 50;
 
-  /** So many differences must be expected before their lack means anything. */
+  /** This many differences must be expected before their lack means anything. */
   private static final int MIN_EXPECTED = 10;
 
   private static final double LOOSE = 0.5;
@@ -70,7 +70,7 @@ public final class RepeatedIds {
     this.fewestIds = fewestIds;
   }
 
-  /** Whether it is worth reading the column. */
+  /** Returns whether it is worth reading the column. */
   static boolean mayHaveIds(TableColumn column) {
     if (column.text() || column.use() == ColumnUse.CLASS || column.use() == ColumnUse.DATE) {
       return false;
@@ -84,7 +84,7 @@ public final class RepeatedIds {
         : distinct >= MIN_INDIVIDUALS;
   }
 
-  /** The same for cells that differ only in letter case and outer blanks; 0 for a gap. */
+  /** Returns equal keys for cells that differ only in case and outer blanks, and 0 for a gap. */
   public static long key(CharSequence cell) {
     String id = cell.toString().strip().toLowerCase(Locale.ROOT);
     long key = 0;
@@ -94,7 +94,7 @@ public final class RepeatedIds {
     return id.isEmpty() || GapWords.isCertain(id) ? 0 : key;
   }
 
-  /** Of many ids, some are taken with all their rows: a sample of rows would miss the repeats. */
+  /** If there are many ids, takes some with all their rows: sampling rows would miss repeats. */
   public void add(CharSequence cell, double label) {
     long key = key(cell);
     boolean sampled = (many ? Math.floorMod(key, step) : random.nextLong(step)) == 0;
@@ -125,7 +125,7 @@ public final class RepeatedIds {
         : DataWarning.of(ImportNote.IDS_APART, Map.of("group", word), shown, example, word);
   }
 
-  /** Of the different ids in the sample. */
+  /** Returns the number of different ids in the sample. */
   public int count() {
     return firstLabels.size();
   }
@@ -172,7 +172,7 @@ public final class RepeatedIds {
     return numberLabel ? Math.abs(label - other) : label == other ? 0 : 1;
   }
 
-  /** Such as 17 or P-017, but not 1.5 or a sentence. */
+  /** Accepts codes such as 17 or P-017, but not 1.5 or a sentence. */
   private static boolean isCode(CharSequence cell) {
     return cell.chars().anyMatch(Character::isDigit)
         && cell.toString().strip().chars().noneMatch(c -> c == '.' || c == ',' || c == ' ');

@@ -43,7 +43,6 @@ final class RowRecorder {
             .toList();
   }
 
-  /** The names of the cells in the origins. */
   List<String> columns() {
     return kept.stream().map(TableColumn::name).toList();
   }

@@ -40,7 +40,7 @@ record RowSample(double[][] inputs, long[] texts, int[] items, double[] labels) 
     return sample;
   }
 
-  /** With the label 1 for the rows that pass the test, and 0 for the others. */
+  /** Returns the sample with the label 1 for rows that pass the test, and 0 for others. */
   RowSample labelledBy(IntPredicate test) {
     return new RowSample(
         inputs,

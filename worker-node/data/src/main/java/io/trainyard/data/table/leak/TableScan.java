@@ -34,7 +34,7 @@ public record TableScan(
     return labelColumn().profile().cells();
   }
 
-  /** Whether the user said that the network learns from the column. */
+  /** Returns whether the user said that the column is an input. */
   boolean isAskedInput(TableColumn column) {
     return column.isInput()
         && options.columnUses().keySet().stream()

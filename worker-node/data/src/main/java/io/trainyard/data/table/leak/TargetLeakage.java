@@ -28,14 +28,17 @@ import java.util.stream.IntStream;
  * by such a column, neighbours have the same class, or numbers of nearly the same rank.
  */
 final class TargetLeakage {
-  /** Of the differences between any two rows. For two classes, this is over 99 % right. */
+  /**
+   * The limit is a fraction of the difference between any two rows. For two classes, it means an
+   * accuracy of over 99 %.
+   */
   private static final double MAX_FOR_CLASSES = 0.03;
 
   /** This is a rank correlation of 0.995. */
   private static final double MAX_FOR_NUMBERS = 0.01;
 
   /**
-   * So many differences must be expected before their lack means anything; more for many columns.
+   * This many differences must be expected before their lack means anything; more for many columns.
    */
   private static final int MIN_EXPECTED = 10;
 
@@ -80,7 +83,7 @@ final class TargetLeakage {
         .toList();
   }
 
-  /** The same for the most frequent tags, each as a label of its own. */
+  /** Tests the most frequent tags, each as a label of its own. */
   static List<DataWarning> ofTags(
       RowSample sample, StagedPool pool, TableScan table, List<TableColumn> inputs) {
     Map<String, Long> counts =

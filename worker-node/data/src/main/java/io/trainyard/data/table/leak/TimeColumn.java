@@ -23,7 +23,7 @@ final class TimeColumn {
   private static final int MAX_CANDIDATES = 10;
   private static final int MIN_STEPS = 20;
 
-  /** One step in so many may go back, as where the days of the next shop begin. */
+  /** One step in this many may go back, as where the days of the next shop begin. */
   private static final int RARE = 50;
 
   /** A smaller number in a column such as "time" is a duration. */
@@ -65,7 +65,7 @@ final class TimeColumn {
     return column;
   }
 
-  /** NaN for a gap. */
+  /** Returns NaN for a gap. */
   double parse(CharSequence cell) {
     return parser.parse(cell);
   }

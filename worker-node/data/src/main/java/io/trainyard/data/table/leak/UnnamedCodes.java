@@ -29,10 +29,10 @@ final class UnnamedCodes {
   private static final int MAX_CANDIDATES = 20;
   private static final int MAX_ROWS = 50_000;
 
-  /** With fewer, neighbours can differ by chance, and trees take them apart by themselves. */
+  /** With fewer codes, neighbours can differ by chance, and trees separate them anyway. */
   private static final int MIN_CODES = 30;
 
-  /** As shares of the difference between any two labels. */
+  /** The limit is a fraction of the difference between any two labels. */
   private static final double AGREEING = 0.6;
 
   private static final double UNRELATED = 0.75;

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 final class PredictionRowNotes {
   private static final int MAX_NOTES = 20;
 
-  /** So many missing columns have a sentence each. */
+  /** Up to this many missing columns get a sentence each. */
   private static final int FEW_MISSING = 3;
 
   private static final int MISSING_NAMED = 10;
@@ -39,7 +39,6 @@ final class PredictionRowNotes {
   private final Map<String, Long> textNotes = new LinkedHashMap<>();
   private final Map<String, Cells> gapsOfRows = new LinkedHashMap<>();
 
-  /** The cells of one column with the same fault. */
   private static final class Cells {
     private final InputColumn input;
     private final String first;
@@ -63,7 +62,7 @@ final class PredictionRowNotes {
     }
   }
 
-  /** The width of a range comes mostly from rows whose words were learned. */
+  /** The width of a range comes mostly from rows whose words the training had. */
   void checkRange(InputColumn category) {
     if (unknown.containsKey(category.name())) {
       textNotes.merge(ImportNote.CELL_BEYOND_RANGE.sentence(category.name()), 1L, Long::sum);
@@ -111,7 +110,7 @@ final class PredictionRowNotes {
     }
   }
 
-  /** Adds the notes of a further row, without gaps of a kind that the model has learned. */
+  /** Adds the notes of a further row, without gaps of a kind that the training data had. */
   void addRow(PredictionRowNotes row) {
     addAll(gapsOfRows, row.filled);
     gapsOfRows.values().removeIf(cells -> cells.input.learnsFromGaps());

@@ -36,7 +36,7 @@ record RewrittenNumbers(NumberInput input, CellParser written) implements CellPa
         : written.parse(WordIndex.name(text.toString().replace(",0", ".0")));
   }
 
-  /** It becomes a share of a day, a duration, or a moment of some day. */
+  /** A time becomes a fraction of a day, a duration, or a moment of some day. */
   private double timeOfDay(String text) {
     double number = CellParser.of(NumericColumnFormat.DECIMAL_POINT).parse(text);
     if (number >= 0 && number < 1) {

@@ -33,7 +33,7 @@ final class RewrittenWords implements CellParser {
   private final List<String> values;
   private final CategoryCells written;
 
-  /** Made for the first unknown cell: most requests have none. */
+  /** This is built at the first unknown cell, because most requests have none. */
   private volatile @Nullable Map<String, Double> byMeaning;
 
   RewrittenWords(List<String> values) {

@@ -14,7 +14,7 @@ final class SwappedDates {
   private static final Pattern LEFT =
       Pattern.compile("((1[3-9]|[23]\\d)[./-]\\d\\d?|\\d\\d?[./-](1[3-9]|[23]\\d))[./-]");
 
-  /** Of each form. Fewer can be a mix of two sources by chance. */
+  /** The fewest dates of each form. Fewer can be a mix of two sources by chance. */
   private static final int MIN_DATES = 3;
 
   private int converted;
@@ -33,7 +33,7 @@ final class SwappedDates {
     }
   }
 
-  /** Empty unless the cells show it. */
+  /** Returns empty unless the cells show it. */
   Optional<String> note(String column) {
     return others || Math.min(converted, left) < MIN_DATES
         ? Optional.empty()

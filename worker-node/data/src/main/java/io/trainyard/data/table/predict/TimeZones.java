@@ -19,7 +19,7 @@ public final class TimeZones {
     return ZONE.matcher(cell).find();
   }
 
-  /** Empty if the hour is not learned, or if cell and training data agree. */
+  /** Returns empty if the hour is no input, or if cell and training data agree. */
   static Optional<ImportNote> difference(NumberInput column, String cell) {
     if (!column.derived().contains(DerivedInput.HOUR) || !cell.contains(":")) {
       return Optional.empty();

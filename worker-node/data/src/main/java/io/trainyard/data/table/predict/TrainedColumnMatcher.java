@@ -130,7 +130,7 @@ final class TrainedColumnMatcher {
     }
   }
 
-  /** Whether the first row has more names of columns than values of the inputs. */
+  /** Returns whether the first row has more names of columns than values of the inputs. */
   private boolean isHeader(List<String> first, boolean detected) {
     if (preparation.header() && columnLists.contains(first)) {
       return true;

@@ -53,7 +53,7 @@ final class Units {
         : Optional.of(ImportNote.CELL_OTHER_UNIT.sentence(input.name(), given, learned));
   }
 
-  /** Without the marks of {@code 49,- €} and {@code Fr. 5}. */
+  /** Returns the unit without the marks in {@code 49,- €} and {@code Fr. 5}. */
   private static String of(String cell) {
     return cell.isEmpty() ? "" : StringUtils.strip(NumberCells.unit(cell), "., ");
   }

@@ -44,7 +44,7 @@ public final class CachedChunkSource implements ChunkSource {
     this.arrays = new ChunkArrayPool(codec.fullChunkBytes());
   }
 
-  /** For requests of users, which do not wait for a store that is down. */
+  /** Creates a source for users' requests, which do not wait for a store that is down. */
   public static CachedChunkSource of(DatasetManifest manifest, Split split, BlobCache cache) {
     return new CachedChunkSource(
         manifest, split, cache, new ChunkReadCounts(), ChunkReadRetryPolicy.NO_RETRY);

@@ -15,7 +15,6 @@ public final class CorruptDatasetException extends TrainyardException {
         cause);
   }
 
-  /** For a damaged manifest. */
   CorruptDatasetException(String datasetId, RuntimeException cause) {
     super(
         ErrorCode.INTERNAL,

@@ -98,7 +98,7 @@ public final class DatasetLoader implements AutoCloseable {
     return files;
   }
 
-  /** For a run's log: where the chunks came from. */
+  /** Says where the chunks came from, for the log of a run. */
   public String describeReads(LoadedDataset dataset) {
     return cache.describeReads(dataset.reads().hits(), dataset.reads().misses());
   }

@@ -30,7 +30,7 @@ public record DatasetMemoryLimits(long heldBytes, int windowChunks) {
     return chunks * ChunkSize.MAX_BYTES <= heldBytes;
   }
 
-  /** Whether this worker can shuffle as many chunks together as another one does. */
+  /** Returns whether this worker can shuffle as many chunks together as another one does. */
   boolean allowsWindow(int chunks) {
     return chunks <= streamedWindow() || fits(chunks + 1L);
   }

@@ -16,7 +16,6 @@ public record SplitChunks(DatasetSplit split, int itemsPerChunk) {
     return new SplitChunks(split, CachedChunkSource.codecOf(manifest).itemsPerChunk());
   }
 
-  /** The number of items in a chunk. */
   public int items(int chunk) {
     return (int) Math.min(itemsPerChunk, split.items() - (long) chunk * itemsPerChunk);
   }

@@ -57,12 +57,12 @@ public record PendingUpload(
         "staged", id, files.upload().name(), stagedAt, expiresAt, items.preview());
   }
 
-  /** Whether this is the result of these files and options and this name. */
+  /** Returns whether this is the result of these files and options and this name. */
   boolean resultsFrom(String digest, String name) {
     return files.upload().name().equals(name) && files.digest().equals(digest);
   }
 
-  /** Whether pictures were left out that can be read once a converter is installed. */
+  /** Returns whether pictures were left out that can be read once a converter is installed. */
   boolean lacksConverter() {
     return items.dataset().firstFaults().stream()
         .anyMatch(fault -> NoteCodes.isCauseOf(ImportNote.FAULT_NO_CONVERTER, fault));

@@ -100,7 +100,7 @@ public final class StagedUploads implements Uploads {
     return Checksums.sha256OfText(content).substring(0, ID_LENGTH);
   }
 
-  /** Empty if the id belongs to an upload that has been changed since. */
+  /** Returns empty if the id belongs to an upload that has been changed since. */
   private Optional<StagedUpload> stageAs(String id, DatasetUpload upload, String hashes) {
     PendingUpload known = pendingUploads.get(id);
     String digest = UploadDigest.of(hashes, upload.options());

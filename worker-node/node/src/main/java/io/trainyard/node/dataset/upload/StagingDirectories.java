@@ -39,12 +39,10 @@ public record StagingDirectories(FreeDiskCheck disk, Path folder) {
   /** A temporary folder; closing it deletes it with its content. */
   public record StagingDirectory(Path folder) implements AutoCloseable {
 
-    /** Creates a temporary folder in this one. */
     StagingDirectory createInner() {
       return createIn(folder, "items-");
     }
 
-    /** Moves the files of an upload here. */
     DatasetUpload takeFilesOf(DatasetUpload upload) {
       return new DatasetUpload(
           upload.name(), moveHere(upload.content()), upload.options(), upload.ask());

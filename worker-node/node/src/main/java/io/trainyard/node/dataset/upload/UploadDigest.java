@@ -27,7 +27,6 @@ public final class UploadDigest {
     return of(ofFiles(upload.content()), upload.options());
   }
 
-  /** The digest of files with these hashes. */
   static String of(String hashes, UploadOptions options) {
     return options.equals(UploadOptions.NONE) ? hashes : hashes + "/" + Json.text(options.fields());
   }

@@ -171,7 +171,7 @@ final class AddedItems implements Closeable {
     return copies + copiesWithOtherLabel + otherWindows + leftOutBefore;
   }
 
-  /** About the skipped items that are no plain copies. */
+  /** Returns notes about the skipped items that are not plain copies. */
   List<String> notes() {
     List<String> notes = new ArrayList<>();
     if (copiesWithOtherLabel > 0) {

@@ -196,7 +196,7 @@ final class AdditionReader {
     private final UploadedFile file;
     private final String name;
 
-    /** By the name of the item; null stands for all others. */
+    /** The key is the name of an item; the key null stands for all other items. */
     private final Map<@Nullable String, Addition> wanted = new HashMap<>();
 
     private final Set<String> unseen = new TreeSet<>();

@@ -52,7 +52,7 @@ public final class ChangeRules {
     }
   }
 
-  /** For the items that the new version would have. */
+  /** Checks the number of items that the new version would have. */
   static void checkSize(long items) {
     Optional<ReasonCode> why = againstSize(items);
     if (why.isPresent()) {

@@ -108,12 +108,12 @@ final class ClassChanges {
     return now;
   }
 
-  /** Those of the parent in their order, then the new ones. Some may have no items. */
+  /** Returns the parent's classes in their order, then the new ones. Some may have no items. */
   List<String> names() {
     return names;
   }
 
-  /** From the parent to the new version. */
+  /** Maps the parent's class names to those of the new version. */
   Map<String, String> renames() {
     return renames;
   }

@@ -84,7 +84,7 @@ public final class OriginalLabels {
         .collect(Collectors.toSet());
   }
 
-  /** Empty if its class is gone. */
+  /** Returns empty if its class is gone. */
   private Optional<double[]> label(int id, Runnable step) {
     step.run();
     int position = oldest.history().positionOf(id);

@@ -29,7 +29,7 @@ public record VersionChain(
     return new VersionChain(manifest, new VersionItems(manifest, blobs), manifests, blobs);
   }
 
-  /** Empty if the dataset is no longer stored. */
+  /** Returns empty if the dataset is no longer stored. */
   public static Optional<VersionChain> find(
       String id, Function<String, DatasetManifest> manifests, Function<String, byte[]> blobs) {
     return NotFound.asEmpty(

@@ -27,12 +27,12 @@ public record VersionChains(List<DatasetView> all) {
     return new VersionChains(rows.stream().map(DatasetTable.DatasetRow::view).toList());
   }
 
-  /** The newest first. */
+  /** Returns the versions with this name, the newest first. */
   public List<DatasetView> named(String name) {
     return all.stream().filter(view -> view.name().equals(name)).toList();
   }
 
-  /** By id; else the newest with this name; else by a name with a number, such as trash@2. */
+  /** Finds by id, else the newest with this name, else by a numbered name such as trash@2. */
   public Optional<DatasetView> find(String ref) {
     return all.stream()
         .filter(view -> view.id().equals(ref) || view.hasName(ref))

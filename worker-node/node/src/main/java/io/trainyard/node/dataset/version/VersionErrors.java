@@ -15,7 +15,7 @@ public final class VersionErrors {
 
   private VersionErrors() {}
 
-  /** For a request that is wrong in itself. */
+  /** Returns the error for a request that is wrong in itself. */
   static TrainyardException invalid(String field, String sentence, Object... values) {
     Object[] safe =
         Stream.of(values)
@@ -25,7 +25,7 @@ public final class VersionErrors {
         ErrorCode.INVALID_REQUEST, field, String.format(Locale.ROOT, sentence, safe));
   }
 
-  /** For changes that this dataset cannot take. */
+  /** Returns the error for changes that this dataset cannot take. */
   static TrainyardException refused(String sentence) {
     return new TrainyardException(ErrorCode.INVALID_DATASET, sentence);
   }

@@ -47,7 +47,7 @@ public final class VersionItems {
     return version == null ? position : list("ids", version.ids(), version.nextId())[position];
   }
 
-  /** -1 if this version has no such item. */
+  /** Returns -1 if this version has no such item. */
   public int positionOf(int id) {
     if (id < 0 || id >= nextId()) {
       return -1;
@@ -62,7 +62,7 @@ public final class VersionItems {
     return positions == null ? id : positions[id];
   }
 
-  /** Above the ids of this version and of all earlier ones. */
+  /** Returns an id above those of this version and of all earlier ones. */
   public int nextId() {
     return version == null ? Math.toIntExact(manifest.items()) : version.nextId();
   }
@@ -74,17 +74,17 @@ public final class VersionItems {
         : list("slots", version.slots(), version.nextSlot() + 1L)[position] - 1;
   }
 
-  /** Whether a person corrected or confirmed the label after version 1. */
+  /** Returns whether a person corrected or confirmed the label after version 1. */
   public boolean confirmedAt(int position) {
     return version != null && list("confirmed", version.confirmed(), 2)[position] == 1;
   }
 
-  /** Null for version 1. */
+  /** Returns null for version 1. */
   public @Nullable FoldBasis basis() {
     return version == null ? null : version.basis();
   }
 
-  /** By id, what the folds of version 1 were stratified by. Only for a later version. */
+  /** Returns the strata of the folds of version 1, by id. Call it only on a later version. */
   public int[] basisStrata() {
     FoldBasis basis = Objects.requireNonNull(basis());
     return new IntPages(
@@ -95,7 +95,10 @@ public final class VersionItems {
         .all();
   }
 
-  /** By id, the groups of version 1; empty if each item stood alone. Only for a later version. */
+  /**
+   * Returns the groups of version 1 by id, or none if each item stood alone. Call it only on a
+   * later version.
+   */
   public int[] basisGroups() {
     FoldBasis basis = Objects.requireNonNull(basis());
     return basis.groups().isEmpty()

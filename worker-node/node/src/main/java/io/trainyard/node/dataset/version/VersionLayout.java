@@ -36,7 +36,7 @@ final class VersionLayout implements IndexedItems {
   private final Map<String, Long> classItems = new LinkedHashMap<>();
   private final Map<String, Integer> indices = new HashMap<>();
 
-  /** Throws INVALID_DATASET if nothing could be learned from the result. */
+  /** Throws INVALID_DATASET if the result has nothing to train on. */
   VersionLayout(VersionPlan plan, AddedItems added) {
     this.plan = plan;
     this.added = added;
@@ -91,7 +91,7 @@ final class VersionLayout implements IndexedItems {
                 source < count ? ofOld.applyAsInt(source) : ofAdded.applyAsInt(source - count));
   }
 
-  /** In the order of the classes. */
+  /** Returns the number of items of each class, in the order of the classes. */
   Map<String, Long> classItems() {
     return classItems;
   }

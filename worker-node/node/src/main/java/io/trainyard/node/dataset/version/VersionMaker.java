@@ -54,7 +54,7 @@ public record VersionMaker(
   public record Made(PackedDataset packed, DatasetDetails details, List<String> notes) {}
 
   /**
-   * Empty if the changes were made to an earlier version, and the parent has them already.
+   * Returns empty if the changes were made to an earlier version, and the parent has them already.
    *
    * @param chain the versions from the one that the request was written for to the parent
    */

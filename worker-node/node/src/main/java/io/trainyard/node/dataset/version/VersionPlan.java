@@ -88,7 +88,7 @@ final class VersionPlan {
     };
   }
 
-  /** False if that would undo what somebody did after the base. */
+  /** Returns false if that would undo what somebody did after the base. */
   private boolean apply(int inBase, @Nullable String label) {
     int at = parent.history().positionOf(base.history().idAt(inBase));
     if (at < 0) {

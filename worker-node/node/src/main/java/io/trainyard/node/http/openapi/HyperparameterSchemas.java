@@ -20,7 +20,6 @@ final class HyperparameterSchemas {
 
   private HyperparameterSchemas() {}
 
-  /** The schemas of the additional hyperparameters, by key. */
   static Map<String, ObjectNode> additional() {
     Map<String, ObjectNode> schemas = new LinkedHashMap<>();
     for (HyperparameterDefinition<?> hyperparameter : HyperparameterCatalog.additional()) {

@@ -29,7 +29,6 @@ final class JsonSchemas {
 
   private final Map<String, ObjectNode> components = new TreeMap<>();
 
-  /** All schemas that were referred to, by name. */
   Map<String, ObjectNode> components() {
     return components;
   }

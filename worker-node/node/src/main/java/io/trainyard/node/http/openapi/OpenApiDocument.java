@@ -46,7 +46,6 @@ public final class OpenApiDocument {
     this.version = version;
   }
 
-  /** The document as YAML. */
   public static String yaml(ServedRoutes servedRoutes, String version) {
     try {
       return YAMLMapper.builder()

@@ -27,7 +27,6 @@ public record RouteDoc(
 
   /** An optional parameter in the query or a header. */
   public record Parameter(String name, String description, JsonNode schema) {
-    /** Whether the parameter may be repeated. */
     public boolean isList() {
       return schema.path("type").asText().equals("array");
     }

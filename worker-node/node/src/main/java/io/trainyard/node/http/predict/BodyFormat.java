@@ -9,7 +9,6 @@ enum BodyFormat {
   JSON,
   /** Pictures or a table as the parts of a form. */
   FORM,
-  /** A table file as the body. */
   TABLE;
 
   static final String JSON_TYPE = "application/json";

@@ -35,7 +35,7 @@ final class CsvPredictions implements PredictionReceiver {
    *
    * @param remarks whether to add the columns of {@link Remarks}. Released clients take the last
    *     columns for the answer
-   * @param top for how many classes there are columns, if the model has so many
+   * @param top for how many classes there are columns, if the model has this many
    * @param probabilities whether to end with the {@link ClassColumns}
    */
   CsvPredictions(OutputStream out, boolean remarks, int top, boolean probabilities) {

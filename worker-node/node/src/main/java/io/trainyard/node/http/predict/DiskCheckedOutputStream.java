@@ -16,7 +16,7 @@ final class DiskCheckedOutputStream extends FilterOutputStream {
   private long unchecked;
 
   /**
-   * @param spaceCheck throws if so many more bytes would leave too little free space
+   * @param spaceCheck throws if this many more bytes would leave too little free space
    */
   DiskCheckedOutputStream(OutputStream file, LongConsumer spaceCheck) {
     super(file);

@@ -34,7 +34,7 @@ import java.util.function.Supplier;
  * Classifies the items of a request and writes the answer. Blocking.
  *
  * @param clientGone whether nobody waits for the answer any more
- * @param spaceCheck throws if so many more bytes on disk would leave too little free space
+ * @param spaceCheck throws if this many more bytes on disk would leave too little free space
  */
 record PredictionAnswerWriter(
     Predictor predictor,

@@ -22,7 +22,6 @@ sealed interface ReceivedItems {
     InputStream open() throws IOException;
   }
 
-  /** A table file with one item in each row. */
   record TableFile(UploadedFile file) implements ReceivedItems {
     /** Deflate, which all compressed tables use, packs no more bytes into one. */
     private static final long MAX_COMPRESSION_RATIO = 1032;
@@ -42,7 +41,6 @@ sealed interface ReceivedItems {
     }
   }
 
-  /** Picture files. */
   record PictureFiles(List<UploadedFile> files) implements ReceivedItems {}
 
   /** Saves the body of a request to a folder. Event loop only. */

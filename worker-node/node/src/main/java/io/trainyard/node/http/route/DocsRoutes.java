@@ -69,7 +69,7 @@ public final class DocsRoutes {
                         }));
   }
 
-  /** Its links are relative, for proxies that add a path, so they would miss after a slash. */
+  /** The page's links are relative, for proxies that add a path, so they break after a slash. */
   private void page(RoutingContext routing) {
     if (routing.normalizedPath().endsWith("/")) {
       routing.redirect("../docs");

@@ -19,7 +19,7 @@ public record ReportRoute(Reports reports) {
     handlers.onExecutor(Route.RUN_REPORT, executor, TIMEOUT, this::report);
   }
 
-  /** As an attachment, so that a browser does not show users' texts as a page of this node. */
+  /** Sends an attachment, so that a browser does not show users' texts as a page of this node. */
   private RouteResponse report(RouteRequest request) throws IOException {
     String run = request.pathParameter("run");
     return RouteResponse.attachment(

@@ -36,7 +36,7 @@ public record SingleItemPredictRoutes(Predictor predictor) {
   /** The highest number of a class, whose numbers are stored in two bytes. */
   private static final int MAX_CLASS = 65_535;
 
-  /** Long enough for the first prediction, which loads the maths library. */
+  /** This is long enough for the first prediction, which loads the native libraries. */
   public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   public void addTo(RouteHandlers handlers, RequestExecutors executors) {

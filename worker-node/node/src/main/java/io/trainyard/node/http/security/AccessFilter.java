@@ -88,7 +88,6 @@ public final class AccessFilter implements Handler<RoutingContext> {
     }
   }
 
-  /** The model label to which the token of a request is bound. */
   public static Optional<String> boundLabel(RoutingContext context) {
     return Optional.ofNullable(context.get(LABEL));
   }

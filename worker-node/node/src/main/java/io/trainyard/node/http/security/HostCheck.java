@@ -39,7 +39,7 @@ final class HostCheck {
     }
   }
 
-  /** Whether {@code host} or {@code host:port} is an address of this node. */
+  /** Returns whether {@code host} or {@code host:port} is an address of this node. */
   boolean isThisNode(String authority, int ourPort) {
     String given = authority.toLowerCase(Locale.ROOT);
     String name = nameOf(authority);

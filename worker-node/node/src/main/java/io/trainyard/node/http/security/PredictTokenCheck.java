@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 record PredictTokenCheck(@Nullable Tokens tokens) {
   private static final String SCHEME = "Bearer ";
 
-  /** Not the routes for similar pictures, test items or the assessment: they show the data. */
+  /** The routes for similar pictures, test items and assessments are excluded: they show data. */
   private static final List<Route> ALLOWED =
       List.of(Route.MODEL_PREDICT, Route.MODEL_PREDICTIONS, Route.MODEL_INPUTS);
 
   private static final Pattern MODEL = Pattern.compile("/api/v1/models/([^/]+)/");
 
-  /** Whether the request has one token, which looks like a predict token. */
+  /** Returns whether the request has one token, which looks like a predict token. */
   static boolean appliesTo(HttpServerRequest request) {
     List<String> given = request.headers().getAll("Authorization");
     return given.size() == 1

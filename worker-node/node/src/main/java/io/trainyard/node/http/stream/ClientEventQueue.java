@@ -48,7 +48,7 @@ final class ClientEventQueue {
     }
   }
 
-  /** Whether there is room for more events; half of the capacity is a reserve. */
+  /** Returns whether there is room for more events; half of the capacity is a reserve. */
   synchronized boolean hasRoom() {
     return waiting.size() < capacity / 2;
   }
@@ -74,7 +74,6 @@ final class ClientEventQueue {
     return totalMissed;
   }
 
-  /** An item to write to the client. */
   sealed interface Next {
     record Event(ServerSentEvent event) implements Next {}
 

@@ -20,7 +20,7 @@ final class SseFormat {
     return text.append("data: ").append(oneLine(event.json())).append("\n\n").toString();
   }
 
-  /** Without an id, so that a reconnecting client resumes after the last event it received. */
+  /** The event has no id, so that a reconnecting client resumes after the last one it received. */
   static String gap(long missed) {
     return "event: gap\ndata: {\"missed\":" + missed + "}\n\n";
   }

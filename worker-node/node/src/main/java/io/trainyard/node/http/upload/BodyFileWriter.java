@@ -49,7 +49,6 @@ public final class BodyFileWriter {
     this.idleTimeout = idleTimeout;
   }
 
-  /** Chooses where the files of a multipart body are saved. */
   @FunctionalInterface
   public interface PartFiles {
     /** Returns the file for a part. Throws a TrainyardException if the request may not have it. */
@@ -68,7 +67,6 @@ public final class BodyFileWriter {
     return untilClosed();
   }
 
-  /** Saves the whole body as one file. Resumes the request. */
   public Future<Void> writeBody(Path file) {
     written.add(copyToFile(request, file));
     completeWithFiles();

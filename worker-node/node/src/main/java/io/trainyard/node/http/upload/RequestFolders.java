@@ -38,20 +38,19 @@ public record RequestFolders(
             });
   }
 
-  /** Saves the body of the request to files. */
   public BodyFileWriter bodyWriter(RoutingContext routing) {
     return new BodyFileWriter(
         routing.vertx(), routing.request(), tempFolder, maxBytes, limits.bodyTimeout());
   }
 
   /**
-   * Throws INSUFFICIENT_STORAGE if so many more bytes would leave too little free space. Blocking.
+   * Throws INSUFFICIENT_STORAGE if this many more bytes would leave too little free space.
+   * Blocking.
    */
   public void checkFreeSpace(long moreBytes) {
     tempFolder.checkFreeSpace(moreBytes);
   }
 
-  /** Does blocking work for a request. */
   public <T> Future<T> execute(RoutingContext routing, Callable<T> work) {
     return executor.execute(routing.vertx().getOrCreateContext(), work);
   }

@@ -33,7 +33,7 @@ public final class UploadTempFolder {
     this.freeSpace = freeSpace;
   }
 
-  /** For files that become datasets or runs. */
+  /** Returns the folder for files that become datasets or runs. */
   public static UploadTempFolder forUploads(Path dataDir) {
     return forUploads(dataDir, UploadTempFolder::usableBytes);
   }
@@ -42,7 +42,7 @@ public final class UploadTempFolder {
     return new UploadTempFolder(dataDir, FREE_AFTER_UPLOAD, freeSpace);
   }
 
-  /** For files that are needed only for an answer. */
+  /** Returns the folder for files that are needed only for a response. */
   public static UploadTempFolder forAnswers(Path dataDir) {
     return forAnswers(dataDir, UploadTempFolder::usableBytes);
   }

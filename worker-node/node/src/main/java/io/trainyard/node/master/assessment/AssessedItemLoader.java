@@ -24,7 +24,6 @@ public final class AssessedItemLoader {
   /** An imported model file can name any number. */
   private static final int MAX_SIMILAR_ITEMS = 3;
 
-  /** The items of stored datasets. */
   @FunctionalInterface
   public interface Items {
     /** In the order of the positions. Throws DATASET_NOT_FOUND. */
@@ -68,7 +67,7 @@ public final class AssessedItemLoader {
     return filled(places, SampleList.ASKED_PICTURE_SIDE);
   }
 
-  /** The first of these pictures, and small. */
+  /** Returns small versions of the first of these pictures. */
   List<Place> similar(List<Place> places) {
     return filled(places.stream().limit(MAX_SIMILAR_ITEMS).toList(), SIMILAR_PICTURE_SIDE);
   }

@@ -6,8 +6,8 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.assessment.Improvements;
-import io.trainyard.engine.assessment.StoredPredictions;
 import io.trainyard.engine.assessment.PairedComparison;
+import io.trainyard.engine.assessment.StoredPredictions;
 import io.trainyard.node.cache.StoredFiles;
 import io.trainyard.node.dataset.version.VersionChain;
 import io.trainyard.node.master.ModelResolver;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Compares a model with one of an earlier version of its dataset. Blocking; thread-safe. */
 public record ImprovementFinder(
     StoredFiles answers, Function<String, Optional<VersionChain>> datasets) {
-  /** For each version. */
+  /** The limit applies to each version of the dataset. */
   private static final int MAX_OTHER_RUNS = 5;
 
   Improvement find(RunRegistry registry, String model, @Nullable String since) throws IOException {
@@ -123,7 +123,7 @@ public record ImprovementFinder(
     return others;
   }
 
-  /** From the last version of the chain to its first. */
+  /** Translates predictions from the last version of the chain to its first. */
   private static StoredPredictions translated(StoredPredictions answers, List<VersionChain> chain) {
     VersionChain old = chain.get(chain.size() - 1);
     return answers.remapped(position -> old.positionIn(chain.get(0), position), classes(chain));

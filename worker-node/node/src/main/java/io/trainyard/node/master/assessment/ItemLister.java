@@ -30,7 +30,6 @@ final class ItemLister {
   private @Nullable ItemFilter filtered;
   private int[] found = {};
 
-  /** Reads the answers of a model. */
   interface AnswerReader {
     HeldOutPredictions read(ItemIndex items) throws IOException;
   }

@@ -22,9 +22,7 @@ public interface DatasetReadiness {
     return 0;
   }
 
-  /** The state of a dataset. */
   sealed interface Answer {
-    /** The dataset is stored. */
     record Ready(String datasetId, List<DatasetView> versions) implements Answer {
       public Ready(String datasetId) {
         this(datasetId, List.of());

@@ -50,7 +50,7 @@ public final class DemandSignal {
     this.lastMet = timer.nanoTime();
   }
 
-  /** Whether it is in order that no worker is up. Safe for use by any thread. */
+  /** Returns whether it is in order that no worker is up. Safe for use by any thread. */
   public boolean isMetInTime() {
     return file.isPresent() && !overdue;
   }

@@ -67,7 +67,6 @@ final class HeartbeatMonitor {
     }
   }
 
-  /** Processes the next record of the topic. */
   void onHeartbeat(Heartbeat heartbeat) {
     recordsRead++;
     if (heartbeat instanceof Heartbeat.OfWorker worker) {
@@ -108,7 +107,7 @@ final class HeartbeatMonitor {
   }
 
   /**
-   * Whether enough probes have returned since the owner's claim and its last heartbeat.
+   * Returns whether enough probes have returned since the owner's claim and its last heartbeat.
    *
    * @param claimedAt the journal offset of the claim
    */
@@ -122,7 +121,6 @@ final class HeartbeatMonitor {
         && oldest.position() > lastHeartbeats.getOrDefault(owner, -1L);
   }
 
-  /** The current probe time, for {@link #probeTimeSince}. */
   ProbeTime probeTime() {
     return probeTime;
   }

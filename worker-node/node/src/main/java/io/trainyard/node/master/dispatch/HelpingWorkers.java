@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * one thread.
  */
 final class HelpingWorkers {
-  /** In this time after the start of a training, free workers join it. */
+  /** For this long after the start of a training, free workers join it. */
   static final Duration JOIN_TIME = Duration.ofSeconds(20);
 
   private final MonotonicTimer timer;
@@ -57,7 +57,7 @@ final class HelpingWorkers {
     trainings.keySet().retainAll(registry.dispatched());
   }
 
-  /** Whether the worker helps with a user's run, or may still join one. */
+  /** Returns whether the worker helps with a user's run, or may still join one. */
   boolean mayHelp(String workerId, RunRegistry registry) {
     return registry
         .dispatchedRuns()

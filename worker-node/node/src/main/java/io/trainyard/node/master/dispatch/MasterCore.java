@@ -72,7 +72,6 @@ public final class MasterCore {
     }
   }
 
-  /** Processes the next event that this node has applied. */
   public void onJournalEntry(JournalEntry entry, EventDecision decision, RunRegistry registry) {
     dispatcher.onJournalEntry(entry, registry);
     searches.onJournalEntry(entry);

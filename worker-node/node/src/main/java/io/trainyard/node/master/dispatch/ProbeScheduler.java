@@ -31,7 +31,6 @@ final class ProbeScheduler {
     this.onSend = onSend;
   }
 
-  /** Sends a probe if it is due. */
   void tick(long appliedOffset) {
     long now = timer.nanoTime();
     if (inFlight || (number > 0 && now - sentAt < INTERVAL.toNanos())) {

@@ -27,7 +27,6 @@ final class QueueAssignment {
 
   private QueueAssignment() {}
 
-  /** An attempt to open on a free slot. */
   record PlannedAttempt(Run run, int attempt, Heartbeat.OfWorker worker, String datasetId) {}
 
   /**

@@ -50,7 +50,6 @@ final class RetryBackoff {
     return Duration.ofNanos(Math.max(0, delay.until() - timer.nanoTime()));
   }
 
-  /** Forgets runs that are no longer queued. */
   void forgetStarted(RunRegistry registry) {
     delays.keySet().removeIf(runId -> !isQueued(registry, runId));
   }

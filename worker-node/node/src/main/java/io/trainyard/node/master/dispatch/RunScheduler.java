@@ -55,7 +55,6 @@ final class RunScheduler {
     }
   }
 
-  /** Opens attempts for queued runs on free slots. */
   void dispatch(RunRegistry registry) {
     QueueAssignment.plan(
             registry,
@@ -66,7 +65,6 @@ final class RunScheduler {
         .forEach(attempt -> open(attempt, registry));
   }
 
-  /** The free slots of each worker, by its id. */
   Map<String, Integer> freeSlots(RunRegistry registry) {
     return QueueAssignment.freeSlots(registry, availableWorkers());
   }

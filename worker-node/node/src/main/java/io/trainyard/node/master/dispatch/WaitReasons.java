@@ -75,7 +75,6 @@ public record WaitReasons(
         .orElseGet(WeightsReadiness.Answer.Ready::new);
   }
 
-  /** Why a queued run waits. */
   public StateExplanation explain(Run run, RunRegistry registry) {
     Duration delay = retryBackoff.remaining(run);
     if (!delay.isZero()) {

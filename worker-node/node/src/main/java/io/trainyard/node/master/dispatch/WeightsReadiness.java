@@ -10,7 +10,6 @@ public interface WeightsReadiness {
   /** May start to fetch them in the background. */
   Answer lookUp(String runId, Encoder encoder);
 
-  /** The state of the weights. */
   sealed interface Answer {
     record Ready() implements Answer {}
 

@@ -7,6 +7,6 @@ import java.util.List;
 interface Agreement {
   void add(List<String> cells, ItemPrediction prediction);
 
-  /** Empty if no item had a label. */
+  /** Returns empty if no item had a label. */
   List<String> notes();
 }

@@ -18,7 +18,7 @@ final class ClassAgreement implements Agreement {
   private final ItemSink.LabelColumn column;
   private final List<String> names;
 
-  /** As [actual][predicted], for two classes. */
+  /** The counts by [actual][predicted] class, if there are two classes. */
   private final long[][] pairs = new long[2][2];
 
   private long known;

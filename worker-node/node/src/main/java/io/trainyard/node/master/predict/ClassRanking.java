@@ -24,7 +24,7 @@ final class ClassRanking {
     return ranking;
   }
 
-  /** The same, but of two classes the one that a threshold chooses is first. */
+  /** Ranks the classes, but of two classes, the one that a threshold chooses comes first. */
   static List<ClassProbability> best(
       float[] probabilities, List<String> labels, int top, @Nullable Double threshold) {
     if (threshold == null) {

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 public final class LoadedEncoder {
   static final Duration IDLE_TIME = Duration.ofMinutes(2);
 
-  /** Makes a turn last about a second. */
+  /** With this many turns for each job, a turn lasts about a second. */
   private static final int TURNS_PER_JOB = 4;
 
-  /** Of one thread, in about as long. */
+  /** One thread makes this many forecasts in about a second. */
   private static final int FORECASTS_PER_TURN = 4;
 
   private final Opener opener;
@@ -36,13 +36,11 @@ public final class LoadedEncoder {
   private @Nullable Loaded loaded;
   private @Nullable Future<?> idleRelease;
 
-  /** Loads an encoder. */
   @FunctionalInterface
   public interface Opener {
     Embedder open(Embedding embedding) throws IOException;
   }
 
-  /** Loads a pretrained forecaster. */
   @FunctionalInterface
   public interface SeriesOpener {
     SeriesModel open(Encoder encoder) throws IOException;

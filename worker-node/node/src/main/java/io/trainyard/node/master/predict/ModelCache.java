@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the most recently used models in memory. Any thread may find a model; only the maths thread
- * may change the cache.
+ * Keeps the most recently used models in memory. Any thread may find a model; only the thread of
+ * the native libraries may change the cache.
  */
 final class ModelCache {
   /** Users compare several models side by side. */
@@ -41,7 +41,6 @@ final class ModelCache {
     models.put(blobId, model);
   }
 
-  /** Releases all models. */
   synchronized void clear() {
     models.values().forEach(PredictingModel::release);
     models.clear();

@@ -37,7 +37,7 @@ record OpenModel(
         .map(frozen -> adapters == null ? frozen : new AdaptedEmbedding(frozen, adapters));
   }
 
-  /** Null if the more probable class wins. */
+  /** Returns null if the more probable class wins. */
   @Nullable Double threshold() {
     return provenance.classes() == 2 ? file.run().annotations().threshold() : null;
   }

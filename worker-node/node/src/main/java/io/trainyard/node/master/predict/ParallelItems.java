@@ -8,7 +8,9 @@ import java.util.stream.IntStream;
 
 /** Spreads work of microseconds for each item of a batch over the free threads. */
 final class ParallelItems {
-  /** With fewer, threads would mostly wait for each other, and small requests would wake them. */
+  /**
+   * With fewer items, threads would mostly wait for each other, and small requests would wake them.
+   */
   private static final int ITEMS_PER_PIECE = 8;
 
   private ParallelItems() {}

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class PredictionBatch implements ItemSink {
   private static final int THRESHOLD_DIGITS = 6;
 
-  /** Of inputs that wait to be prepared together. */
+  /** The limit for inputs that wait to be prepared together. */
   private static final long MAX_WAITING_BYTES = 8 << 20;
 
   private final StoredNetworks networks;

@@ -24,7 +24,7 @@ record SimilarPictureFinder(DatasetManifest manifest, Embedding embedding, TestD
 
   private record Candidate(Split split, long index, double squaredDistance) {}
 
-  /** The nearest first. */
+  /** Returns the most similar pictures, the nearest first. */
   List<AssessedItem.Place> find(float[] wanted, List<Split> splits) {
     List<Candidate> nearest = List.of();
     for (Split split : splits) {

@@ -24,7 +24,7 @@ public record StoredModelLoader(StoredFiles blobs) {
 
   private static final long MAX_BYTES_PER_PARAMETER = 16;
 
-  /** For the description of classes and columns. */
+  /** The room for the description of classes and columns. */
   private static final long OTHER_BYTES = 32 << 20;
 
   /** Larger files are not even copied. */

@@ -18,11 +18,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the networks of stored models and runs them. Those that need the maths library run one at a
- * time, and the first of them loads it. Blocking; safe for use by any thread.
+ * Loads the networks of stored models and runs them. Those that need native libraries run one at a
+ * time, and the first such network loads them. Blocking; safe for use by any thread.
  */
 final class StoredNetworks {
-  /** 8 MB for each request. */
+  /** This limits each request to 8 MB. */
   private static final int MAX_ENCODED_NUMBERS = 2_000_000;
 
   private final StoredModelLoader loader;
@@ -33,7 +33,7 @@ final class StoredNetworks {
   /**
    * Creates the object.
    *
-   * @param nativeThread the only thread that uses the maths library, which keeps much memory for
+   * @param nativeThread the only thread that uses the native libraries, which keep much memory for
    *     each thread
    */
   StoredNetworks(StoredModelLoader loader, LoadedEncoder encoder, Executor nativeThread) {
@@ -75,7 +75,7 @@ final class StoredNetworks {
         i -> new Answer(answers[i], test == null ? null : test.check(inputs.get(i), columns)));
   }
 
-  /** The numbers that the network receives for each item. */
+  /** Returns the input values of the network for each item. */
   List<float[]> networkInputs(OpenModel model, List<ItemContent> items) {
     return model
         .embedding()

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts the tags in a file that the model finds; one that it never learned counts as missed. */
+/** Counts the tags in a file that the model finds; an unknown one counts as missed. */
 final class TagAgreement implements Agreement {
   private final Map<String, String> learned = new HashMap<>();
   private final String separator;

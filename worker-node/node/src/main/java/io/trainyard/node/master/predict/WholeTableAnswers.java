@@ -44,7 +44,8 @@ final class WholeTableAnswers implements WholeTablePredictor.PredictionSink {
   }
 
   /** Returns the notes about the table. */
-  List<String> answer(WholeTablePredictor kind, InferenceModel model, Items items, ItemPreparer preparer)
+  List<String> answer(
+      WholeTablePredictor kind, InferenceModel model, Items items, ItemPreparer preparer)
       throws IOException {
     if (items instanceof Items.Table table) {
       kind.predict(model, table.file().asDatasetFile(), table.scratch(), this);
@@ -62,7 +63,7 @@ final class WholeTableAnswers implements WholeTablePredictor.PredictionSink {
     }
   }
 
-  /** As JSON Lines, so that they are read like any table. */
+  /** Writes the rows as JSON Lines, so that they are read like any table. */
   private static void write(ItemReader reader, ItemPreparer preparer, Path file)
       throws IOException {
     try (Writer out = Files.newBufferedWriter(file)) {

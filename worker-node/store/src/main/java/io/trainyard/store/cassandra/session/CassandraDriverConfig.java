@@ -12,7 +12,6 @@ import java.util.List;
  * reads and writes alike, no statement idempotent.
  */
 final class CassandraDriverConfig {
-  /** Profile for reads from a quorum. */
   static final String READ = "read";
 
   /** Profile for reads from one node, if there is no quorum. */

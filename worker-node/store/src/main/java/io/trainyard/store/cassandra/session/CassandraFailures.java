@@ -31,14 +31,14 @@ public final class CassandraFailures {
         || cause instanceof ClosedConnectionException;
   }
 
-  /** Whether a request was sent, but got no answer in time. */
+  /** Returns whether a request was sent, but got no answer in time. */
   static boolean isSlow(TrainyardException failure) {
     Throwable cause = failure.getCause();
     return cause instanceof TimeoutException
         || (cause != null && isUnavailable(cause) && !isDown(failure));
   }
 
-  /** Whether a request was not even tried, because the nodes are known to be down. */
+  /** Returns whether a request was not even tried, because the nodes are known to be down. */
   static boolean isDown(TrainyardException failure) {
     return failure.getCause() instanceof NoNodeAvailableException
         || failure.getCause() instanceof UnavailableException;

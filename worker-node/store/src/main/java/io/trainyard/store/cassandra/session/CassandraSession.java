@@ -34,12 +34,12 @@ import org.slf4j.LoggerFactory;
  * replica if nodes are down. Safe for use by any thread except those of the driver.
  */
 public final class CassandraSession implements AutoCloseable {
-  /** Of queries whose rows are small. */
+  /** The page size of queries whose rows are small. */
   public static final int ROWS_PER_PAGE = 1000;
 
   private static final Logger log = LoggerFactory.getLogger(CassandraSession.class);
 
-  /** Longer than a request to a quorum and then to one node may take together. */
+  /** This is longer than a request to a quorum and then one to a single node take together. */
   private static final Duration MAX_WAIT =
       CassandraDriverConfig.SLOW_LINK_DELAY.multipliedBy(2).plusSeconds(20);
 
@@ -134,7 +134,6 @@ public final class CassandraSession implements AutoCloseable {
     }
   }
 
-  /** Waits for the tables that a master creates. */
   public void awaitSchema(Duration timeout) {
     new CassandraSchema(session, settings).awaitSchema(tableListener, timeout);
   }
@@ -173,7 +172,7 @@ public final class CassandraSession implements AutoCloseable {
     }
   }
 
-  /** Whether the last requests had no quorum and went to one node. */
+  /** Returns whether the last requests had no quorum and went to one node. */
   public boolean isDegraded() {
     return fallback.isDegraded();
   }
@@ -209,7 +208,6 @@ public final class CassandraSession implements AutoCloseable {
     return await(fetchRows(statement, CassandraDriverConfig.READ));
   }
 
-  /** The same, one page at a time. */
   public void forEachWithQuorum(Statement<?> statement, Consumer<Row> action) {
     AsyncResultSet page =
         await(session.executeAsync(statement.setExecutionProfileName(CassandraDriverConfig.READ)));

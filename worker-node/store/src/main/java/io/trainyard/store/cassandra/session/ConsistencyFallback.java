@@ -24,10 +24,9 @@ public final class ConsistencyFallback {
     this.singleReplica = replicas == 1;
   }
 
-  /** A result and whether a quorum gave it. */
   public record QuorumResult<T>(T value, boolean quorum) {}
 
-  /** Whether the last request found no quorum. */
+  /** Returns whether the last request found no quorum. */
   boolean isDegraded() {
     return degraded.get();
   }

@@ -30,7 +30,7 @@ public record SlowStoreRetry(LongSupplier nanoTime, Consumer<Duration> pause) {
     return call(request, request);
   }
 
-  /** The same for a request whose first try is under way already. */
+  /** Retries a request whose first try is under way already. */
   public <T> T call(Supplier<T> first, Supplier<T> again) {
     try {
       return first.get();
