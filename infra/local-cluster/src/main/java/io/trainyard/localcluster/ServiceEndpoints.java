@@ -7,7 +7,6 @@ import java.util.Map;
 /**
  * The ports of each service of the local cluster. Immutable.
  *
- * @param clientPorts the ports where clients connect
  * @param internalPorts the ports where services of one kind talk to each other (Kafka's
  *     controllers, Cassandra's storage); services without such a port are absent
  */

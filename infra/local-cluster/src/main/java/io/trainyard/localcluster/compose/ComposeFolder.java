@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * The folder with docker-compose.yml, and the secrets that the first start of the cluster creates.
  * Immutable, but reads its files again at each call.
  *
- * @param folder absolute
+ * @param folder an absolute path
  * @param secrets absolute; the subfolder {@code secrets} if it exists and is writable, otherwise a
  *     folder in the user's home folder
  */

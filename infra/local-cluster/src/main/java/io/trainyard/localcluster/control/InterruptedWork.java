@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /**
  * Finishes or takes back a backup, a restore or a move whose process has ended. Blocking.
  *
- * @param notes receives sentences that say which
+ * @param notes receives sentences that say what was done
  */
 public record InterruptedWork(TrainyardHome home, Consumer<String> notes) {
   /** How a job has ended, with a sentence about what is left. */

@@ -23,8 +23,6 @@ final class JavaVersionCheck {
   }
 
   /**
-   * Judges a Java.
-   *
    * @param program the java executable of this process
    * @param services the Java for the services; empty if there is none
    */

@@ -15,8 +15,6 @@ import java.util.concurrent.TimeUnit;
 /**
  * A program that a check runs to see whether it works. Blocking.
  *
- * @param command program and arguments
- * @param folder working directory
  * @param environment variables in addition to those of this process
  */
 record TrialProcess(List<String> command, Path folder, Map<String, String> environment) {

@@ -11,7 +11,7 @@ import java.util.Map;
  * The folder where Trainyard keeps all data of one user. Opening it creates the folder and the
  * access token if they are missing. Immutable.
  *
- * @param folder absolute
+ * @param folder an absolute path
  */
 public record TrainyardHome(Path folder) {
   /**

@@ -10,7 +10,6 @@ import java.util.Optional;
 /**
  * Identifies a process, even if another process gets the same process id later.
  *
- * @param pid the process id
  * @param started when it started, as the system describes it; equal texts mean the same process
  */
 public record ProcessIdentity(long pid, String started) {

@@ -11,8 +11,6 @@ import java.nio.file.StandardOpenOption;
 /**
  * The log of one service: the current file and the previous one, both of limited size. Not
  * thread-safe, but the service may write at the same time.
- *
- * @param path the current file
  */
 public record ServiceLogFile(Path path) {
   private static final long MAX_BYTES_AT_START = 5L << 20;

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The gateway is ready when it accepts the password of the services.
  *
- * @param fingerprint of the certificate of the cluster
+ * @param fingerprint the fingerprint of the cluster's certificate
  */
 record GatewayReadinessCheck(int port, String fingerprint, ServiceLogin login)
     implements ReadinessCheck {

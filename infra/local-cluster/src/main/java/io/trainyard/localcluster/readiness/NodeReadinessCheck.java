@@ -26,8 +26,6 @@ final class NodeReadinessCheck implements ReadinessCheck {
   private volatile boolean wasReady;
 
   /**
-   * Creates the check.
-   *
    * @param clusterId Kafka's id of this cluster
    */
   NodeReadinessCheck(String address, String clusterId) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The gateway's answer to a request, one line of JSON.
  *
  * @param problem a sentence for the user if the request was refused
- * @param secret that of a new token
+ * @param secret the secret of a new token
  * @param membership what a computer needs that has joined
  * @param services the current addresses of the services on the sharing computer
  */

@@ -27,7 +27,7 @@ public final class GatewayClient {
   private final SSLSocketFactory sockets;
 
   /**
-   * @param fingerprint of the certificate that the gateway must have
+   * @param fingerprint identifies the certificate that the gateway must have
    */
   public GatewayClient(String host, int port, String fingerprint) {
     this(host, port, PinnedCertificate.socketsFor(fingerprint));

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
  * Admits one computer to a cluster, and lets it recognise the cluster.
  *
  * @param secret proves that the computer was invited
- * @param fingerprint of the certificate of the cluster
+ * @param fingerprint the fingerprint of the cluster's certificate
  */
 public record JoinToken(String secret, String fingerprint) {
   private static final int PART = 22;

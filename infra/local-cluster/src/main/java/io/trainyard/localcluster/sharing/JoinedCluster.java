@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param host of the sharing computer, at which it answered first; releases up to 0.5.0 use no
  *     other
- * @param port of its gateway
- * @param fingerprint of the certificate that the gateway must have
+ * @param port the port of its gateway
+ * @param fingerprint identifies the certificate that the gateway must have
  * @param hosts all its addresses, the best one first; null in the files of those releases
  */
 public record JoinedCluster(

@@ -23,8 +23,6 @@ final class MessageLine {
   }
 
   /**
-   * Reads the next message.
-   *
    * @throws IOException if the connection ends, or the line is too long or no such message
    */
   static <T> T read(Socket socket, Class<T> type) throws IOException {

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param pid the process id; absent if the process does not run
  * @param address where clients connect
  * @param why the reason for the last exit, while the state is RESTARTING
- * @param restarts how often the service was restarted
  * @param exitCode of the last process, while the state is RESTARTING; null if it could not start or
  *     hung while it started
  */

@@ -18,7 +18,6 @@ public final class ArchiveContent {
    * Returns a sentence that says what is wrong and what to do; empty if there are files with data.
    *
    * @param name the archive
-   * @param files the number of files in it
    * @param archives how many of them are archives
    * @param first one of these archives
    */

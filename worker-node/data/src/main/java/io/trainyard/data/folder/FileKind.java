@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Which files of an archive are items, and what sentences call them.
  *
- * @param one such as "picture"
- * @param several such as "pictures"
+ * @param one the singular noun, such as "picture"
+ * @param several the plural noun, such as "pictures"
  * @param formats as in "JPEG, PNG or other pictures", without the last word
  * @param ending of the files in examples, such as "jpg"
  * @param classesFromNames says that the names of the files give the classes

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * The rows of a table as both training and prediction use them: without stray times, and of those
  * with the same time the latest last.
  *
- * @param order that of the file
+ * @param order the order of the file's rows
  * @param warnings about the rows that were left out
  */
 record CleanRows(Observations rows, RowOrder order, List<DataWarning> warnings) {

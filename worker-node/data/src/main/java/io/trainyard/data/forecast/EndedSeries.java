@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 /**
  * Tells which series ended long before the others. Their forecast would be one of the past.
  *
- * @param end of the series that go on
+ * @param end the end of the series that continue
  * @param late from how many steps on a series is not forecast from its own end
  * @param zeros whether a time without a row is 0
  */

@@ -17,10 +17,8 @@ public final class Partition {
   private final int[] sizes;
 
   /**
-   * Prepares one cut.
-   *
    * @param groups for each item, a number from 0
-   * @param shares of at most 127 parts; they add up to 1
+   * @param shares the fraction of each of at most 127 parts; they add up to 1
    */
   public Partition(int[] groups, double... shares) {
     this.members = new GroupMembers(groups);

@@ -48,7 +48,7 @@ public interface ItemPreparer {
    * Reads a file with many items.
    *
    * @param scratch a folder for temporary files, which the caller deletes
-   * @param classes those of the model
+   * @param classes the classes of the model
    * @return what a person should know about the file, one sentence each
    */
   List<String> read(DatasetFile file, Path scratch, List<String> classes, ItemSink sink)

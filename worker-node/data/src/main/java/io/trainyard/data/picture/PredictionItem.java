@@ -21,7 +21,6 @@ public record PredictionItem(byte[] item, PictureUse use) {
   /**
    * Converts a picture file to an item.
    *
-   * @param shape shape of the model's items
    * @param preparation of the model's training data
    * @param invert whether to swap light and dark
    * @param fit whether to cut out the ink

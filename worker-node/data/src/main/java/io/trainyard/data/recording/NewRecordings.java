@@ -50,7 +50,7 @@ public final class NewRecordings {
   /**
    * Reads a file. Throws INVALID_DATASET if it is rejected as a whole.
    *
-   * @param classes of the model
+   * @param classes the classes of the model
    * @param folder for what is unpacked
    */
   public void read(DatasetFile file, List<String> classes, Path folder, IOConsumer<Found> receiver)

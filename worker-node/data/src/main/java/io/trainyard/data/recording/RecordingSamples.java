@@ -27,7 +27,7 @@ final class RecordingSamples {
   /**
    * Chooses a few items of each class, or some of a number, in the order of their labels.
    *
-   * @param classes 1 for a number
+   * @param classes the number of classes, or 1 if the label is a number
    */
   static List<Integer> choose(double[] labels, int classes) {
     int each =

@@ -28,8 +28,6 @@ record Timeline(int[] rows, BitSet pauses, List<ImportNote> notes) {
   private static final int RARE = 5;
 
   /**
-   * Arranges rows.
-   *
    * @param times of all rows of the table
    * @param room the most steps to which missing ones may fill it
    */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the user said about the items that are held out of the training.
  *
- * @param share of the test items, up to 1; 0 for the default
+ * @param share the fraction of test items, up to 1; 0 for the default
  * @param kind null to keep equal items and groups together
  */
 public record HoldOut(double share, long seed, @Nullable SplitKind kind) {

@@ -39,7 +39,6 @@ public final class ItemStaging implements Closeable {
   /**
    * Creates the files.
    *
-   * @param folder where the files are created
    * @param limits for each of the files
    * @param holdOut for the choice of splits, which follows the last item
    */

@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * @param features one for each number of a table's items; empty for pictures
  * @param columns the names for the values of the rows
  * @param rows the first rows of a table as text, or some recordings; empty for pictures
- * @param faultCount number of invalid items, which were left out
- * @param firstFaults the first invalid items
  * @param warnings problems that do not prevent training, one sentence each; those of the
  *     arrangement are added
  * @param preparation how an item is made from a row or a picture; null for IDX files

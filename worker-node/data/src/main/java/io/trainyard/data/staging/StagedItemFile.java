@@ -41,8 +41,6 @@ final class StagedItemFile implements Closeable {
   }
 
   /**
-   * Adds an item.
-   *
    * @param label the number of its class in the order of appearance
    * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET if the file would exceed
    *     its limit

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * given validation set, then a given test set. Thread-safe.
  *
  * @param parts the items of these three
- * @param origins for each part
+ * @param origins the origins of each part
  * @param tags those of each item, if they are the label; all items are then of one class
  */
 public record StagedPool(

@@ -3,7 +3,6 @@ package io.trainyard.data.staging;
 /**
  * Limits the size of a file of staged items.
  *
- * @param maxBytes maximum size of the file
  * @param diskSpaceCheck called every 64 MB; throws if the disk has no space left
  */
 public record StagingLimits(long maxBytes, Runnable diskSpaceCheck) {

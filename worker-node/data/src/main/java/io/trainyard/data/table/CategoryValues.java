@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 /**
  * Chooses the words of a category that get an input each; all others count as one other value.
  *
- * @param most of a column, if the further words are frequent
+ * @param most the most inputs of a column, if the further words are frequent
  * @param mostIfAll of a column of over 1,000 words, if all its frequent ones then have an input
  */
 record CategoryValues(int most, int mostIfAll) {

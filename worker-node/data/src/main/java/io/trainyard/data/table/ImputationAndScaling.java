@@ -73,8 +73,6 @@ final class ImputationAndScaling {
   }
 
   /**
-   * Computes the inputs of a table.
-   *
    * @param examples the cells of a row as text
    * @param texts receives the texts of the training rows
    */

@@ -51,12 +51,7 @@ final class RowStaging {
     return withoutClass;
   }
 
-  /**
-   * Stages all rows of a table.
-   *
-   * @param textColumns positions of the columns with texts
-   * @param classColumn position of the column with the classes
-   */
+  /** Stages all rows of a table. */
   void addAll(
       ProfiledTable table,
       ImportCellReader inputs,

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What some cells of a column say about its tags.
  *
- * @param cells different ones
+ * @param cells the different cells of the column
  * @param asked the separator that the user has named
  */
 public record TagSurvey(String column, Collection<String> cells, @Nullable String asked) {

@@ -32,7 +32,6 @@ public final class Auditor implements Audits {
   /**
    * What an audit reads.
    *
-   * @param currentRegistry the master's current registry
    * @param journal is replayed from its beginning
    * @param verifier throws CorruptBlobException if the blob with an id is damaged or missing
    * @param reasons why runs are in their state, as users see it

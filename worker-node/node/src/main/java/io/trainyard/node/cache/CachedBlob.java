@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param raw the raw bytes, which match the id; must not be modified
  * @param hit whether the blob came from Redis
- * @param storedBytes size of the stored bytes
  * @param inRedis completes with whether Redis has the blob now; never fails
  */
 public record CachedBlob(

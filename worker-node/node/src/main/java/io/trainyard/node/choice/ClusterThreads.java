@@ -12,8 +12,8 @@ import java.util.Optional;
  * The threads that a run can get, each figure at least 1. Only for expected times: a model must not
  * depend on them.
  *
- * @param all of all computers
- * @param free of those, what a run would get if it started now
+ * @param all the threads of all computers
+ * @param free the threads that a run would get if it started now
  * @param ofOneComputer of an average computer, because any worker may take a run
  */
 public record ClusterThreads(int all, int free, int ofOneComputer) {

@@ -30,7 +30,6 @@ public final class ConfigLoader {
   /**
    * Loads the settings.
    *
-   * @param flags the parsed command line
    * @param environment the environment variables, of which only {@code TRAINYARD_*} are used
    * @throws ConfigException with one sentence that names the invalid setting
    */

@@ -6,8 +6,6 @@ import java.util.List;
  * Details of a dataset that are not in its manifest.
  *
  * @param source the origin, for people
- * @param warnings problems that were found
- * @param classItems number of items of each class
  */
 public record DatasetDetails(String source, List<String> warnings, List<Long> classItems) {
   public DatasetDetails {

@@ -49,8 +49,6 @@ public final class DatasetPublisher {
   record PublishedDataset(DatasetView view, boolean alreadyPresent) {}
 
   /**
-   * Publishes a dataset.
-   *
    * @param sourceDigest identifies the source if it is uploaded again
    * @throws TrainyardException NAME_TAKEN if another dataset has the name
    */

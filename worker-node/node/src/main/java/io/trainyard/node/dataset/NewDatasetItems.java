@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param balance the classes and their numbers of items
  * @param features the columns of a table; empty for pictures
  * @param source the origin, for people
- * @param warnings problems that were found
  * @param preparation how an item is made from a row or a picture; null for IDX files
  */
 record NewDatasetItems(

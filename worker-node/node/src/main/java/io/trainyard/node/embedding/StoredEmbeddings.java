@@ -85,8 +85,6 @@ public final class StoredEmbeddings {
   }
 
   /**
-   * Stores the result of a job.
-   *
    * @param records a label and the embedding of each item
    */
   void write(EncodingJob job, String worker, byte[] records) {

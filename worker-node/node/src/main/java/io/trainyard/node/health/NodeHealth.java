@@ -106,11 +106,7 @@ public final class NodeHealth implements HealthProbe, AutoCloseable {
     return state == Health.State.DOWN && !check.essential() ? Health.State.DEGRADED : state;
   }
 
-  /**
-   * Publishes the health as metrics. Reading one blocks like the check that /health shows.
-   *
-   * @param dependencies the names of the checks
-   */
+  /** Publishes the health as metrics. Reading one blocks like the check that /health shows. */
   static void registerMeters(HealthProbe probe, List<String> dependencies, MeterRegistry meters) {
     Gauge.builder(MetricNames.HEALTH_STATE, probe, health -> gaugeValue(health.check().status()))
         .strongReference(true)

@@ -40,9 +40,6 @@ public final class CompleteHistories {
   }
 
   /**
-   * Checks nothing yet.
-   *
-   * @param runs the current state of the runs
    * @param whenStored completes when everything that Kafka has now is stored
    * @param degraded whether copies of the data are missing, so that the storage may answer without
    *     the latest metrics

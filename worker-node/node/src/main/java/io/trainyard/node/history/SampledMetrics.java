@@ -21,7 +21,6 @@ import org.slf4j.LoggerFactory;
  * for use by any thread.
  *
  * @param counting which metrics of a run count
- * @param removed whether a run was removed
  */
 public record SampledMetrics(
     MetricStore store, Function<String, Counting> counting, Predicate<String> removed) {

@@ -64,7 +64,6 @@ public final class TelemetryArchiver implements AutoCloseable {
 
   /**
    * @param lineFilter excludes log lines that do not count
-   * @param removed whether a run was removed
    */
   public TelemetryArchiver(
       RecordLog log,

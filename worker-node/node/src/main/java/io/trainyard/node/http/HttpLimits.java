@@ -8,7 +8,6 @@ import java.time.Duration;
  * @param headersTimeout time from opening a connection to its first complete request header
  * @param keepAliveTimeout idle time between two requests of a connection
  * @param bodyTimeout time for a JSON body to arrive, and idle time of an upload or download
- * @param maxJsonBytes maximum size of a JSON body
  * @param maxConnections maximum number of open connections; beyond it, the longest idle one is
  *     closed
  * @param heartbeatInterval interval between the comment lines of an event stream

@@ -22,7 +22,6 @@ public record RequestBodyReader(HttpLimits limits) {
    * The files that a route accepts in addition to JSON.
    *
    * @param mediaTypes in lower case
-   * @param maxBytes maximum size of a file
    */
   record AcceptedFiles(Set<String> mediaTypes, int maxBytes) {
     static final AcceptedFiles NONE = new AcceptedFiles(Set.of(), 0);

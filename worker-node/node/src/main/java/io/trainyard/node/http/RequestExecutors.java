@@ -6,7 +6,6 @@ import io.trainyard.contract.internal.converter.HeifFile;
 /**
  * One executor for each kind of request, by duration, so that slow requests do not delay fast ones.
  *
- * @param shortCalls short requests
  * @param histories metrics of runs, which take as long as the client reads, and lists of items
  * @param healthChecks checks of services that may be down, up to 5 s each
  * @param transfers transfers of whole datasets and models, which take minutes

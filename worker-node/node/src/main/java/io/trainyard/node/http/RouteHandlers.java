@@ -67,7 +67,6 @@ public final class RouteHandlers {
    * The same for a route whose body may be a file instead of JSON.
    *
    * @param mediaTypes accepted media types of files, in lower case
-   * @param maxBytes maximum size of a file
    */
   public RouteHandlers onExecutorWithFile(
       Route route,

@@ -25,8 +25,6 @@ record SerializedResponse(int status, Map<String, String> headers, @Nullable Buf
   private static final int MIN_COMPRESSED_BYTES = 2_000;
 
   /**
-   * Serializes a result.
-   *
    * @param result a {@link RouteResponse}, or the body of a response with status 200
    */
   static SerializedResponse of(Object result, ResponseOptions options) {

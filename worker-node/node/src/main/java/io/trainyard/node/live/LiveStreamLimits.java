@@ -5,7 +5,6 @@ import java.time.Duration;
 /**
  * Limits of the event streams.
  *
- * @param maxStreams maximum number of open streams
  * @param maxQueuedEvents maximum number of events in a client's queue; later ones are read from
  *     Kafka again
  * @param stallTimeout how long a client may read nothing before its stream is closed

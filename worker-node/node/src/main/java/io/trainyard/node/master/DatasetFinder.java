@@ -52,8 +52,6 @@ record DatasetFinder(Datasets datasets) {
   }
 
   /**
-   * Finds a dataset.
-   *
    * @param needed whether to throw if the store does not answer, because the default settings,
    *     which suit only the default dataset, would be wrong
    * @throws TrainyardException DATASET_NOT_FOUND, or CASSANDRA_UNAVAILABLE

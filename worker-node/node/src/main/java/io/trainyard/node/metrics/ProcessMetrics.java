@@ -17,8 +17,6 @@ public final class ProcessMetrics implements AutoCloseable {
   private final JvmGcMetrics collections = new JvmGcMetrics();
 
   /**
-   * Registers the metrics.
-   *
    * @param dataDir the folder whose disk is measured; it need not exist yet
    */
   public ProcessMetrics(MeterRegistry registry, Path dataDir) {

@@ -33,7 +33,7 @@ public final class Monitor implements Monitoring {
 
   /**
    * @param node the id of the master
-   * @param own its computer; empty for containers
+   * @param own the master's computer; empty for containers
    */
   public Monitor(
       String node, Optional<Computer> own, Workers workers, Supplier<RunRegistry> registry) {

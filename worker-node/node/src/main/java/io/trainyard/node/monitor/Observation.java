@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the master sees at one time.
  *
- * @param load that of the master and its computer
- * @param report of the supervisor; empty for containers
+ * @param load the load of the master and its computer
+ * @param report the supervisor's report; empty for containers
  * @param requests how many the master has answered since its start
  * @param requestMillis how long these have taken together
  */

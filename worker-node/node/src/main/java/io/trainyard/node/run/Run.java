@@ -24,7 +24,6 @@ import org.pcollections.TreePVector;
  * @param datasetId the id of its dataset; null until the first attempt is opened
  * @param failedAttempts attempts that were lost or failed since the run last advanced; three end
  *     the run
- * @param modelRemoved whether its model has been removed
  */
 public record Run(
     Submission submission,

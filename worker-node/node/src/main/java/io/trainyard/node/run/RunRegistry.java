@@ -27,7 +27,6 @@ import org.pcollections.TreePMap;
  * @param dispatched ids of the runs with an open or owned attempt
  * @param workers the newest process of each worker, by worker id
  * @param labels the id of the run whose model has the label, by label
- * @param searches the state of all searches
  */
 public record RunRegistry(
     long offset,

@@ -5,7 +5,6 @@ import java.util.List;
 /**
  * What an export contains.
  *
- * @param runs run ids
  * @param models references as in {@link Models}; the runs that trained them are included
  * @param datasets names, ids or unique prefixes of ids
  * @param withDatasets whether to include the datasets that the runs were trained on

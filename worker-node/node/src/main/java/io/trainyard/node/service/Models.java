@@ -11,12 +11,7 @@ import java.io.OutputStream;
  * Blocking; failures are TrainyardExceptions.
  */
 public interface Models {
-  /**
-   * A page of the models, newest first.
-   *
-   * @param limit maximum number of models
-   * @param offset number of models to skip
-   */
+  /** A page of the models, newest first. */
   ModelList list(int limit, int offset);
 
   ModelView find(String model);

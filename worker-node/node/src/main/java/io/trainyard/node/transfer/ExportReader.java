@@ -151,8 +151,6 @@ final class ExportReader implements AutoCloseable {
   }
 
   /**
-   * Reads an entry.
-   *
    * @throws InvalidExportException if it is missing, damaged or different from the index; the
    *     result of the reader is discarded then
    */

@@ -25,7 +25,7 @@ final class ExportWriter {
   private final Map<String, ExportIndex.Entry> entries = new LinkedHashMap<>();
 
   /**
-   * @param to is not closed
+   * @param to the destination, which is not closed
    */
   ExportWriter(OutputStream to) {
     this.zip = new ZipOutputStream(to);

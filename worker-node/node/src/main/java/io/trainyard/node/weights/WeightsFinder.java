@@ -17,7 +17,7 @@ import java.util.function.ToLongFunction;
  *
  * @param folder the user's folder, which may have the files
  * @param cache the folder of {@link LocalWeights}, so that the nodes here need no other copy
- * @param freeBytes of the disk of a folder
+ * @param freeBytes measures the free space on the disk of a folder
  */
 public record WeightsFinder(
     Optional<Path> folder, Path cache, Hub hub, ToLongFunction<Path> freeBytes) {

@@ -20,11 +20,7 @@ public final class JournalAvailability {
 
   private volatile long lastConfirmed;
 
-  /**
-   * Starts as available.
-   *
-   * @param nanoTime the current monotonic time
-   */
+  /** Starts as available. */
   public JournalAvailability(long nanoTime) {
     this.lastConfirmed = nanoTime;
   }

@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 record TerminalEvents(AttemptOwnership ownership) {
 
   /**
-   * Creates the event for an outcome.
-   *
    * @param stop why a stop was requested, if it was
    * @param started whether Started was applied; without it the run can neither succeed nor fail
    */

@@ -10,8 +10,6 @@ final class BlobPartOutputStream extends OutputStream {
   private ByteBuffer part = ByteBuffer.allocate(BlobPartTable.PART_BYTES);
 
   /**
-   * Creates the stream.
-   *
    * @param parts receives each part in order; may keep it
    */
   BlobPartOutputStream(Consumer<ByteBuffer> parts) {

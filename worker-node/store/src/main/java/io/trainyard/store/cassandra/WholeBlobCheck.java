@@ -39,8 +39,6 @@ final class WholeBlobCheck {
   }
 
   /**
-   * Ends the check.
-   *
    * @return the SHA-256 of each part; empty if a part is missing or the whole has another hash
    */
   Optional<List<String>> finish() {

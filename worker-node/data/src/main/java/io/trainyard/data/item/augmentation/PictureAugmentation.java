@@ -7,11 +7,11 @@ import io.trainyard.contract.run.ModelType;
 /**
  * How much training pictures are changed at random.
  *
- * @param shift largest move, as a share of the picture's size
+ * @param shift the largest move, as a fraction of the picture's size
  * @param rotation largest turn in degrees
- * @param zoom largest change of the scale, as a share
+ * @param zoom the largest change of the scale, as a fraction
  * @param mirror whether half of the pictures are mirrored from left to right
- * @param brightness largest change of the brightness, as a share
+ * @param brightness the largest change of the brightness, as a fraction
  */
 public record PictureAugmentation(
     double shift, double rotation, double zoom, boolean mirror, double brightness) {

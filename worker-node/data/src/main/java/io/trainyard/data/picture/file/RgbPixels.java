@@ -17,8 +17,6 @@ public record RgbPixels(int rows, int columns, byte[] rgb) {
   private static final int MAX_BITS = 16;
 
   /**
-   * Converts a decoded picture.
-   *
    * @throws UnreadablePictureException if its colours have more than 16 bits
    * @param contrast whether a light drawing on a transparent background gets a black one; all other
    *     transparent pixels are put on white

@@ -16,7 +16,7 @@ record PcmLayout(int width, int shift) {
   /**
    * What a header says.
    *
-   * @param bits of a number
+   * @param bits the bits of a sample
    * @param width the bytes of a sample by its bits
    * @param padded more bytes, if the block align or the byte rate says so; otherwise the width
    */
@@ -27,8 +27,6 @@ record PcmLayout(int width, int shift) {
   }
 
   /**
-   * Finds the layout.
-   *
    * @param start the first samples
    * @param whole whether they are all
    */

@@ -66,8 +66,6 @@ final class ClassColumn {
   }
 
   /**
-   * Finds the column.
-   *
    * @param informative the columns without ids, comments and constants
    * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET with a question for the
    *     option label, if it is not clear

@@ -65,7 +65,7 @@ public final class ColumnDetection {
   /**
    * Understands all columns except those that have neither a name nor values.
    *
-   * @param profiles all columns after their last cell
+   * @param profiles the profiles of all columns, after their last cell
    * @param rows is read again if columns have more texts than their profiles could count
    * @throws io.trainyard.contract.error.TrainyardException INVALID_DATASET that names the option,
    *     if it is not clear which column has the classes or if an option does not fit

@@ -29,8 +29,6 @@ record ColumnTypeDetection(boolean decimalComma, @Nullable Boolean dayFirst) {
       Pattern.compile("dates?|.*datum|datetime|timestamp|dob|on|at|fecha|дата|.*(日期|日付|年月日|날짜)");
 
   /**
-   * Understands a column.
-   *
    * @param asked the use that a person chose; null for the one that the cells suggest
    */
   TableColumn understand(int index, String name, ColumnProfile profile, @Nullable ColumnUse asked) {

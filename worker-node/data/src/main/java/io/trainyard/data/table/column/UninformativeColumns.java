@@ -28,7 +28,6 @@ final class UninformativeColumns {
    * Returns why a column should be left out, as a sentence, or null if it should not.
    *
    * @param named whether the table has a header that names the column
-   * @param header whether the table has a header
    */
   static @Nullable String reason(TableColumn column, boolean header, boolean named) {
     ColumnProfile profile = column.profile();

@@ -38,8 +38,6 @@ public record WordSurvey(
   private static final int MAX_KEPT_TEXTS = 10_000;
 
   /**
-   * Sums up counted texts.
-   *
    * @param uncounted the cells with further texts
    */
   static WordSurvey of(WordCounts all, long uncounted) {

@@ -27,8 +27,6 @@ final class CsvDialectDetection {
   private CsvDialectDetection() {}
 
   /**
-   * Detects the dialect.
-   *
    * @param delimiter the delimiter, if it is known
    */
   static CsvDialect detect(

@@ -25,8 +25,6 @@ public final class LayoutDetection {
   @FunctionalInterface
   public interface HeaderRule {
     /**
-     * Decides about a row.
-     *
      * @param detected what the rows suggest
      */
     boolean isHeader(List<String> first, boolean detected);

@@ -32,8 +32,6 @@ final class CommaTextWriter implements Closeable {
   }
 
   /**
-   * Writes a cell.
-   *
    * @param index position of the cell in its row, from 0; cells between the last one and this are
    *     empty
    */

@@ -45,8 +45,6 @@ record ExcelFormats(List<Kind> kinds, boolean from1904) {
   }
 
   /**
-   * Reads the formats of a workbook.
-   *
    * @param from1904 whether its days are counted from 1904, as on old Macs
    */
   static ExcelFormats read(String name, ZipFile zip, boolean from1904) throws IOException {

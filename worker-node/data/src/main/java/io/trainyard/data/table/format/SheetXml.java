@@ -29,8 +29,6 @@ record SheetXml(String name, InputStream in, XMLStreamReader reader) implements 
   }
 
   /**
-   * Opens a part.
-   *
    * @param name name of the spreadsheet for messages
    */
   static SheetXml open(String name, ZipFile zip, String part) throws IOException {

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  *
  * @param inputs for each input that is no text, its value in each row
  * @param texts a hash of each row's texts
- * @param items the place of each row in the pool
+ * @param items the position of each row in the pool
  * @param labels the class or the number of each row
  */
 @SuppressWarnings("ArrayRecordComponent") // Samples are never compared.

@@ -17,11 +17,7 @@ public record DatasetMemoryLimits(long heldBytes, int windowChunks) {
     }
   }
 
-  /**
-   * The default for the bytes to hold: two fifths of the heap, at most 1 GiB.
-   *
-   * @param heapBytes maximum size of the heap
-   */
+  /** The default for the bytes to hold: two fifths of the heap, at most 1 GiB. */
   public static long defaultHeldBytes(long heapBytes) {
     return Math.min(GIB, heapBytes / 5 * 2);
   }

@@ -7,7 +7,6 @@ import java.nio.file.Path;
  * Where uploads are unpacked.
  *
  * @param minFreeBytes bytes that must stay free on the disk; with less, new data is rejected
- * @param freeSpace measures the free space
  */
 public record StagingConfig(Path folder, long minFreeBytes, FreeSpace freeSpace) {
   public static final long DEFAULT_MIN_FREE_BYTES = 2_000_000_000;

@@ -31,8 +31,6 @@ final class CsvPredictions implements PredictionReceiver {
   private List<String> answers = List.of();
 
   /**
-   * Creates the writer.
-   *
    * @param remarks whether to add the columns of {@link Remarks}. Released clients take the last
    *     columns for the answer
    * @param top for how many classes there are columns, if the model has this many

@@ -17,7 +17,6 @@ import io.vertx.ext.web.RoutingContext;
  * @param remarks whether CSV has the columns for the remarks of each item
  * @param totals whether to answer with the total of each series of a forecast
  * @param csv whether to answer with CSV instead of JSON
- * @param pretty whether to indent the JSON
  */
 record PredictionsQuery(
     String model,

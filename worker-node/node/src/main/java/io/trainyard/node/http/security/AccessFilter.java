@@ -35,8 +35,6 @@ public final class AccessFilter implements Handler<RoutingContext> {
   private final PredictTokenCheck predictTokens;
 
   /**
-   * Creates the filter of a node.
-   *
    * @param token the token that clients must send; null if the node requires none
    * @param predictTokens null on a worker
    */

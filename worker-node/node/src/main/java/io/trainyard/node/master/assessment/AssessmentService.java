@@ -52,7 +52,7 @@ public final class AssessmentService implements Assessments {
   private record Stored(RunResult result, String datasetId, Assessment assessment) {}
 
   /**
-   * @param warnings those of a dataset; throws DATASET_NOT_FOUND
+   * @param warnings gives the warnings of a dataset; throws DATASET_NOT_FOUND
    */
   public AssessmentService(
       Supplier<RunRegistry> registry,
@@ -93,7 +93,8 @@ public final class AssessmentService implements Assessments {
   }
 
   private ThresholdedAssessment at(Run run, double threshold) throws IOException {
-    return new ThresholdedAssessment(stored(run).assessment(), improvements.answersOf(run), threshold);
+    return new ThresholdedAssessment(
+        stored(run).assessment(), improvements.answersOf(run), threshold);
   }
 
   /** Answers that were stored without their probabilities stay those without a threshold. */

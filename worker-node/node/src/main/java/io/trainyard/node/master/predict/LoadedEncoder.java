@@ -65,7 +65,7 @@ public final class LoadedEncoder {
   }
 
   /**
-   * @param thread a single one, which does nothing else
+   * @param thread a single thread, which does nothing else
    */
   public LoadedEncoder(Opener opener, SeriesOpener seriesOpener, ScheduledExecutorService thread) {
     this.opener = opener;

@@ -13,7 +13,6 @@ import io.trainyard.node.run.RunPhase;
 /**
  * The file to use for predictions of a run: its model or its newest checkpoint.
  *
- * @param bytes the size of the file
  * @param epoch the epoch it was saved in, from 1
  * @param iteration the iteration it was saved after, from 1
  */

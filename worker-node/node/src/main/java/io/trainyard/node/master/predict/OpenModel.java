@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param familiarity null if the model has no test for unfamiliar items
  * @param batchSize how many items go through its network together
- * @param wasCached whether it was already in memory
  * @param inHeap the model, if any thread can compute with it
  */
 record OpenModel(

@@ -67,8 +67,6 @@ public final class PredictionService implements Predictor {
   }
 
   /**
-   * Creates the service.
-   *
    * @param manifests finds the manifest of a dataset by its id, or throws DATASET_NOT_FOUND
    * @param nativeThread the only thread that uses the native libraries, which keep much memory for
    *     each thread

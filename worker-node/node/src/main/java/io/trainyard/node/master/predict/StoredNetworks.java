@@ -31,8 +31,6 @@ final class StoredNetworks {
   private final ModelCache cache = new ModelCache();
 
   /**
-   * Creates the object.
-   *
    * @param nativeThread the only thread that uses the native libraries, which keep much memory for
    *     each thread
    */

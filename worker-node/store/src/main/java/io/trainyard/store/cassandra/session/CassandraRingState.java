@@ -6,7 +6,6 @@ import java.util.List;
  * The state of the Cassandra nodes.
  *
  * @param expected number of nodes that should exist
- * @param answering number of nodes that answered
  * @param silentNodes addresses of known nodes that did not answer
  * @param quorum whether the last request for a row reached a quorum
  */
