@@ -24,7 +24,7 @@ record AnswerChoice(TrainingData data) {
 
   Recommendation addTo(Recommendation chosen, GivenSettings given) {
     boolean open =
-        data.kind().wholeTables().isEmpty()
+        data.kind().wholeTablePredictor().isEmpty()
             && !given.values().containsKey(HyperparameterCatalog.ANSWER.key());
     return open
             && LabelType.of(data.manifest()) instanceof OneNumber number
