@@ -105,10 +105,7 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
     return workers;
   }
 
-  /**
-   * Releases each helper that has not been worth a shard for a while. The link is to blame if the
-   * planner would use the helper with messages that take no time.
-   */
+  /** Releases each helper that has not been worth a shard for a while. */
   private void releaseUselessHelpers() {
     List<RecruitedHelper> measured =
         roster.all().stream().filter(RecruitedHelper::isMeasured).toList();
@@ -119,17 +116,21 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
     for (RecruitedHelper helper : measured) {
       ledger.setBandwidth(helper.worker(), helper.bandwidthMegabits());
       if (!helper.reviewUsefulness(typical.uses(helper.worker()), nanoTime.getAsLong())) {
-        Plan withInstantLinks =
-            typicalPlan(
-                measured.stream()
-                    .map(other -> new WorkerTiming(other.worker(), other.timing().stepNanos(), 0)));
-        boolean linkIsBottleneck =
-            withInstantLinks.uses(helper.worker()) && !typical.uses(helper.worker());
-        roster.release(
-            helper.worker(),
-            linkIsBottleneck ? HelperReleaseReason.SLOW_LINK : HelperReleaseReason.NO_GAIN);
+        roster.release(helper.worker(), whyUseless(helper.worker(), measured, typical));
       }
     }
+  }
+
+  /** Blames the link if the planner would use the helper with messages that take no time. */
+  private HelperReleaseReason whyUseless(
+      String worker, List<RecruitedHelper> measured, Plan typical) {
+    Plan withInstantLinks =
+        typicalPlan(
+            measured.stream()
+                .map(helper -> new WorkerTiming(helper.worker(), helper.timing().stepNanos(), 0)));
+    return withInstantLinks.uses(worker) && !typical.uses(worker)
+        ? HelperReleaseReason.SLOW_LINK
+        : HelperReleaseReason.NO_GAIN;
   }
 
   /**
@@ -146,7 +147,10 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
     return new WorkerTiming(ledger.owner(), ownerSpeed.stepNanos(), (double) delayNanos);
   }
 
-  /** Also sends a trial round to idle helpers that the plan leaves out, to measure them. */
+  /**
+   * Plans the round, and sends a trial round to idle helpers that the plan leaves out, to measure
+   * them.
+   */
   @Override
   public Sharding planRound(NextRound next, TrainableNetwork network) {
     if (roster.all().isEmpty()
@@ -161,14 +165,10 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
             .toList();
     maxRoundIterations =
         next.mergesSteps() ? ShardPlanner.MAX_MERGED_ITERATIONS : ShardPlanner.MAX_ITERATIONS;
-    int maxIterations =
-        (int)
-            Math.min(
-                maxRoundIterations, Math.max(INITIAL_MAX_ITERATIONS, next.iterationsDone() / 3));
-    Plan plan =
-        ownerSpeed
-            .planner()
-            .plan(ownerTiming(next.ownerDelayNanos()), idle, next.iterationsLeft(), maxIterations);
+    long earlyLimit = Math.max(INITIAL_MAX_ITERATIONS, next.iterationsDone() / 3);
+    int maxIterations = (int) Math.min(maxRoundIterations, earlyLimit);
+    WorkerTiming owner = ownerTiming(next.ownerDelayNanos());
+    Plan plan = ownerSpeed.planner().plan(owner, idle, next.iterationsLeft(), maxIterations);
     plannedWorkers = plan.workers();
     for (RecruitedHelper helper : roster.all()) {
       if (!plan.uses(helper.worker()) && helper.needsTrial(nanoTime.getAsLong())) {
@@ -198,12 +198,8 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
     workerByShard.clear();
     workerByShard.put(0, ledger.owner());
     for (int shard = 1; shard < round.shardCount(); shard++) {
-      send(
-          roster.find(plannedWorkers.get(shard).worker()).orElseThrow(),
-          round,
-          shard,
-          /* trial= */ false,
-          network);
+      RecruitedHelper helper = roster.find(plannedWorkers.get(shard).worker()).orElseThrow();
+      send(helper, round, shard, /* trial= */ false, network);
     }
     return round.shardCount() - 1;
   }

@@ -138,7 +138,7 @@ public final class HelperPredictions implements TrainingPredictions, AutoCloseab
     int from = (int) first * outputSize;
     boolean complete =
         IntStream.range(from, from + count * outputSize)
-            .allMatch(range -> Float.isFinite(predictions[range]));
+            .allMatch(i -> Float.isFinite(predictions[i]));
     return complete ? Optional.of(rows(from, count)) : Optional.empty();
   }
 

@@ -33,6 +33,15 @@ final class RecruitedHelper {
    */
   private static final long PROBATION_NANOS = Duration.ofSeconds(6).toNanos();
 
+  /** A result is late after this many times its expected duration, plus the margin. */
+  private static final double TIMEOUT_FACTOR = 1.5;
+
+  /** The weight of a new measurement in the moving average of the link's delay. */
+  private static final double LINK_SMOOTHING = 0.3;
+
+  /** Each round multiplies the savings of all earlier rounds by this factor. */
+  private static final double SAVING_DECAY = 0.8;
+
   private final String worker;
 
   /** The owner's parameters as the helper knows them, which is the sum of all deltas sent to it. */
@@ -121,8 +130,8 @@ final class RecruitedHelper {
     } else {
       // The estimate keeps falling until the owner has to wait, which reveals the exact arrival
       // time.
-      linkNanos +=
-          0.3 * (Math.max(minLinkNanos, Math.min(maxLinkNanos, 0.9 * linkNanos)) - linkNanos);
+      double sample = Math.max(minLinkNanos, Math.min(maxLinkNanos, 0.9 * linkNanos));
+      linkNanos += LINK_SMOOTHING * (sample - linkNanos);
       double relativeSize = done.round().fraction(done.shard()) / done.round().fraction(0);
       result = new HelperResult(message.metrics(), new QuantizedDelta(delta), relativeSize);
     }
@@ -147,9 +156,8 @@ final class RecruitedHelper {
   /** Returns the time after which the result of the open task is late. */
   long deadline() {
     Task open = task().orElseThrow();
-    return open.sentAt()
-        + Math.round(1.5 * (linkNanos + (obsoleteSteps + open.steps()) * stepTime.nanos()))
-        + TIMEOUT_MARGIN_NANOS;
+    double expectedNanos = linkNanos + (obsoleteSteps + open.steps()) * stepTime.nanos();
+    return open.sentAt() + Math.round(TIMEOUT_FACTOR * expectedNanos) + TIMEOUT_MARGIN_NANOS;
   }
 
   /**
@@ -157,12 +165,13 @@ final class RecruitedHelper {
    * helper's speed is still unknown.
    */
   boolean hasTrialTimedOut(long now) {
-    return task != null
-        && task.trial()
-        && now
-            > (isMeasured()
-                ? deadline() + PROBATION_NANOS
-                : task.sentAt() + INITIAL_TRIAL_TIMEOUT_NANOS);
+    if (task == null || !task.trial()) {
+      return false;
+    }
+    return now
+        > (isMeasured()
+            ? deadline() + PROBATION_NANOS
+            : task.sentAt() + INITIAL_TRIAL_TIMEOUT_NANOS);
   }
 
   boolean isMeasured() {
@@ -206,7 +215,7 @@ final class RecruitedHelper {
    * especially on a link that stalls.
    */
   void addSaving(double nanos) {
-    recentSavingNanos = 0.8 * recentSavingNanos + nanos;
+    recentSavingNanos = SAVING_DECAY * recentSavingNanos + nanos;
   }
 
   /**

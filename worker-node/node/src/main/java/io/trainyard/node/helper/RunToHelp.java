@@ -39,8 +39,11 @@ public record RunToHelp(String runId, int attempt, RunSpec spec, String datasetI
             .sorted(Comparator.comparing(Run::submittedOffset))
             .flatMap(run -> of(run, workerId, coresTaken).stream())
             .toList();
-    if (candidates.isEmpty() || current.filter(candidates::contains).isPresent()) {
-      return candidates.isEmpty() ? Optional.empty() : current;
+    if (candidates.isEmpty()) {
+      return Optional.empty();
+    }
+    if (current.filter(candidates::contains).isPresent()) {
+      return current;
     }
     // The hash spreads the workers. Their positions in a list would not, because each knows a
     // different set of workers.

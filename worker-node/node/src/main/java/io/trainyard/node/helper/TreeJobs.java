@@ -81,7 +81,7 @@ public final class TreeJobs implements SharedJobs {
   public Optional<String> doneBy(String job) {
     return owner == null
         ? storedWorker(job)
-        : owner.backoff().query(() -> prefetch(job)).flatMap(workerId -> workerId);
+        : owner.backoff().query(() -> fetchResult(job)).flatMap(workerId -> workerId);
   }
 
   @Override
@@ -96,7 +96,7 @@ public final class TreeJobs implements SharedJobs {
         .map(name -> new String(name, StandardCharsets.UTF_8));
   }
 
-  private Optional<String> prefetch(String job) {
+  private Optional<String> fetchResult(String job) {
     Optional<String> worker = storedWorker(job);
     Optional<TreeEnsemble> trees =
         worker

@@ -43,15 +43,12 @@ public record WorkerLimit(int max, boolean fixed) {
       return new WorkerLimit(
           (int) Math.min(requested, Math.min(maxByItems, maxByRedisMemory)), true);
     }
+    if (isShort(job)) {
+      return ONE;
+    }
     long maxReplicas = MAX_REPLICATED_PARAMETERS / job.layout().parameterCount();
-    return isShort(job)
-        ? ONE
-        : new WorkerLimit(
-            (int)
-                Math.min(
-                    1 + maxReplicas,
-                    Math.max(1, batchSize / ShardLimits.of(job, 2).minItemsPerWorker())),
-            false);
+    long maxByBatchSize = Math.max(1, batchSize / ShardLimits.of(job, 2).minItemsPerWorker());
+    return new WorkerLimit((int) Math.min(1 + maxReplicas, maxByBatchSize), false);
   }
 
   private static boolean isShort(TrainingJob job) {

@@ -12,6 +12,8 @@ import java.util.List;
 public final class OwnerSpeed {
   private static final int PROBE_STEPS = 3;
   private static final int STEPS_BETWEEN_PROBES = 600;
+  private static final int FIXED_COST_SAMPLES = 15;
+  private static final int OVERHEAD_SAMPLES = 5;
   private static final double MAX_FIXED_COST = 0.9;
 
   /**
@@ -48,7 +50,7 @@ public final class OwnerSpeed {
     double fraction = round.fraction(0);
     if (wholeBatchNanos.size() == PROBE_STEPS && fraction <= MAX_INFORMATIVE_FRACTION) {
       double relativeCost = ownerShard.typicalStepNanos() / Math.max(1, median(wholeBatchNanos));
-      addSample(fixedCosts, (relativeCost - fraction) / (1 - fraction), 15);
+      addSample(fixedCosts, (relativeCost - fraction) / (1 - fraction), FIXED_COST_SAMPLES);
     }
     wholeBatchNanos.clear();
     stepsSinceProbe += round.iterations();
@@ -57,7 +59,7 @@ public final class OwnerSpeed {
 
   /** Records the time that the owner spends on one helper in one round, apart from waiting. */
   public void recordHelperOverhead(double nanos) {
-    addSample(helperOverheads, nanos, 5);
+    addSample(helperOverheads, nanos, OVERHEAD_SAMPLES);
   }
 
   /**

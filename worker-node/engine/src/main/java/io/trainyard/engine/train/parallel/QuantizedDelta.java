@@ -39,8 +39,8 @@ public record QuantizedDelta(byte[] bytes) {
     return delta;
   }
 
-  public static int bytesFor(int parameters) {
-    return (parameters + GROUP_SIZE - 1) / GROUP_SIZE * GROUP_BYTES;
+  public static int bytesFor(int parameterCount) {
+    return (parameterCount + GROUP_SIZE - 1) / GROUP_SIZE * GROUP_BYTES;
   }
 
   public void addTo(FloatArray parameters) {

@@ -30,12 +30,8 @@ public record Round(
     learningRates = List.copyOf(learningRates);
     if (epoch < 1 || firstIteration < 0 || learningRates.isEmpty() || shardCount < 1) {
       throw new IllegalArgumentException(
-          learningRates.size()
-              + " iterations from "
-              + firstIteration
-              + " in "
-              + shardCount
-              + " shares");
+          "%d iterations from %d in %d shards"
+              .formatted(learningRates.size(), firstIteration, shardCount));
     }
   }
 

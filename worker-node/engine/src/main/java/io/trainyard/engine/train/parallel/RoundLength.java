@@ -38,10 +38,10 @@ public final class RoundLength {
     if (layout.parameterCount() <= LARGE_NETWORK_PARAMETERS) {
       return layout.architecture().iterationsPerRound();
     }
-    double parameterUses =
+    double multiplyAdds =
         layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputSize());
     double iterationCost =
-        OPTIMIZER_COST + parameterUses / layout.parameterCount() * batchSize / shardCount;
+        OPTIMIZER_COST + multiplyAdds / layout.parameterCount() * batchSize / shardCount;
     return (int)
         Math.max(
             MIN_ITERATIONS, Math.min(MAX_ITERATIONS, Math.ceil(TARGET_ROUND_COST / iterationCost)));

@@ -22,7 +22,13 @@ public record ShardLimits(
     int trialIterations,
     double minRoundSeconds) {
   /** In fine-tuning, one item takes as long as a whole batch of other networks. */
-  private static final ShardLimits FINE_TUNING = new ShardLimits(2, 3, 8, 2, 6);
+  private static final ShardLimits FINE_TUNING =
+      new ShardLimits(
+          /* minShardItems= */ 2,
+          /* minItemsPerWorker= */ 3,
+          /* roundIterations= */ 8,
+          /* trialIterations= */ 2,
+          /* minRoundSeconds= */ 6);
 
   public static ShardLimits of(TrainingJob job, int shardCount) {
     return job.hyperparameters().fineTunes() && shardCount > 1
@@ -31,6 +37,11 @@ public record ShardLimits(
   }
 
   static ShardLimits standard(int roundIterations) {
-    return new ShardLimits(8, 12, roundIterations, 12, 1.2);
+    return new ShardLimits(
+        /* minShardItems= */ 8,
+        /* minItemsPerWorker= */ 12,
+        roundIterations,
+        /* trialIterations= */ 12,
+        /* minRoundSeconds= */ 1.2);
   }
 }

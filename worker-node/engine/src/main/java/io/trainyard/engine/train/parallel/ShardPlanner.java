@@ -141,13 +141,9 @@ public record ShardPlanner(
     double finishNanos = 0;
     for (int i = 0; i < workers.size(); i++) {
       WorkerTiming timing = workers.get(i);
+      double cost = relativeCost((double) sizes.get(i) / batchSize);
       finishNanos =
-          Math.max(
-              finishNanos,
-              timing.delayNanos()
-                  + iterations
-                      * timing.stepNanos()
-                      * relativeCost((double) sizes.get(i) / batchSize));
+          Math.max(finishNanos, timing.delayNanos() + iterations * timing.stepNanos() * cost);
     }
     double nanos =
         finishNanos - workers.get(0).delayNanos() + helperOverheadNanos * (workers.size() - 1);

@@ -4,6 +4,8 @@ import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.engine.train.parallel.HelperWorkers.RoundTimes;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -34,16 +36,12 @@ public final class RoundThroughput {
       return Optional.empty();
     }
     reported = true;
+    List<WorkerSpeed> speeds = new ArrayList<>();
+    itemsByWorker.forEach(
+        (worker, items) -> speeds.add(new WorkerSpeed(worker, items * NANOS_PER_SECOND / nanos)));
     RunWorkers report =
         new RunWorkers(
-            times.round().shardCount(),
-            (double) exchangeNanos / nanos,
-            itemsByWorker.entrySet().stream()
-                .map(
-                    entry ->
-                        new WorkerSpeed(
-                            entry.getKey(), entry.getValue() * NANOS_PER_SECOND / nanos))
-                .toList());
+            times.round().shardCount(), (double) exchangeNanos / nanos, List.copyOf(speeds));
     itemsByWorker.clear();
     nanos = 0;
     exchangeNanos = 0;

@@ -99,9 +99,9 @@ public final class WorkLedger {
     double fraction = entry.workNanos == 0 ? 0 : entry.workNanos / 1e9 / seconds();
     HelperReleaseReason reason = entry.releaseReason;
     String failure = reason != null && reason.isFailure() ? reason.name() : null;
-    String releaseReason = reason == null ? null : failure == null ? reason.name() : "UNRELIABLE";
+    String released = reason == null ? null : reason.isFailure() ? "UNRELIABLE" : reason.name();
     return new ComputerWork(
-        entry.computer, fraction, entry.savedSeconds, entry.linkMegabits, releaseReason, failure);
+        entry.computer, fraction, entry.savedSeconds, entry.linkMegabits, released, failure);
   }
 
   private Entry entry(String worker) {

@@ -132,7 +132,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     }
     meters.count(ledger);
     meters.close();
-    logOutcome(outcome);
+    reporter.logOutcome(outcome);
     flushTelemetry();
     listener.ended(outcome);
   }
@@ -369,18 +369,6 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     } catch (RuntimeException e) {
       reporter.warn("the best network could not be stored: " + e.getMessage());
       return false;
-    }
-  }
-
-  private void logOutcome(SessionOutcome outcome) {
-    if (outcome instanceof SessionOutcome.Finished finished) {
-      reporter.info("test " + RunReporter.text(finished.result().testScore()));
-    } else if (outcome instanceof SessionOutcome.PermanentFailure failure) {
-      reporter.error(failure.error().message());
-    } else if (outcome instanceof SessionOutcome.TemporaryFailure failure) {
-      reporter.warn(failure.error().message());
-    } else {
-      reporter.info("stopped after iteration " + outcome.lastIteration());
     }
   }
 

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Opens the dataset of a run or its embeddings, for the run's owner and for its helpers. It also
@@ -64,22 +65,19 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
 
   PostedJobRunner jobRunner(RunToHelp run) {
     JobBoard board = board(run.runId(), run.attempt());
-    List<PostedJobRunner> runners = new ArrayList<>(List.of(encodingHelper(run)));
+    List<PostedJobRunner> runners = new ArrayList<>();
+    runners.add(jobHelper(run, board, () -> encodingJobs(run)));
     // Helpers prefer trees to folds, whose networks must cross the link.
     if (run.spec().hyperparameters().trees()) {
+      JobBoard trees = board.ofTrees();
       Function<Runnable, TreeTrainer> loader = keepAlive -> new TreeTrainer(job(run, keepAlive));
-      runners.add(
-          jobHelper(
-              run, board.ofTrees(), jobBoard -> new TreeJobs(jobBoard, loader, System::nanoTime)));
+      runners.add(jobHelper(run, trees, () -> new TreeJobs(trees, loader, System::nanoTime)));
     }
     if (run.spec().hyperparameters().folds() > 1) {
+      JobBoard folds = board.ofFolds();
       Function<Runnable, FoldTrainer> loader =
           keepAlive -> new FoldTrainer(job(run, keepAlive), resources.workerId(), System::nanoTime);
-      runners.add(
-          jobHelper(
-              run,
-              board.ofFolds(),
-              jobBoard -> new HelperFoldJobs(jobBoard, loader, System::nanoTime)));
+      runners.add(jobHelper(run, folds, () -> new HelperFoldJobs(folds, loader, System::nanoTime)));
     }
     return stopped -> {
       BooleanSupplier announcing =
@@ -97,8 +95,8 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
   }
 
   private static PostedJobRunner jobHelper(
-      RunToHelp run, JobBoard board, Function<JobBoard, SharedJobs> jobs) {
-    return new JobHelper(board, run.spec().workers(), () -> jobs.apply(board), System::nanoTime);
+      RunToHelp run, JobBoard board, Supplier<SharedJobs> jobs) {
+    return new JobHelper(board, run.spec().workers(), jobs, System::nanoTime);
   }
 
   private TrainingJob job(RunToHelp run, Runnable keepAlive) {
@@ -120,19 +118,13 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
         .withGroups(resources.data().groups(items.manifest(), retry));
   }
 
-  private PostedJobRunner encodingHelper(RunToHelp run) {
-    return new JobHelper(
-        board(run.runId(), run.attempt()),
-        run.spec().workers(),
-        () -> {
-          run.spec().hyperparameters().requireKnown();
-          DatasetManifest manifest = resources.data().manifest(run.datasetId());
-          return encoded(
-              manifest,
-              provenance(run, manifest).embedding().orElseThrow(),
-              ChunkReadRetryPolicy.NO_RETRY);
-        },
-        System::nanoTime);
+  private EncodedDataset encodingJobs(RunToHelp run) {
+    run.spec().hyperparameters().requireKnown();
+    DatasetManifest manifest = resources.data().manifest(run.datasetId());
+    return encoded(
+        manifest,
+        provenance(run, manifest).embedding().orElseThrow(),
+        ChunkReadRetryPolicy.NO_RETRY);
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.trainyard.engine.train.EarlyStopReport;
 import io.trainyard.engine.train.EpochReport;
 import io.trainyard.engine.train.IterationReport;
 import io.trainyard.node.worker.AttemptSpec;
+import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
 import io.trainyard.node.worker.WorkerLoadMeter;
 import java.time.Clock;
 import java.time.Instant;
@@ -239,6 +240,18 @@ final class RunReporter {
             stop.planned(),
             stop.metric().word(),
             stop.lastImprovement()));
+  }
+
+  void logOutcome(SessionOutcome outcome) {
+    if (outcome instanceof SessionOutcome.Finished finished) {
+      info("test " + text(finished.result().testScore()));
+    } else if (outcome instanceof SessionOutcome.PermanentFailure failure) {
+      error(failure.error().message());
+    } else if (outcome instanceof SessionOutcome.TemporaryFailure failure) {
+      warn(failure.error().message());
+    } else {
+      info("stopped after iteration " + outcome.lastIteration());
+    }
   }
 
   /** Logs a line that belongs to the run. */
