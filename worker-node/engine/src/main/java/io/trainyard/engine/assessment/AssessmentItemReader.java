@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 record AssessmentItemReader(FinishedTraining training) {
 
   /** Bounds the memory for items that are kept: 16 MB. */
-  private static final int MAX_KEPT_NUMBERS = 4_000_000;
+  private static final int MAX_FLOATS_IN_MEMORY = 4_000_000;
 
   /** An item with the values of its label. */
   @SuppressWarnings("ArrayRecordComponent") // Items are never compared.
@@ -31,7 +31,7 @@ record AssessmentItemReader(FinishedTraining training) {
   }
 
   int maxItemsInMemory() {
-    return Math.max(1, MAX_KEPT_NUMBERS / itemSize());
+    return Math.max(1, MAX_FLOATS_IN_MEMORY / itemSize());
   }
 
   /**
@@ -43,9 +43,9 @@ record AssessmentItemReader(FinishedTraining training) {
     try (ItemStream stream = training.job().split(split).inOrder()) {
       for (long next = 0; next < count && stream.next(batch); next += batch.items()) {
         long start = next;
-        int wanted = (int) Math.min(batch.items(), count - start);
+        int size = (int) Math.min(batch.items(), count - start);
         receiver.accept(
-            IntStream.range(0, wanted)
+            IntStream.range(0, size)
                 .mapToObj(i -> item(batch, i, new ItemPosition(split, start + i)))
                 .toList());
         training.cancelCheck().run();
@@ -88,11 +88,11 @@ record AssessmentItemReader(FinishedTraining training) {
     return new Batch(capacity, IntStream.range(0, itemSize()).toArray());
   }
 
-  private Item item(Batch batch, int at, ItemPosition position) {
+  private Item item(Batch batch, int index, ItemPosition position) {
     int size = batch.features().length / batch.capacity();
     return new Item(
         position,
-        batch.labelOf(at),
-        Arrays.copyOfRange(batch.features(), at * size, (at + 1) * size));
+        batch.labelOf(index),
+        Arrays.copyOfRange(batch.features(), index * size, (index + 1) * size));
   }
 }

@@ -21,7 +21,7 @@ public final class Assessor {
   private static final int MAX_DOUBTFUL_LABELS = 2000;
 
   private static final int MIN_TRAINING_ITEMS = 100;
-  private static final int ENOUGH_LEARNED = 500;
+  private static final int TRAINING_ITEMS_WITH_FOLDS = 500;
   private static final int MAX_TRAINING_ITEMS = 20_000;
 
   /** An assessment, and the answers on which its estimate rests. */
@@ -32,61 +32,61 @@ public final class Assessor {
   /** Empty if no item was held out that could give an estimate. It has positions, never items. */
   public static Optional<Result> assess(
       FinishedTraining training, ValidationLossCurve curve, DataChanges changes) throws IOException {
-    ItemPredictor networks = new ItemPredictor(training);
-    Scorer judge = training.scorer();
+    ItemPredictor predictor = new ItemPredictor(training);
+    Scorer scorer = training.scorer();
     List<ScoredPrediction> heldOut =
         training.heldOut().stream()
-            .map(held -> judge.score(held.position(), held.label(), held.outputs()))
+            .map(prediction -> scorer.score(prediction.position(), prediction.label(), prediction.outputs()))
             .toList();
-    Optional<HeldOutEstimate> evidence =
-        HeldOutEstimate.of(training, heldOut, EnsembleGain.of(training, networks, heldOut));
-    return evidence.isEmpty()
+    Optional<HeldOutEstimate> heldOutEstimate =
+        HeldOutEstimate.of(training, heldOut, EnsembleGain.of(training, predictor, heldOut));
+    return heldOutEstimate.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new Result(
-                explain(training, networks, heldOut, evidence.get(), curve, changes),
-                StoredPredictions.of(training.job(), evidence.get().predictions())));
+                explain(training, predictor, heldOut, heldOutEstimate.get(), curve, changes),
+                StoredPredictions.of(training.job(), heldOutEstimate.get().predictions())));
   }
 
   private static Assessment explain(
       FinishedTraining training,
-      ItemPredictor networks,
+      ItemPredictor predictor,
       List<ScoredPrediction> heldOut,
-      HeldOutEstimate evidence,
+      HeldOutEstimate heldOutEstimate,
       ValidationLossCurve curve,
       DataChanges changes)
       throws IOException {
-    boolean trainingHeldOut =
-        heldOut.stream().anyMatch(answer -> answer.position().split() == Split.TRAINING);
-    List<ScoredPrediction> learned =
-        learned(training, trainingHeldOut ? ENOUGH_LEARNED : MAX_TRAINING_ITEMS);
-    Scorer judge = training.scorer();
-    List<ScoredPrediction> worst = judge.worstMistakes(evidence.predictions()).limit(MAX_MISTAKES).toList();
+    boolean hasOutOfFold =
+        heldOut.stream().anyMatch(prediction -> prediction.position().split() == Split.TRAINING);
+    List<ScoredPrediction> onTrainingItems =
+        scoreTrainingSample(training, hasOutOfFold ? TRAINING_ITEMS_WITH_FOLDS : MAX_TRAINING_ITEMS);
+    Scorer scorer = training.scorer();
+    List<ScoredPrediction> worst = scorer.worstMistakes(heldOutEstimate.predictions()).limit(MAX_MISTAKES).toList();
     // Without folds, the only sign of a wrong training label is that it was not learned.
-    List<ScoredPrediction> judged =
-        trainingHeldOut ? heldOut : Stream.concat(heldOut.stream(), learned.stream()).toList();
+    List<ScoredPrediction> candidates =
+        hasOutOfFold ? heldOut : Stream.concat(heldOut.stream(), onTrainingItems.stream()).toList();
     List<ScoredPrediction> doubtful =
         ClassCentroids.reorder(
             training,
-            judge
-                .doubtfulLabels(judged, heldOut)
-                .filter(answer -> !training.isConfirmed(answer.position()))
+            scorer
+                .doubtfulLabels(candidates, heldOut)
+                .filter(prediction -> !training.isConfirmed(prediction.position()))
                 .limit(MAX_DOUBTFUL_LABELS)
                 .toList());
     ItemDescriber describer = new ItemDescriber(training, List.of(worst, doubtful));
     return new Assessment(
-        evidence.verdict(training, changes),
-        new Findings(training, evidence, learned, curve).list(),
-        judge.classMetrics(evidence.predictions()),
-        judge.thresholdCurve(evidence.predictions()),
-        judge.scatterPoints(evidence.predictions()),
-        PermutationImportance.of(training, networks),
+        heldOutEstimate.verdict(training, changes),
+        new Findings(training, heldOutEstimate, onTrainingItems, curve).list(),
+        scorer.classMetrics(heldOutEstimate.predictions()),
+        scorer.thresholdCurve(heldOutEstimate.predictions()),
+        scorer.scatterPoints(heldOutEstimate.predictions()),
+        PermutationImportance.of(training, predictor),
         describer.describe(worst),
         describer.describe(doubtful),
         List.of(),
         /* verdict= */ null,
-        judge.confusionMatrix(evidence.predictions()),
-        MemberScores.of(training, evidence),
+        scorer.confusionMatrix(heldOutEstimate.predictions()),
+        MemberScores.of(training, heldOutEstimate),
         /* forecasts= */ List.of());
   }
 
@@ -96,20 +96,20 @@ public final class Assessor {
     return (int) Math.min(count, job.training().items());
   }
 
-  private static long trainingSampleSize(int most, long passes) {
-    return Math.max(MIN_TRAINING_ITEMS, Math.min(most, passes / 2));
+  private static long trainingSampleSize(int maxItems, long forwardPasses) {
+    return Math.max(MIN_TRAINING_ITEMS, Math.min(maxItems, forwardPasses / 2));
   }
 
   /** The networks' answers for some of their training items. */
-  private static List<ScoredPrediction> learned(FinishedTraining training, int most)
+  private static List<ScoredPrediction> scoreTrainingSample(FinishedTraining training, int maxItems)
       throws IOException {
-    ItemPredictor networks = ItemPredictor.withoutTrees(training);
-    List<Network> all = training.model().networks();
-    long count = trainingSampleSize(most, training.forwardPassBudget() / all.size());
-    List<ScoredPrediction> answers = new ArrayList<>();
+    ItemPredictor predictor = ItemPredictor.withoutTrees(training);
+    List<Network> allNetworks = training.model().networks();
+    long count = trainingSampleSize(maxItems, training.forwardPassBudget() / allNetworks.size());
+    List<ScoredPrediction> predictions = new ArrayList<>();
     new AssessmentItemReader(training)
         .readFirst(
-            Split.TRAINING, count, items -> answers.addAll(networks.scoreTrainingItems(all, items)));
-    return answers;
+            Split.TRAINING, count, items -> predictions.addAll(predictor.scoreTrainingItems(allNetworks, items)));
+    return predictions;
   }
 }

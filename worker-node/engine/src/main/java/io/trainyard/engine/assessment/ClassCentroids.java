@@ -23,60 +23,60 @@ final class ClassCentroids {
   private final double[] total;
   private int items;
 
-  private ClassCentroids(int classes, int size) {
-    this.sums = new double[classes][size];
-    this.counts = new int[classes];
+  private ClassCentroids(int classCount, int size) {
+    this.sums = new double[classCount][size];
+    this.counts = new int[classCount];
     this.total = new double[size];
   }
 
   /** Orders doubtful answers by their rank in the given list plus twice that by the centres. */
   static List<ScoredPrediction> reorder(FinishedTraining training, List<ScoredPrediction> doubtful)
       throws IOException {
-    AssessmentItemReader scan = new AssessmentItemReader(training);
-    int classes = training.job().layout().target().classCount();
-    long work = (long) doubtful.size() * classes * scan.itemSize();
+    AssessmentItemReader reader = new AssessmentItemReader(training);
+    int classCount = training.job().layout().target().classCount();
+    long work = (long) doubtful.size() * classCount * reader.itemSize();
     if (!training.provenance().kind().hasClassCentroids(training.job().layout().itemShape())
-        || classes < 2
+        || classCount < 2
         || work == 0
         || work > training.distanceBudget()
-        || doubtful.size() > scan.maxItemsInMemory()) {
+        || doubtful.size() > reader.maxItemsInMemory()) {
       return doubtful;
     }
     Map<ItemPosition, AssessmentItemReader.Item> suspects =
-        scan.readAt(doubtful.stream().map(ScoredPrediction::position).toList());
-    ClassCentroids centres = new ClassCentroids(classes, scan.itemSize());
+        reader.readAt(doubtful.stream().map(ScoredPrediction::position).toList());
+    ClassCentroids centroids = new ClassCentroids(classCount, reader.itemSize());
     for (Split split : Split.values()) {
-      scan.readFirst(
+      reader.readFirst(
           split,
           MAX_ITEMS,
           batch ->
               batch.stream()
                   .filter(item -> !suspects.containsKey(item.position()))
-                  .forEach(centres::add));
+                  .forEach(centroids::add));
     }
-    double[] fits =
+    double[] margins =
         doubtful.stream()
             .mapToDouble(
-                answer -> centres.fit(Objects.requireNonNull(suspects.get(answer.position()))))
+                prediction -> centroids.cosineMargin(Objects.requireNonNull(suspects.get(prediction.position()))))
             .toArray();
-    return IntStream.range(0, fits.length)
+    return IntStream.range(0, margins.length)
         .boxed()
-        .sorted(byBothRanks(fits))
+        .sorted(byBothRanks(margins))
         .map(doubtful::get)
         .toList();
   }
 
-  private static Comparator<Integer> byBothRanks(double[] fits) {
-    List<Integer> byFit =
-        IntStream.range(0, fits.length)
+  private static Comparator<Integer> byBothRanks(double[] margins) {
+    List<Integer> byMargin =
+        IntStream.range(0, margins.length)
             .boxed()
-            .sorted(Comparator.comparingDouble(i -> fits[i]))
+            .sorted(Comparator.comparingDouble(i -> margins[i]))
             .toList();
-    int[] both = new int[fits.length];
-    for (int rank = 0; rank < both.length; rank++) {
-      both[byFit.get(rank)] = 2 * rank + byFit.get(rank);
+    int[] combinedRanks = new int[margins.length];
+    for (int rank = 0; rank < combinedRanks.length; rank++) {
+      combinedRanks[byMargin.get(rank)] = 2 * rank + byMargin.get(rank);
     }
-    return Comparator.comparingInt(i -> both[i]);
+    return Comparator.comparingInt(i -> combinedRanks[i]);
   }
 
   private void add(AssessmentItemReader.Item item) {
@@ -89,7 +89,7 @@ final class ClassCentroids {
   }
 
   /** How much more the item is like its own class than like any other. */
-  private double fit(AssessmentItemReader.Item item) {
+  private double cosineMargin(AssessmentItemReader.Item item) {
     return cosine(item, item.classIndex())
         - IntStream.range(0, counts.length)
             .filter(other -> other != item.classIndex())
@@ -100,16 +100,16 @@ final class ClassCentroids {
 
   /** Seen from the mean of all items; 0 for a class without a centre. */
   private double cosine(AssessmentItemReader.Item item, int label) {
-    double product = 0;
-    double ofItem = 0;
-    double ofCentre = 0;
+    double dotProduct = 0;
+    double itemNormSquared = 0;
+    double centroidNormSquared = 0;
     for (int i = 0; counts[label] > 0 && i < total.length; i++) {
-      double number = item.features()[i] - total[i] / items;
-      double centre = sums[label][i] / counts[label] - total[i] / items;
-      product += number * centre;
-      ofItem += number * number;
-      ofCentre += centre * centre;
+      double feature = item.features()[i] - total[i] / items;
+      double centroid = sums[label][i] / counts[label] - total[i] / items;
+      dotProduct += feature * centroid;
+      itemNormSquared += feature * feature;
+      centroidNormSquared += centroid * centroid;
     }
-    return product == 0 ? 0 : product / Math.sqrt(ofItem * ofCentre);
+    return dotProduct == 0 ? 0 : dotProduct / Math.sqrt(itemNormSquared * centroidNormSquared);
   }
 }

@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
  *
  * @param groupOf the same number for the items of one cluster, which are not independent
  */
-record ConfidenceIntervalEstimator(Function<ItemPosition, Integer> groupOf, Scorer judge) {
+record ConfidenceIntervalEstimator(Function<ItemPosition, Integer> groupOf, Scorer scorer) {
   /**
    * The variance inflation of cross-validation (Nadeau and Bengio, 2003): each fold's network
    * learned the items of the others, so the answers count as so many times fewer items.
@@ -26,24 +26,24 @@ record ConfidenceIntervalEstimator(Function<ItemPosition, Integer> groupOf, Scor
   static final double FOLD_DEPENDENCE = 1.5;
 
   /** From the answers of the model itself; needs at least one. */
-  Estimate ofTestItems(List<ScoredPrediction> answers) {
-    return judge.estimate(answers, effectiveSampleSize(answers));
+  Estimate ofTestItems(List<ScoredPrediction> predictions) {
+    return scorer.estimate(predictions, effectiveSampleSize(predictions));
   }
 
   /**
    * From the answers of single networks, whose mean is the model.
    *
-   * @param gain see {@link EnsembleGain}; it moves the good end of the interval twice, because the
+   * @param ensembleGain see {@link EnsembleGain}; it moves the good end of the interval twice, because the
    *     epochs of the model are also chosen with more items than those of its held-out answers
    */
-  Estimate ofFolds(List<ScoredPrediction> answers, double gain) {
-    Estimate single = judge.estimate(answers, effectiveSampleSize(answers) / FOLD_DEPENDENCE);
-    boolean share = single.score().metric().isShare();
+  Estimate ofFolds(List<ScoredPrediction> predictions, double ensembleGain) {
+    Estimate single = scorer.estimate(predictions, effectiveSampleSize(predictions) / FOLD_DEPENDENCE);
+    boolean isFraction = single.score().metric().isShare();
     return new Estimate(
             single.metric(),
             single.value(),
-            share ? single.low() : single.low() * square(1 - gain),
-            share ? Math.min(1, single.high() + 2 * gain) : single.high(),
+            isFraction ? single.low() : single.low() * square(1 - ensembleGain),
+            isFraction ? Math.min(1, single.high() + 2 * ensembleGain) : single.high(),
             single.baseline(),
             single.items(),
             single.rmse(),
@@ -56,42 +56,42 @@ record ConfidenceIntervalEstimator(Function<ItemPosition, Integer> groupOf, Scor
    * cluster-robust variance of the mean error over that of independent items. Half a bad group is
    * added as a pseudo-count, because a few groups without errors say little about the next one.
    */
-  double effectiveSampleSize(List<ScoredPrediction> answers) {
-    double mean = SampleMean.errorOf(answers).value();
+  double effectiveSampleSize(List<ScoredPrediction> predictions) {
+    double meanError = SampleMean.errorOf(predictions).value();
     List<List<ScoredPrediction>> groups =
         List.copyOf(
-            answers.stream()
+            predictions.stream()
                 .collect(
                     Collectors.groupingBy(
-                        answer -> groupOf.apply(answer.position()),
+                        prediction -> groupOf.apply(prediction.position()),
                         TreeMap::new,
                         Collectors.toList()))
                 .values());
-    double ofItems = answers.stream().mapToDouble(answer -> square(answer.error() - mean)).sum();
-    double ofGroups =
+    double itemSumOfSquares = predictions.stream().mapToDouble(prediction -> square(prediction.error() - meanError)).sum();
+    double groupSumOfSquares =
         groups.stream()
-            .mapToDouble(group -> square(group.size() * (SampleMean.errorOf(group).value() - mean)))
+            .mapToDouble(group -> square(group.size() * (SampleMean.errorOf(group).value() - meanError)))
             .sum();
-    double size = groups.stream().mapToDouble(group -> square(group.size())).sum() / answers.size();
-    double bad = 0.5 * judge.squaredErrorOfMistake(mean);
-    double designEffect = (ofGroups + bad * size * size) / (ofItems + bad * size);
+    double groupSize = groups.stream().mapToDouble(group -> square(group.size())).sum() / predictions.size();
+    double pseudoCount = 0.5 * scorer.squaredErrorOfMistake(meanError);
+    double designEffect = (groupSumOfSquares + pseudoCount * groupSize * groupSize) / (itemSumOfSquares + pseudoCount * groupSize);
     // A small-sample correction, like Student's t: the variance of a few groups is uncertain.
-    double caution = 1 + 4 * (1 - 1 / size) / groups.size();
+    double smallSampleFactor = 1 + 4 * (1 - 1 / groupSize) / groups.size();
     return Math.min(
-        answers.size(), Math.max(answers.size() / size, answers.size() / designEffect / caution));
+        predictions.size(), Math.max(predictions.size() / groupSize, predictions.size() / designEffect / smallSampleFactor));
   }
 
   /**
    * As many answers as count as independent, spread over the groups, for tests that know no groups.
    */
-  List<ScoredPrediction> thinned(List<ScoredPrediction> answers) {
+  List<ScoredPrediction> thinned(List<ScoredPrediction> predictions) {
     List<ScoredPrediction> sorted =
-        answers.stream()
-            .sorted(Comparator.comparing(answer -> groupOf.apply(answer.position())))
+        predictions.stream()
+            .sorted(Comparator.comparing(prediction -> groupOf.apply(prediction.position())))
             .toList();
-    long count = Math.round(effectiveSampleSize(answers));
+    long count = Math.round(effectiveSampleSize(predictions));
     return LongStream.range(0, count)
-        .mapToObj(at -> sorted.get((int) (at * sorted.size() / count)))
+        .mapToObj(i -> sorted.get((int) (i * sorted.size() / count)))
         .toList();
   }
 

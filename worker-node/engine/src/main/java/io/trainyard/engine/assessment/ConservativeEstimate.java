@@ -20,36 +20,36 @@ import java.util.stream.IntStream;
  * Keeps changes to a dataset from raising a verdict by themselves. Nothing tells whether a change
  * followed a model's answer, so each is treated as if it had.
  *
- * @param sizes the number of items of a split
- * @param answers those on which the estimate rests
- * @param apart whether no network has learned any of their items
+ * @param splitSize the number of items of a split
+ * @param predictions those on which the estimate rests
+ * @param neverTrainedOn whether no network has learned any of their items
  */
 record ConservativeEstimate(
-    Scorer judge,
+    Scorer scorer,
     Function<List<ScoredPrediction>, Estimate> estimator,
     ToIntFunction<ItemPosition> positions,
-    ToLongFunction<Split> sizes,
-    List<HeldOutPrediction> answers,
-    boolean apart) {
+    ToLongFunction<Split> splitSize,
+    List<HeldOutPrediction> predictions,
+    boolean neverTrainedOn) {
   /** So many answers are tried to find one that contradicts a label. */
-  private static final int MAX_TRIED_ANSWERS = 200;
+  private static final int MAX_TRIED_PREDICTIONS = 200;
 
   Estimate of(DataChanges changes) {
-    List<ScoredPrediction> all = judged(answers);
+    List<ScoredPrediction> all = scoreAll(predictions);
     Estimate newest = estimator.apply(all);
-    List<HeldOutPrediction> first =
-        answers.stream().filter(answer -> !isAdded(answer, changes)).toList();
+    List<HeldOutPrediction> original =
+        predictions.stream().filter(prediction -> !isAdded(prediction, changes)).toList();
     Estimate earlier = changes.earlier();
-    if (first.isEmpty()) {
+    if (original.isEmpty()) {
       return earlier == null ? newest : newest.limitedTo(earlier);
     }
-    List<ScoredPrediction> kept = byFirstLabels(first, changes);
-    Estimate floor = estimator.apply(withLeftOut(kept, first, changes));
-    if (earlier == null || isBeyondOwnAnswers(floor, earlier, first, changes)) {
-      return newest.limitedTo(floor);
+    List<ScoredPrediction> kept = scoreByOriginalLabels(original, changes);
+    Estimate worstCase = estimator.apply(withLeftOut(kept, original, changes));
+    if (earlier == null || exceedsSelfLabellingGain(worstCase, earlier, original, changes)) {
+      return newest.limitedTo(worstCase);
     }
-    Estimate own = estimator.apply(kept);
-    return newest.limitedTo(gain(own, earlier) > 0 ? earlier : own);
+    Estimate byOriginalLabels = estimator.apply(kept);
+    return newest.limitedTo(gain(byOriginalLabels, earlier) > 0 ? earlier : byOriginalLabels);
   }
 
   /**
@@ -57,15 +57,15 @@ record ConservativeEstimate(
    * folds that hold them out. That gains about as much again as the changes themselves, and without
    * a bound if it has labelled new items.
    */
-  private boolean isBeyondOwnAnswers(
-      Estimate floor, Estimate earlier, List<HeldOutPrediction> first, DataChanges changes) {
-    if (apart) {
-      return gain(floor, earlier) > 0;
+  private boolean exceedsSelfLabellingGain(
+      Estimate worstCase, Estimate earlier, List<HeldOutPrediction> original, DataChanges changes) {
+    if (neverTrainedOn) {
+      return gain(worstCase, earlier) > 0;
     }
     List<HeldOutPrediction> added =
-        answers.stream().filter(answer -> isAdded(answer, changes)).toList();
-    return gain(floor, earlier) > Math.max(0, gain(estimator.apply(judged(first)), floor))
-        && !looksSelfLabelled(errors(added), errors(first));
+        predictions.stream().filter(prediction -> isAdded(prediction, changes)).toList();
+    return gain(worstCase, earlier) > Math.max(0, gain(estimator.apply(scoreAll(original)), worstCase))
+        && !looksSelfLabelled(errors(added), errors(original));
   }
 
   /** Whether added items are clearly easier than the others, as are those that a model labelled. */
@@ -77,32 +77,32 @@ record ConservativeEstimate(
             .isSignificantlyPositive();
   }
 
-  private List<ScoredPrediction> byFirstLabels(List<HeldOutPrediction> first, DataChanges changes) {
-    List<ScoredPrediction> judged = new ArrayList<>();
-    for (HeldOutPrediction answer : first) {
+  private List<ScoredPrediction> scoreByOriginalLabels(List<HeldOutPrediction> original, DataChanges changes) {
+    List<ScoredPrediction> scored = new ArrayList<>();
+    for (HeldOutPrediction prediction : original) {
       double[] label =
           changes
               .firstLabels()
-              .getOrDefault(positions.applyAsInt(answer.position()), answer.label());
-      judged.add(label.length == 0 ? mistake(first, judged.size(), label) : judge(answer, label));
+              .getOrDefault(positions.applyAsInt(prediction.position()), prediction.label());
+      scored.add(label.length == 0 ? mistake(original, scored.size(), label) : score(prediction, label));
     }
-    return judged;
+    return scored;
   }
 
   /** A left-out item counts as a mistake, and as no smaller one than the worst that remain. */
   private List<ScoredPrediction> withLeftOut(
-      List<ScoredPrediction> kept, List<HeldOutPrediction> first, DataChanges changes) {
+      List<ScoredPrediction> kept, List<HeldOutPrediction> original, DataChanges changes) {
     List<ScoredPrediction> worst =
         kept.stream().sorted(Comparator.comparingDouble(ScoredPrediction::error).reversed()).toList();
     List<ScoredPrediction> all = new ArrayList<>(kept);
     for (Split split : Split.values()) {
       List<double[]> labels = changes.leftOut().getOrDefault(split, List.of());
-      double answered = answers.stream().filter(answer -> answer.split() == split).count();
+      double predictedCount = predictions.stream().filter(prediction -> prediction.split() == split).count();
       long count =
-          (long) Math.ceil(labels.size() * answered / Math.max(1, sizes.applyAsLong(split)));
+          (long) Math.ceil(labels.size() * predictedCount / Math.max(1, splitSize.applyAsLong(split)));
       for (double[] label : labels.stream().limit(count).toList()) {
         int turn = (all.size() - kept.size()) % kept.size();
-        ScoredPrediction mistake = mistake(first, turn, label);
+        ScoredPrediction mistake = mistake(original, turn, label);
         all.add(mistake.error() >= worst.get(turn).error() ? mistake : worst.get(turn));
       }
     }
@@ -110,13 +110,13 @@ record ConservativeEstimate(
   }
 
   /** The label beside a wrong answer. One that is unknown is taken from the item at the start. */
-  private ScoredPrediction mistake(List<HeldOutPrediction> first, int start, double[] label) {
-    double[] known = label.length == 0 ? first.get(start).label() : label;
-    return IntStream.range(start, start + MAX_TRIED_ANSWERS)
-        .mapToObj(at -> judge(first.get(at % first.size()), known))
-        .filter(answer -> answer.error() > 0)
+  private ScoredPrediction mistake(List<HeldOutPrediction> original, int start, double[] label) {
+    double[] known = label.length == 0 ? original.get(start).label() : label;
+    return IntStream.range(start, start + MAX_TRIED_PREDICTIONS)
+        .mapToObj(at -> score(original.get(at % original.size()), known))
+        .filter(prediction -> prediction.error() > 0)
         .findFirst()
-        .orElseGet(() -> judge(first.get(start), known));
+        .orElseGet(() -> score(original.get(start), known));
   }
 
   private static double gain(Estimate one, Estimate other) {
@@ -127,15 +127,15 @@ record ConservativeEstimate(
     return changes.added().contains(positions.applyAsInt(one.position()));
   }
 
-  private double[] errors(List<HeldOutPrediction> some) {
-    return judged(some).stream().mapToDouble(ScoredPrediction::error).toArray();
+  private double[] errors(List<HeldOutPrediction> heldOut) {
+    return scoreAll(heldOut).stream().mapToDouble(ScoredPrediction::error).toArray();
   }
 
-  private List<ScoredPrediction> judged(List<HeldOutPrediction> some) {
-    return some.stream().map(answer -> judge(answer, answer.label())).toList();
+  private List<ScoredPrediction> scoreAll(List<HeldOutPrediction> heldOut) {
+    return heldOut.stream().map(prediction -> score(prediction, prediction.label())).toList();
   }
 
-  private ScoredPrediction judge(HeldOutPrediction one, double[] label) {
-    return judge.score(one.position(), label, one.outputs());
+  private ScoredPrediction score(HeldOutPrediction one, double[] label) {
+    return scorer.score(one.position(), label, one.outputs());
   }
 }

@@ -15,17 +15,17 @@ import java.util.stream.IntStream;
  * @param leftOut how many rows of its table had no number as their label
  */
 public record DatasetLabels(TrainingJob job, long leftOut) {
-  private static final int BATCH = 32;
+  private static final int BATCH_SIZE = 32;
 
   /** Reads each split once. The step follows each batch, and may throw to stop. */
-  void forEachNumber(DoubleConsumer receiver, Runnable step) throws IOException {
-    Batch batch = new Batch(BATCH, IntStream.range(0, job.layout().itemShape().size()).toArray());
+  void forEachNumber(DoubleConsumer receiver, Runnable cancelCheck) throws IOException {
+    Batch batch = new Batch(BATCH_SIZE, IntStream.range(0, job.layout().itemShape().size()).toArray());
     for (Split split : Split.values()) {
       try (ItemStream stream = job.split(split).inOrder()) {
         while (stream.next(batch)) {
           IntStream.range(0, batch.items())
               .forEach(item -> receiver.accept(batch.labelOf(item)[0]));
-          step.run();
+          cancelCheck.run();
         }
       }
     }

@@ -17,56 +17,56 @@ final class EnsembleGain {
   private static final int MAX_ITEMS = 500;
 
   /** A handful of test items can show any gain by chance. */
-  private static final double MAX_GAIN_OF_ITEM = 0.02;
+  private static final double MAX_GAIN_PER_ITEM = 0.02;
 
   /** The share of its error that a mean saves, on public tables and photos. */
-  private static final double USUAL_SAVING = 0.05;
+  private static final double TYPICAL_ERROR_REDUCTION = 0.05;
 
   private final FinishedTraining training;
-  private final ItemPredictor answers;
-  private double gained;
-  private double whole;
+  private final ItemPredictor predictor;
+  private double improvement;
+  private double scale;
   private int items;
 
-  private EnsembleGain(FinishedTraining training, ItemPredictor answers) {
+  private EnsembleGain(FinishedTraining training, ItemPredictor predictor) {
     this.training = training;
-    this.answers = answers;
+    this.predictor = predictor;
   }
 
   /** The gained accuracy, or the saved share of the error; 0 for one network. */
-  static double of(FinishedTraining training, ItemPredictor answers, List<ScoredPrediction> heldOut)
+  static double of(FinishedTraining training, ItemPredictor predictor, List<ScoredPrediction> heldOut)
       throws IOException {
     if (!training.hasFolds()) {
       return 0;
     }
     if (training.job().trainsOnTestSplit()) {
-      boolean share = training.job().layout().target().metric().isShare();
-      return USUAL_SAVING * (share ? SampleMean.errorOf(heldOut).value() : 1);
+      boolean isFraction = training.job().layout().target().metric().isShare();
+      return TYPICAL_ERROR_REDUCTION * (isFraction ? SampleMean.errorOf(heldOut).value() : 1);
     }
-    EnsembleGain gain = new EnsembleGain(training, answers);
+    EnsembleGain gain = new EnsembleGain(training, predictor);
     long affordable = training.forwardPassBudget() / 8 / training.model().networks().size();
     new AssessmentItemReader(training)
         .readFirst(Split.TEST, Math.max(MIN_ITEMS, Math.min(MAX_ITEMS, affordable)), gain::add);
-    return gain.whole > 0
-        ? Math.max(0, Math.min(MAX_GAIN_OF_ITEM * gain.items, gain.gained / gain.whole))
+    return gain.scale > 0
+        ? Math.max(0, Math.min(MAX_GAIN_PER_ITEM * gain.items, gain.improvement / gain.scale))
         : 0;
   }
 
   private void add(List<AssessmentItemReader.Item> batch) {
-    List<List<float[]>> members =
+    List<List<float[]>> memberOutputs =
         training.model().networks().stream()
-            .map(network -> answers.predict(List.of(network), batch))
+            .map(network -> predictor.predict(List.of(network), batch))
             .toList();
     for (int i = 0; i < batch.size(); i++) {
-      int at = i;
-      add(batch.get(i), members.stream().map(outputs -> outputs.get(at)).toList());
+      int index = i;
+      add(batch.get(i), memberOutputs.stream().map(outputs -> outputs.get(index)).toList());
     }
   }
 
-  private void add(AssessmentItemReader.Item item, List<float[]> members) {
-    Scorer.Gain gain = training.scorer().ensembleGain(item.position(), item.label(), members);
-    gained += gain.improvement();
-    whole += gain.scale();
+  private void add(AssessmentItemReader.Item item, List<float[]> memberOutputs) {
+    Scorer.Gain gain = training.scorer().ensembleGain(item.position(), item.label(), memberOutputs);
+    improvement += gain.improvement();
+    scale += gain.scale();
     items++;
   }
 }

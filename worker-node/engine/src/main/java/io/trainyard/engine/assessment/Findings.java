@@ -30,81 +30,81 @@ import java.util.stream.Stream;
 final class Findings {
 
   /** A model that leaves less of the error of guessing is good enough to need no general advice. */
-  private static final double GOOD = 0.1;
+  private static final double GOOD_RELATIVE_ERROR = 0.1;
 
   /**
    * Shares of the error of guessing that must be left for an encoder, or more data, to be advised.
    */
-  private static final double WEAK = 1.5 * GOOD;
+  private static final double WEAK_RELATIVE_ERROR = 1.5 * GOOD_RELATIVE_ERROR;
 
-  private static final double POOR = 2.5 * GOOD;
-  private static final double HALF_GUESSING = 0.5;
+  private static final double POOR_RELATIVE_ERROR = 2.5 * GOOD_RELATIVE_ERROR;
+  private static final double UNTRAINED_RELATIVE_ERROR = 0.5;
 
-  /** Values of {@link #gap}. */
+  /** Values of {@link #generalisationGap}. */
   private static final double SMALL_GAP = 0.15;
 
   private static final double HARMFUL_GAP = 0.2;
   private static final double HUGE_GAP = 0.5;
 
   /** Shares of the held-out error: left on learned items, and saved by twice the data. */
-  private static final double MEMORISED = 0.7;
+  private static final double FITTED_ERROR_RATIO = 0.7;
 
-  private static final double WORTHWHILE_SAVING = 0.08;
+  private static final double MIN_ERROR_REDUCTION = 0.08;
 
   private static final double ADVISED_DROPOUT = 0.3;
-  private static final double SHORT_SUM = 0.9;
-  private static final double HIGH_RATE = 0.05;
+  private static final double MIN_SUM_RATIO = 0.9;
+  private static final double HIGH_LEARNING_RATE = 0.05;
   private static final int MIN_ITERATIONS = 50;
 
   private final FinishedTraining training;
-  private final HeldOutEstimate evidence;
+  private final HeldOutEstimate heldOut;
   private final ValidationLossCurve curve;
-  private final Scorer judge;
+  private final Scorer scorer;
   private final SampleMean heldOutError;
-  private final SampleMean learnedError;
+  private final SampleMean trainingError;
 
   /** Takes the answers for some items that the model has learned. */
   Findings(
       FinishedTraining training,
-      HeldOutEstimate evidence,
-      List<ScoredPrediction> learned,
+      HeldOutEstimate heldOut,
+      List<ScoredPrediction> onTrainingItems,
       ValidationLossCurve curve) {
     this.training = training;
-    this.evidence = evidence;
+    this.heldOut = heldOut;
     this.curve = curve;
-    this.judge = training.scorer();
-    this.heldOutError = SampleMean.errorOf(evidence.predictions());
-    this.learnedError = SampleMean.errorOf(learned);
+    this.scorer = training.scorer();
+    this.heldOutError = SampleMean.errorOf(heldOut.predictions());
+    this.trainingError = SampleMean.errorOf(onTrainingItems);
   }
 
   /** The most urgent first. */
   List<Finding> list() throws IOException {
-    boolean guesses = onlyGuesses();
+    boolean atChance = isAtChanceLevel();
     List<Finding> found = new ArrayList<>();
-    if (guesses) {
-      rateTooHigh().ifPresent(found::add);
+    if (atChance) {
+      learningRateTooHigh().ifPresent(found::add);
       found.add(
-          FindingCode.NO_BETTER_THAN_GUESSING.with(Remedy.inspect(), evidence.predictions().size()));
+          FindingCode.NO_BETTER_THAN_GUESSING.with(Remedy.inspect(), heldOut.predictions().size()));
     }
     sumsFallShort().ifPresent(found::add);
     pretrained().ifPresent(found::add);
 
-    RareClass rare = evidence.estimate().rare();
-    boolean proposes = rare != null && rare.threshold() != null;
+    RareClass rare = heldOut.estimate().rare();
+    boolean proposesThreshold = rare != null && rare.threshold() != null;
     tooFewEpochs().ifPresent(found::add);
-    if (proposes || setting(HyperparameterCatalog.CLASS_WEIGHTS).equals("equal")) {
+    if (proposesThreshold || setting(HyperparameterCatalog.CLASS_WEIGHTS).equals("equal")) {
       // The verdict rests on a proposed threshold, so that must not be among those that are cut.
-      judge
-          .rareLabelMissed(evidence.predictions(), evidence.estimate())
-          .ifPresent(finding -> found.add(proposes ? 0 : found.size(), finding));
+      scorer
+          .rareLabelMissed(heldOut.predictions(), heldOut.estimate())
+          .ifPresent(finding -> found.add(proposesThreshold ? 0 : found.size(), finding));
     }
     overfitting().ifPresent(found::add);
-    if (!guesses) {
-      judge.labelsConfused(evidence.predictions()).ifPresent(found::add);
-      FineTuningFindings.advice(training, errorLeft()).ifPresent(found::add);
+    if (!atChance) {
+      scorer.labelsConfused(heldOut.predictions()).ifPresent(found::add);
+      FineTuningFindings.advice(training, relativeError()).ifPresent(found::add);
     }
     // A fine-tuned model is assessed with only some of its training items.
-    if (!guesses
+    if (!atChance
         && !training.job().hyperparameters().fineTunes()
         && found.size() < Finding.MAX_PER_RUN) {
       moreData().ifPresent(found::add);
@@ -113,32 +113,32 @@ final class Findings {
   }
 
   /** With a rare class, a useful model can be about as accurate as guessing. */
-  private boolean onlyGuesses() {
-    return !evidence.estimate().beatsBaseline()
-        && !judge.beatsChance(
-            new ConfidenceIntervalEstimator(training::groupOf, judge).thinned(evidence.predictions()));
+  private boolean isAtChanceLevel() {
+    return !heldOut.estimate().beatsBaseline()
+        && !scorer.beatsChance(
+            new ConfidenceIntervalEstimator(training::groupOf, scorer).thinned(heldOut.predictions()));
   }
 
   private Optional<Finding> sumsFallShort() {
     Remedy remedy = Remedy.cloneWith(Map.of(HyperparameterCatalog.ANSWER.key(), Sums.EXPECTED));
-    return Optional.ofNullable(evidence.estimate().sums())
-        .filter(sums -> sums.answer().equals(Sums.TYPICAL) && sums.share() < SHORT_SUM)
+    return Optional.ofNullable(heldOut.estimate().sums())
+        .filter(sums -> sums.answer().equals(Sums.TYPICAL) && sums.share() < MIN_SUM_RATIO)
         .map(sums -> FindingCode.SUMS_FALL_SHORT.with(remedy, 100 - percent(sums.share())));
   }
 
-  private Optional<Finding> rateTooHigh() {
-    double rate = training.provenance().hyperparameters().learningRate();
+  private Optional<Finding> learningRateTooHigh() {
+    double learningRate = training.provenance().hyperparameters().learningRate();
     double usual =
         Hyperparameters.usualLearningRate(
             training.provenance().model(), training.provenance().itemShape());
     Remedy remedy = Remedy.cloneWith(Map.of(HyperparameterCatalog.LEARNING_RATE.key(), usual));
-    return rate < HIGH_RATE
+    return learningRate < HIGH_LEARNING_RATE
         ? Optional.empty()
-        : Optional.of(FindingCode.LEARNING_RATE_TOO_HIGH.with(remedy, rate, usual));
+        : Optional.of(FindingCode.LEARNING_RATE_TOO_HIGH.with(remedy, learningRate, usual));
   }
 
   private Optional<Finding> pretrained() {
-    if (errorLeft() < WEAK) {
+    if (relativeError() < WEAK_RELATIVE_ERROR) {
       return Optional.empty();
     }
     TrainingJob job = training.job();
@@ -153,10 +153,10 @@ final class Findings {
   private Finding pretrainedWouldHelp(String encoder) {
     // A clone would keep the settings of this network, which do not suit a head.
     Remedy remedy = Remedy.trainWithEncoder(training.provenance().datasetId(), encoder);
-    return FindingCode.PRETRAINED_WOULD_HELP.with(remedy, percent(errorLeft()), encoder);
+    return FindingCode.PRETRAINED_WOULD_HELP.with(remedy, percent(relativeError()), encoder);
   }
 
-  private boolean learnedPixels() {
+  private boolean trainedOnPixels() {
     return training
         .provenance()
         .kind()
@@ -166,10 +166,10 @@ final class Findings {
   /** More epochs cannot help a model that has its training items right already. */
   private Optional<Finding> tooFewEpochs() {
     int epochs = training.provenance().epochs();
-    int more = Math.min(Math.max(10, epochs), Hyperparameters.MAX_EPOCHS - epochs);
-    boolean knowsItsItems =
-        !hasHardlyBegun() && learnedError.value() < MEMORISED * heldOutError.value();
-    if (more < 1 || errorLeft() < GOOD || knowsItsItems) {
+    int moreEpochs = Math.min(Math.max(10, epochs), Hyperparameters.MAX_EPOCHS - epochs);
+    boolean fitsTrainingItems =
+        !hasHardlyBegun() && trainingError.value() < FITTED_ERROR_RATIO * heldOutError.value();
+    if (moreEpochs < 1 || relativeError() < GOOD_RELATIVE_ERROR || fitsTrainingItems) {
       return Optional.empty();
     }
     Target target = training.job().layout().target();
@@ -178,14 +178,14 @@ final class Findings {
     if (gain > 0) {
       return Optional.of(
           FindingCode.TOO_FEW_EPOCHS.with(
-              Remedy.moreEpochs(more), epochs, curve.recentEpochs(), Math.max(1, percent(gain))));
+              Remedy.moreEpochs(moreEpochs), epochs, curve.recentEpochs(), Math.max(1, percent(gain))));
     }
     long iterations = iterations();
     return hasHardlyBegun()
         ? Optional.of(
             FindingCode.TOO_FEW_ITERATIONS.with(
                 Remedy.moreEpochs(
-                    Math.max(more, (int) (4L * MIN_ITERATIONS * epochs / iterations))),
+                    Math.max(moreEpochs, (int) (4L * MIN_ITERATIONS * epochs / iterations))),
                 epochs,
                 (int) iterations))
         : Optional.empty();
@@ -193,7 +193,7 @@ final class Findings {
 
   /** The mean of such folds is far better than one of them, which would look like memorising. */
   private boolean hasHardlyBegun() {
-    return iterations() < MIN_ITERATIONS && errorLeft() > HALF_GUESSING;
+    return iterations() < MIN_ITERATIONS && relativeError() > UNTRAINED_RELATIVE_ERROR;
   }
 
   private long iterations() {
@@ -208,18 +208,18 @@ final class Findings {
    */
   private Optional<Finding> overfitting() {
     boolean pastBest = !training.job().keepsBest() && curve.hasRisen();
-    return hasHardlyBegun() || gap() < (pastBest ? HARMFUL_GAP : HUGE_GAP)
+    return hasHardlyBegun() || generalisationGap() < (pastBest ? HARMFUL_GAP : HUGE_GAP)
         ? Optional.empty()
-        : judge.overfitting(
-            againstMemorising(pastBest), learnedError.value(), heldOutError.value());
+        : scorer.overfitting(
+            overfittingRemedy(pastBest), trainingError.value(), heldOutError.value());
   }
 
-  private Remedy againstMemorising(boolean pastBest) {
+  private Remedy overfittingRemedy(boolean pastBest) {
     Map<String, Object> settings = new HashMap<>();
     if (pastBest) {
       settings.put(HyperparameterCatalog.KEEP.key(), "best");
     }
-    if (learnedPixels() && setting(HyperparameterCatalog.SHIFT) == 0) {
+    if (trainedOnPixels() && setting(HyperparameterCatalog.SHIFT) == 0) {
       settings.put(HyperparameterCatalog.SHIFT.key(), 0.1);
     }
     if (setting(HyperparameterCatalog.DROPOUT) < ADVISED_DROPOUT
@@ -231,27 +231,27 @@ final class Findings {
 
   /** Only a model that is better on its training items can learn from more of them. */
   private Optional<Finding> moreData() throws IOException {
-    double saved = errorLeft() < POOR || gap() < SMALL_GAP ? 0 : LearningCurve.savedError(training);
-    return saved < WORTHWHILE_SAVING
+    double errorReduction = relativeError() < POOR_RELATIVE_ERROR || generalisationGap() < SMALL_GAP ? 0 : LearningCurve.errorReduction(training);
+    return errorReduction < MIN_ERROR_REDUCTION
         ? Optional.empty()
         : Optional.of(
             FindingCode.MORE_DATA_WOULD_HELP.with(
-                Remedy.addData(), Math.toIntExact(training.trainedItemCount()), percent(saved)));
+                Remedy.addData(), Math.toIntExact(training.trainedItemCount()), percent(errorReduction)));
   }
 
   /** The error of the model as a share of that of guessing. */
-  private double errorLeft() {
-    return evidence.baselineError() > 0 ? heldOutError.value() / evidence.baselineError() : 0;
+  private double relativeError() {
+    return heldOut.baselineError() > 0 ? heldOutError.value() / heldOut.baselineError() : 0;
   }
 
   /**
    * How much smaller the error is on learned items, as a share of that of guessing; 0 within the
    * noise.
    */
-  private double gap() {
-    SampleMean gap = heldOutError.minus(learnedError);
-    return gap.isSignificantlyPositive() && evidence.baselineError() > 0
-        ? gap.value() / evidence.baselineError()
+  private double generalisationGap() {
+    SampleMean gap = heldOutError.minus(trainingError);
+    return gap.isSignificantlyPositive() && heldOut.baselineError() > 0
+        ? gap.value() / heldOut.baselineError()
         : 0;
   }
 
@@ -259,7 +259,7 @@ final class Findings {
     return training.provenance().hyperparameters().get(definition, training.provenance().model());
   }
 
-  private static int percent(double share) {
-    return (int) Math.round(100 * share);
+  private static int percent(double fraction) {
+    return (int) Math.round(100 * fraction);
   }
 }

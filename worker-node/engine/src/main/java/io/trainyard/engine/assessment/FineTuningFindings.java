@@ -27,13 +27,13 @@ import java.util.stream.Stream;
 /** Says whether fine-tuning is likely to pay, and afterwards whether it has. */
 public final class FineTuningFindings {
   private static final int MIN_ITEMS = 700;
-  private static final int MIN_OF_A_CLASS = 100;
+  private static final int MIN_ITEMS_PER_CLASS = 100;
 
   /** The share of the error of guessing that must be left. */
-  private static final double ROOM = 0.05;
+  private static final double MIN_RELATIVE_ERROR = 0.05;
 
   /** On smaller datasets fine-tuning seldom gains, so there its gain must be beyond noise. */
-  private static final int ENOUGH_COMPARED = 200;
+  private static final int LARGE_COMPARISON_ITEMS = 200;
 
   /** As the findings number them; the F1 of a rare class follows. */
   private static final List<ScoreMetric> METRICS =
@@ -41,15 +41,15 @@ public final class FineTuningFindings {
 
   private FineTuningFindings() {}
 
-  static Optional<Finding> advice(FinishedTraining training, double errorLeft) {
+  static Optional<Finding> advice(FinishedTraining training, double relativeError) {
     ModelProvenance model = training.provenance();
-    boolean pays =
+    boolean worthwhile =
         !model.hyperparameters().fineTunes()
             && model.embedding().flatMap(SplitEncoder::of).isPresent()
-            && errorLeft >= ROOM
+            && relativeError >= MIN_RELATIVE_ERROR
             && training.job().training().items()
-                >= Math.max(MIN_ITEMS, MIN_OF_A_CLASS * model.classes());
-    return pays
+                >= Math.max(MIN_ITEMS, MIN_ITEMS_PER_CLASS * model.classes());
+    return worthwhile
         ? Optional.of(
             FindingCode.FINE_TUNING_WOULD_HELP.with(
                 Remedy.fineTune(model.datasetId(), model.hyperparameters()),
@@ -62,12 +62,12 @@ public final class FineTuningFindings {
       TrainingJob job, List<String> labels, List<HeldOutPrediction> frozen, List<HeldOutPrediction> tuned) {
     // Validation items flatter an epoch that they have chosen, and folds that know later items.
     boolean onlyTest = job.keepsBest() || job.groups().byTime();
-    List<HeldOutPrediction> fair =
-        tuned.stream().filter(answer -> answer.split() == Split.TEST || !onlyTest).toList();
-    if (fair.isEmpty() || frozen.isEmpty()) {
+    List<HeldOutPrediction> unbiased =
+        tuned.stream().filter(prediction -> prediction.split() == Split.TEST || !onlyTest).toList();
+    if (unbiased.isEmpty() || frozen.isEmpty()) {
       return FindingCode.FINE_TUNING_UNPROVEN.with(Remedy.none(), 0);
     }
-    StoredPredictions after = judged(job, labels, fair);
+    StoredPredictions after = judged(job, labels, unbiased);
     StoredPredictions before = judged(job, labels, frozen).sharedWith(after);
     Optional<RareClass> rare =
         rareClass(job, labels, before).or(() -> rareClass(job, labels, after));
@@ -80,27 +80,27 @@ public final class FineTuningFindings {
   }
 
   private static Optional<RareClass> rareClass(
-      TrainingJob job, List<String> labels, StoredPredictions answers) {
+      TrainingJob job, List<String> labels, StoredPredictions predictions) {
     Target target = job.layout().target();
-    if (target.classCount() != 2 || answers.answers().isEmpty()) {
+    if (target.classCount() != 2 || predictions.answers().isEmpty()) {
       return Optional.empty();
     }
-    List<ScoredPrediction> judged =
-        answers.answers().stream().<ScoredPrediction>map(StoredPredictions.Entry::judged).toList();
+    List<ScoredPrediction> scored =
+        predictions.answers().stream().<ScoredPrediction>map(StoredPredictions.Entry::judged).toList();
     return Optional.ofNullable(
         target
             .scorer(labels, Calibration.NONE)
-            .rareClass(judged, at -> job.groups().groupOf(at.split(), at.index())));
+            .rareClass(scored, position -> job.groups().groupOf(position.split(), position.index())));
   }
 
   private static StoredPredictions judged(
-      TrainingJob job, List<String> labels, List<HeldOutPrediction> answers) {
+      TrainingJob job, List<String> labels, List<HeldOutPrediction> predictions) {
     Target target = job.layout().target();
-    Scorer judge = target.scorer(labels, target.calibrate(answers));
+    Scorer scorer = target.scorer(labels, target.calibrate(predictions));
     return StoredPredictions.of(
         job,
-        answers.stream()
-            .map(held -> judge.score(held.position(), held.label(), held.outputs()))
+        predictions.stream()
+            .map(prediction -> scorer.score(prediction.position(), prediction.label(), prediction.outputs()))
             .toList());
   }
 
@@ -110,17 +110,17 @@ public final class FineTuningFindings {
     Score before = change.before();
     Score after = change.after();
     int items = Math.toIntExact(change.sharedItems());
-    boolean clear = change.outcome().equals(Improvement.BETTER);
+    boolean significant = change.outcome().equals(Improvement.BETTER);
     if (before == null
         || after == null
-        || (after.isBetterThan(before) && !clear && items < ENOUGH_COMPARED)) {
+        || (after.isBetterThan(before) && !significant && items < LARGE_COMPARISON_ITEMS)) {
       return FindingCode.FINE_TUNING_UNPROVEN.with(Remedy.none(), items);
     }
     FindingCode code =
         after.isBetterThan(before)
             ? FindingCode.FINE_TUNING_HELPED
             : FindingCode.FINE_TUNING_NO_BETTER;
-    return code.with(Remedy.none(), items, shown(after), shown(before), metric, clear ? 1 : 0);
+    return code.with(Remedy.none(), items, shown(after), shown(before), metric, significant ? 1 : 0);
   }
 
   private static double shown(Score score) {

@@ -25,10 +25,10 @@ public record FinishedTraining(
     Runnable cancelCheck) {
 
   /** Learning an item takes three passes through the network; a twentieth of those is allowed. */
-  private static final double PASSES_PER_LEARNED_ITEM = 3 / 20.0;
+  private static final double PASSES_PER_TRAINED_ITEM = 3 / 20.0;
 
   /** So many multiplications take too little time to notice, however short the run was. */
-  private static final double FREE_WORK = 1e9;
+  private static final double FREE_MULTIPLICATIONS = 1e9;
 
   public FinishedTraining(
       TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable cancelCheck) {
@@ -65,9 +65,9 @@ public record FinishedTraining(
   }
 
   static long forwardPassBudget(TrainingJob job, int epochs, int networks) {
-    double learned = (double) job.training().items() * epochs * networks;
+    double trainedItems = (double) job.training().items() * epochs * networks;
     return (long)
-        Math.max(PASSES_PER_LEARNED_ITEM * learned, FREE_WORK / job.layout().parameterCount());
+        Math.max(PASSES_PER_TRAINED_ITEM * trainedItems, FREE_MULTIPLICATIONS / job.layout().parameterCount());
   }
 
   /**

@@ -29,9 +29,9 @@ record HeldOutEstimate(
    * network may have chosen its epoch, a fold of a time series has seen the future, and a test set
    * that is clearly harder comes from elsewhere. Empty without suitable answers.
    */
-  static Optional<HeldOutEstimate> of(FinishedTraining training, List<ScoredPrediction> all, double gain)
+  static Optional<HeldOutEstimate> of(FinishedTraining training, List<ScoredPrediction> all, double ensembleGain)
       throws IOException {
-    Optional<HeldOutEstimate> found = chosen(training, all, gain);
+    Optional<HeldOutEstimate> found = choosePredictions(training, all, ensembleGain);
     return found.isEmpty() ? found : Optional.of(found.get().withDetails(training));
   }
 
@@ -41,34 +41,34 @@ record HeldOutEstimate(
         estimate.withRare(rare).withSums(SumMeasurement.of(training, predictions)), predictions, estimator);
   }
 
-  private static Optional<HeldOutEstimate> chosen(
-      FinishedTraining training, List<ScoredPrediction> all, double gain) {
+  private static Optional<HeldOutEstimate> choosePredictions(
+      FinishedTraining training, List<ScoredPrediction> all, double ensembleGain) {
     ConfidenceIntervalEstimator estimator = new ConfidenceIntervalEstimator(training::groupOf, training.scorer());
     if (training.job().trainsOnTestSplit()) {
-      return Optional.of(new HeldOutEstimate(some -> estimator.ofFolds(some, gain), all));
+      return Optional.of(new HeldOutEstimate(sample -> estimator.ofFolds(sample, ensembleGain), all));
     }
     List<ScoredPrediction> test =
-        all.stream().filter(answer -> answer.position().split() == Split.TEST).toList();
-    List<ScoredPrediction> pooled =
-        all.stream().filter(answer -> answer.position().split() != Split.TEST).toList();
-    Optional<HeldOutEstimate> ofTest =
+        all.stream().filter(prediction -> prediction.position().split() == Split.TEST).toList();
+    List<ScoredPrediction> outOfFold =
+        all.stream().filter(prediction -> prediction.position().split() != Split.TEST).toList();
+    Optional<HeldOutEstimate> testEstimate =
         test.isEmpty() ? Optional.empty() : Optional.of(new HeldOutEstimate(estimator::ofTestItems, test));
-    if (!training.hasFolds() || training.job().groups().byTime() || pooled.isEmpty()) {
-      return ofTest;
+    if (!training.hasFolds() || training.job().groups().byTime() || outOfFold.isEmpty()) {
+      return testEstimate;
     }
-    Estimate ofPooled = estimator.ofFolds(pooled, gain);
-    return ofTest
+    Estimate foldEstimate = estimator.ofFolds(outOfFold, ensembleGain);
+    return testEstimate
         .filter(
-            evidence ->
-                ofPooled.score().isBetterThan(evidence.estimate.score())
-                    && ofPooled.differsFrom(evidence.estimate))
-        .or(() -> Optional.of(new HeldOutEstimate(some -> estimator.ofFolds(some, gain), all)));
+            tested ->
+                foldEstimate.score().isBetterThan(tested.estimate.score())
+                    && foldEstimate.differsFrom(tested.estimate))
+        .or(() -> Optional.of(new HeldOutEstimate(sample -> estimator.ofFolds(sample, ensembleGain), all)));
   }
 
   /** The answers as the networks gave them. */
   List<HeldOutPrediction> heldOut(FinishedTraining training) {
-    Set<ItemPosition> judged = predictions.stream().map(ScoredPrediction::position).collect(Collectors.toSet());
-    return training.heldOut().stream().filter(held -> judged.contains(held.position())).toList();
+    Set<ItemPosition> positions = predictions.stream().map(ScoredPrediction::position).collect(Collectors.toSet());
+    return training.heldOut().stream().filter(prediction -> positions.contains(prediction.position())).toList();
   }
 
   /** What can be promised after these changes to the dataset. */
@@ -77,23 +77,23 @@ record HeldOutEstimate(
       return estimate;
     }
     TrainingJob job = training.job();
-    Estimate cautious =
+    Estimate conservative =
         new ConservativeEstimate(
                 training.scorer(),
                 estimator,
-                place -> job.groups().position(place.split(), place.index()),
+                position -> job.groups().position(position.split(), position.index()),
                 split -> job.split(split).items(),
                 heldOut(training),
                 predictions.stream()
-                    .allMatch(answer -> job.isUnseenByAllNetworks(answer.position().split())))
+                    .allMatch(prediction -> job.isUnseenByAllNetworks(prediction.position().split())))
             .of(changes)
             .withSums(estimate.sums());
     // What flatters the accuracy also flatters the figures of the rare class, so only bad ones
     // stay.
     RareClass rare = estimate.rare();
-    return cautious.changed() == null || (rare != null && rare.mostlyMissed())
-        ? cautious.withRare(rare)
-        : cautious;
+    return conservative.changed() == null || (rare != null && rare.mostlyMissed())
+        ? conservative.withRare(rare)
+        : conservative;
   }
 
   /** The share of wrong answers, or the mean distance, of always guessing. */

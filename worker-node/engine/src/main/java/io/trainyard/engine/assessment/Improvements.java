@@ -25,18 +25,18 @@ public final class Improvements {
             ""));
   }
 
-  static Improvement addTo(Improvement it) {
+  static Improvement addTo(Improvement improvement) {
     return new Improvement(
-        it.outcome(),
-        it.sinceRunId(),
-        it.sharedItems(),
-        it.before(),
-        it.after(),
-        it.low(),
-        it.high(),
-        it.fixed(),
-        it.broken(),
-        it.caveats(),
-        ImprovementSentences.PLAIN.of(it));
+        improvement.outcome(),
+        improvement.sinceRunId(),
+        improvement.sharedItems(),
+        improvement.before(),
+        improvement.after(),
+        improvement.low(),
+        improvement.high(),
+        improvement.fixed(),
+        improvement.broken(),
+        improvement.caveats(),
+        ImprovementSentences.PLAIN.of(improvement));
   }
 }

@@ -20,34 +20,34 @@ import java.util.Map;
  */
 final class ItemDescriber {
 
-  private static final int SIMILAR = 3;
+  private static final int SIMILAR_PICTURES = 3;
 
-  private final Scorer judge;
+  private final Scorer scorer;
   private final Map<ItemPosition, List<AssessedItem.Place>> similar = new HashMap<>();
 
   ItemDescriber(FinishedTraining training, List<List<ScoredPrediction>> lists) throws IOException {
-    this.judge = training.scorer();
+    this.scorer = training.scorer();
     ModelProvenance model = training.provenance();
     if (model.kind().offers(Encoder.Input.PICTURES, new ItemShape(model.itemShape()))) {
-      List<ItemPosition> first =
+      List<ItemPosition> shown =
           lists.stream()
               .flatMap(list -> list.stream().limit(Assessment.DEFAULT_ITEMS))
               .map(ScoredPrediction::position)
               .toList();
-      List<AssessmentItemReader.Item> pictures = List.copyOf(new AssessmentItemReader(training).readAt(first).values());
-      for (NearestNeighbours found : NearestNeighbours.of(training, pictures, SIMILAR)) {
+      List<AssessmentItemReader.Item> pictures = List.copyOf(new AssessmentItemReader(training).readAt(shown).values());
+      for (NearestNeighbours neighbours : NearestNeighbours.of(training, pictures, SIMILAR_PICTURES)) {
         similar.put(
-            found.item().position(),
-            found.nearest().stream().map(other -> other.position().place()).toList());
+            neighbours.item().position(),
+            neighbours.nearest().stream().map(other -> other.position().place()).toList());
       }
     }
   }
 
-  ItemPage describe(List<ScoredPrediction> answers) {
-    return ItemPage.of(answers.stream().map(this::describe).toList());
+  ItemPage describe(List<ScoredPrediction> predictions) {
+    return ItemPage.of(predictions.stream().map(this::describe).toList());
   }
 
-  private AssessedItem describe(ScoredPrediction answer) {
-    return judge.describe(answer, similar.getOrDefault(answer.position(), List.of()));
+  private AssessedItem describe(ScoredPrediction prediction) {
+    return scorer.describe(prediction, similar.getOrDefault(prediction.position(), List.of()));
   }
 }

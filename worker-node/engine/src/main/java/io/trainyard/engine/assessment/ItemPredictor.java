@@ -16,18 +16,18 @@ final class ItemPredictor {
 
   private final FinishedTraining training;
   private final Batch batch;
-  private final Runnable step;
-  private final BiFunction<List<Network>, Batch, float[]> answers;
+  private final Runnable cancelCheck;
+  private final BiFunction<List<Network>, Batch, float[]> predictions;
 
   ItemPredictor(FinishedTraining training) {
     this(training, training.cancelCheck());
   }
 
   /**
-   * @param step called after each batch
+   * @param cancelCheck called after each batch
    */
-  ItemPredictor(FinishedTraining training, Runnable step) {
-    this(training, step, training.model()::meanOutputsWithTrees);
+  ItemPredictor(FinishedTraining training, Runnable cancelCheck) {
+    this(training, cancelCheck, training.model()::meanOutputsWithTrees);
   }
 
   /** Leaves the trees out, which know their training items much better than a network does. */
@@ -36,38 +36,38 @@ final class ItemPredictor {
   }
 
   private ItemPredictor(
-      FinishedTraining training, Runnable step, BiFunction<List<Network>, Batch, float[]> answers) {
-    this.answers = answers;
-    this.step = step;
+      FinishedTraining training, Runnable cancelCheck, BiFunction<List<Network>, Batch, float[]> predictions) {
+    this.predictions = predictions;
+    this.cancelCheck = cancelCheck;
     this.training = training;
     this.batch = training.model().network().newBatch(training.model().batchSize());
   }
 
   /** The mean outputs of some networks for each item, not calibrated. */
   List<float[]> predict(List<Network> networks, List<AssessmentItemReader.Item> items) {
-    int width = training.job().layout().target().outputSize();
+    int outputSize = training.job().layout().target().outputSize();
     List<float[]> outputs = new ArrayList<>();
     for (int first = 0; first < items.size(); first += batch.capacity()) {
       batch.clear();
       items
           .subList(first, Math.min(items.size(), first + batch.capacity()))
           .forEach(item -> batch.add(item.features()));
-      float[] flat = answers.apply(networks, batch);
+      float[] flat = predictions.apply(networks, batch);
       for (int i = 0; i < batch.items(); i++) {
-        outputs.add(Arrays.copyOfRange(flat, i * width, (i + 1) * width));
+        outputs.add(Arrays.copyOfRange(flat, i * outputSize, (i + 1) * outputSize));
       }
-      step.run();
+      cancelCheck.run();
     }
     return outputs;
   }
 
   List<ScoredPrediction> score(List<Network> networks, List<AssessmentItemReader.Item> items) {
-    return judge(items, predict(networks, items));
+    return scoreOutputs(items, predict(networks, items));
   }
 
   /** For consecutive training items. */
   List<ScoredPrediction> scoreTrainingItems(List<Network> networks, List<AssessmentItemReader.Item> items) {
-    return judge(
+    return scoreOutputs(
         items,
         training
             .knownPredictions()
@@ -75,10 +75,10 @@ final class ItemPredictor {
             .orElseGet(() -> predict(networks, items)));
   }
 
-  private List<ScoredPrediction> judge(List<AssessmentItemReader.Item> items, List<float[]> outputs) {
-    Scorer judge = training.scorer();
+  private List<ScoredPrediction> scoreOutputs(List<AssessmentItemReader.Item> items, List<float[]> outputs) {
+    Scorer scorer = training.scorer();
     return IntStream.range(0, items.size())
-        .mapToObj(i -> judge.score(items.get(i).position(), items.get(i).label(), outputs.get(i)))
+        .mapToObj(i -> scorer.score(items.get(i).position(), items.get(i).label(), outputs.get(i)))
         .toList();
   }
 }

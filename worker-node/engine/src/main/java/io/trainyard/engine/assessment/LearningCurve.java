@@ -23,36 +23,36 @@ final class LearningCurve {
    * The share of the error that the second half saves; 0 if that may be chance, or would take too
    * long to find out.
    */
-  static double savedError(FinishedTraining training) throws IOException {
-    AssessmentItemReader scan = new AssessmentItemReader(training);
-    long affordable = training.distanceBudget() / scan.itemSize() / training.trainedItemCount();
+  static double errorReduction(FinishedTraining training) throws IOException {
+    AssessmentItemReader reader = new AssessmentItemReader(training);
+    long affordable = training.distanceBudget() / reader.itemSize() / training.trainedItemCount();
     List<AssessmentItemReader.Item> items = new ArrayList<>();
-    scan.readFirst(
+    reader.readFirst(
         Split.TRAINING,
-        Math.min(affordable, Math.min(MAX_ITEMS, scan.maxItemsInMemory())),
+        Math.min(affordable, Math.min(MAX_ITEMS, reader.maxItemsInMemory())),
         items::addAll);
-    Scorer judge = training.scorer();
+    Scorer scorer = training.scorer();
     List<double[]> errors =
         NearestNeighbours.of(training, items, NEIGHBOURS).stream()
-            .filter(found -> found.nearest().size() == NEIGHBOURS)
-            .map(found -> errors(found, judge))
+            .filter(neighbours -> neighbours.nearest().size() == NEIGHBOURS)
+            .map(neighbours -> errors(neighbours, scorer))
             .toList();
-    SampleMean saved = SampleMean.of(errors.stream().mapToDouble(ofItem -> withHalf(ofItem) - ofItem[0]));
-    return errors.size() >= MIN_ITEMS && saved.isSignificantlyPositive()
-        ? saved.value() / SampleMean.of(errors.stream().mapToDouble(LearningCurve::withHalf)).value()
+    SampleMean reduction = SampleMean.of(errors.stream().mapToDouble(itemErrors -> errorWithHalfTheData(itemErrors) - itemErrors[0]));
+    return errors.size() >= MIN_ITEMS && reduction.isSignificantlyPositive()
+        ? reduction.value() / SampleMean.of(errors.stream().mapToDouble(LearningCurve::errorWithHalfTheData)).value()
         : 0;
   }
 
   /** The error of answering with the label of each neighbour. */
-  private static double[] errors(NearestNeighbours found, Scorer judge) {
-    double[] label = found.item().label();
-    return found.nearest().stream()
-        .mapToDouble(other -> judge.labelDistance(label, other.label()))
+  private static double[] errors(NearestNeighbours neighbours, Scorer scorer) {
+    double[] label = neighbours.item().label();
+    return neighbours.nearest().stream()
+        .mapToDouble(other -> scorer.labelDistance(label, other.label()))
         .toArray();
   }
 
   /** In a random half, the k-th neighbour is the nearest with a probability of 1 in 2^k. */
-  private static double withHalf(double[] errors) {
+  private static double errorWithHalfTheData(double[] errors) {
     double expected = errors[errors.length - 1];
     for (int k = errors.length - 2; k >= 0; k--) {
       expected = (errors[k] + expected) / 2;

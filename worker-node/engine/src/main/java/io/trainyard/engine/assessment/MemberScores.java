@@ -12,12 +12,12 @@ import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 
 /** Scores the network and each kind of trees on the items of the verdict. */
-record MemberScores(FinishedTraining training, List<HeldOutPrediction> answers) {
+record MemberScores(FinishedTraining training, List<HeldOutPrediction> predictions) {
   /** Empty for a model without trees. */
-  static List<MemberScore> of(FinishedTraining training, HeldOutEstimate evidence) {
-    List<HeldOutPrediction> answers =
-        evidence.heldOut(training).stream().filter(held -> !held.memberOutputs().isEmpty()).toList();
-    return answers.isEmpty() ? List.of() : new MemberScores(training, answers).all();
+  static List<MemberScore> of(FinishedTraining training, HeldOutEstimate estimate) {
+    List<HeldOutPrediction> predictions =
+        estimate.heldOut(training).stream().filter(prediction -> !prediction.memberOutputs().isEmpty()).toList();
+    return predictions.isEmpty() ? List.of() : new MemberScores(training, predictions).all();
   }
 
   private List<MemberScore> all() {
@@ -25,7 +25,7 @@ record MemberScores(FinishedTraining training, List<HeldOutPrediction> answers) 
         new ArrayList<>(List.of(score(MemberScore.NETWORK, 0, BlendedTrees::networkWeight)));
     for (TreeKind kind : TreeKind.values()) {
       ToDoubleFunction<BlendedTrees> weight =
-          added -> Objects.requireNonNull(added.byKind().get(kind)).weight();
+          trees -> Objects.requireNonNull(trees.byKind().get(kind)).weight();
       scores.add(score(kind.key(), scores.size(), weight));
     }
     return scores;
@@ -33,15 +33,15 @@ record MemberScores(FinishedTraining training, List<HeldOutPrediction> answers) 
 
   private MemberScore score(String name, int member, ToDoubleFunction<BlendedTrees> weight) {
     List<HeldOutPrediction> alone =
-        answers.stream().map(all -> all.withOutputs(all.memberOutputs().get(member), List.of())).toList();
-    double mean = training.model().trees().stream().mapToDouble(weight).average().orElseThrow();
+        predictions.stream().map(all -> all.withOutputs(all.memberOutputs().get(member), List.of())).toList();
+    double meanWeight = training.model().trees().stream().mapToDouble(weight).average().orElseThrow();
     Target target = training.job().layout().target();
     // A member whose sum is too low would look better than the model.
-    Calibration balance =
+    Calibration biasCorrection =
         target.deviance().isPresent() ? target.calibrate(alone) : Calibration.NONE;
     return new MemberScore(
         name,
-        target.evaluate(balance.apply(alone)).score().value(),
-        Math.round(100 * mean) / 100.0);
+        target.evaluate(biasCorrection.apply(alone)).score().value(),
+        Math.round(100 * meanWeight) / 100.0);
   }
 }

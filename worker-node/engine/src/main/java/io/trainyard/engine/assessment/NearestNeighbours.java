@@ -14,31 +14,31 @@ import java.util.List;
 final class NearestNeighbours {
 
   private final AssessmentItemReader.Item item;
-  private final int wanted;
+  private final int k;
   private final List<Neighbour> nearest = new ArrayList<>();
 
   /** A learned item with its stored label. */
   @SuppressWarnings("ArrayRecordComponent") // Neighbours are never compared.
   record Neighbour(ItemPosition position, double[] label, float squaredDistance) {}
 
-  private NearestNeighbours(AssessmentItemReader.Item item, int wanted) {
+  private NearestNeighbours(AssessmentItemReader.Item item, int k) {
     this.item = item;
-    this.wanted = wanted;
+    this.k = k;
   }
 
   /**
    * Searches the learned items once, or as many of them as the allowed work covers. Leaves out the
    * group of an item, and with it the item itself.
    */
-  static List<NearestNeighbours> of(FinishedTraining training, List<AssessmentItemReader.Item> items, int wanted)
+  static List<NearestNeighbours> of(FinishedTraining training, List<AssessmentItemReader.Item> items, int k)
       throws IOException {
-    AssessmentItemReader scan = new AssessmentItemReader(training);
-    List<NearestNeighbours> all = items.stream().map(item -> new NearestNeighbours(item, wanted)).toList();
+    AssessmentItemReader reader = new AssessmentItemReader(training);
+    List<NearestNeighbours> all = items.stream().map(item -> new NearestNeighbours(item, k)).toList();
     int[] groups = items.stream().mapToInt(item -> training.groupOf(item.position())).toArray();
-    long left = items.isEmpty() ? 0 : training.distanceBudget() / scan.itemSize() / items.size();
+    long remainingItems = items.isEmpty() ? 0 : training.distanceBudget() / reader.itemSize() / items.size();
     for (Split split : training.job().trainedSplits()) {
-      scan.readFirst(split, left, batch -> offer(training, batch, all, groups));
-      left -= training.job().split(split).items();
+      reader.readFirst(split, remainingItems, batch -> offer(training, batch, all, groups));
+      remainingItems -= training.job().split(split).items();
     }
     return all;
   }
@@ -46,17 +46,17 @@ final class NearestNeighbours {
   /** Each item sees the others in their order, on whichever thread. */
   private static void offer(
       FinishedTraining training, List<AssessmentItemReader.Item> others, List<NearestNeighbours> all, int[] groups) {
-    int[] theirs = others.stream().mapToInt(other -> training.groupOf(other.position())).toArray();
+    int[] otherGroups = others.stream().mapToInt(other -> training.groupOf(other.position())).toArray();
     Points points = new Points(others.stream().map(AssessmentItemReader.Item::features).toList());
     ComputeThreads.shared()
         .forEach(
             groups.length,
             i -> {
-              NearestNeighbours own = all.get(i);
-              float[] distances = points.squaredDistances(own.item.features());
-              for (int other = 0; other < theirs.length; other++) {
-                if (theirs[other] != groups[i]) {
-                  own.offer(others.get(other), distances[other]);
+              NearestNeighbours neighbours = all.get(i);
+              float[] distances = points.squaredDistances(neighbours.item.features());
+              for (int other = 0; other < otherGroups.length; other++) {
+                if (otherGroups[other] != groups[i]) {
+                  neighbours.offer(others.get(other), distances[other]);
                 }
               }
             });
@@ -72,13 +72,13 @@ final class NearestNeighbours {
   }
 
   private void offer(AssessmentItemReader.Item other, float distance) {
-    int at = nearest.size();
-    while (at > 0 && distance < nearest.get(at - 1).squaredDistance()) {
-      at--;
+    int rank = nearest.size();
+    while (rank > 0 && distance < nearest.get(rank - 1).squaredDistance()) {
+      rank--;
     }
-    if (at < wanted) {
-      nearest.add(at, new Neighbour(other.position(), other.label(), distance));
-      nearest.subList(Math.min(wanted, nearest.size()), nearest.size()).clear();
+    if (rank < k) {
+      nearest.add(rank, new Neighbour(other.position(), other.label(), distance));
+      nearest.subList(Math.min(k, nearest.size()), nearest.size()).clear();
     }
   }
 }

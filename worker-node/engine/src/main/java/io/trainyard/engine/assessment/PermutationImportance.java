@@ -28,37 +28,37 @@ final class PermutationImportance {
 
   private static final int MIN_ROWS = 10;
   private static final int MAX_ROWS = 1000;
-  private static final int MAX_ROUNDS = 5;
+  private static final int MAX_REPEATS = 5;
   private static final int MAX_REPORTED_COLUMNS = 100;
 
   private final FinishedTraining training;
-  private final ItemPredictor answers;
-  private final List<ItemPredictor> ofFolds;
+  private final ItemPredictor predictor;
+  private final List<ItemPredictor> foldPredictors;
   private final List<AssessmentItemReader.Item> rows;
-  private final int rounds;
+  private final int repeats;
 
   /** The numbers of the rows, by the networks that did not learn them. */
-  private final Map<List<Network>, List<Integer>> byNetworks = new LinkedHashMap<>();
+  private final Map<List<Network>, List<Integer>> rowsByNetworks = new LinkedHashMap<>();
 
   private PermutationImportance(
-      FinishedTraining training, ItemPredictor answers, List<HeldOutPrediction> sample, int rounds)
+      FinishedTraining training, ItemPredictor predictor, List<HeldOutPrediction> sample, int repeats)
       throws IOException {
     List<ItemPosition> positions = sample.stream().map(HeldOutPrediction::position).toList();
     this.training = training;
-    this.answers = answers;
+    this.predictor = predictor;
     this.rows = positions.stream().map(new AssessmentItemReader(training).readAt(positions)::get).toList();
-    this.rounds = rounds;
+    this.repeats = repeats;
     List<Network> all = training.model().networks();
     for (int row = 0; row < sample.size(); row++) {
-      HeldOutPrediction held = sample.get(row);
+      HeldOutPrediction prediction = sample.get(row);
       List<Network> networks =
-          training.job().isUnseenByAllNetworks(held.split()) ? all : List.of(all.get(held.fold()));
-      byNetworks.computeIfAbsent(networks, key -> new ArrayList<>()).add(row);
+          training.job().isUnseenByAllNetworks(prediction.split()) ? all : List.of(all.get(prediction.fold()));
+      rowsByNetworks.computeIfAbsent(networks, key -> new ArrayList<>()).add(row);
     }
-    boolean folds = byNetworks.size() > 1;
-    this.ofFolds =
+    boolean folds = rowsByNetworks.size() > 1;
+    this.foldPredictors =
         Stream.generate(() -> new ItemPredictor(training, () -> {}))
-            .limit(folds ? byNetworks.size() : 0)
+            .limit(folds ? rowsByNetworks.size() : 0)
             .toList();
   }
 
@@ -66,19 +66,19 @@ final class PermutationImportance {
    * The most important first. Empty for pictures, a single column, and a table too wide for the
    * allowed work.
    */
-  static List<ColumnImportance> of(FinishedTraining training, ItemPredictor answers)
+  static List<ColumnImportance> of(FinishedTraining training, ItemPredictor predictor)
       throws IOException {
-    AssessmentItemReader scan = new AssessmentItemReader(training);
-    List<InputRange> columns = training.provenance().kind().inputRanges(scan.itemSize());
+    AssessmentItemReader reader = new AssessmentItemReader(training);
+    List<InputRange> columns = training.provenance().kind().inputRanges(reader.itemSize());
     long affordable = training.forwardPassBudget() / 2 / (columns.size() + 1);
     List<HeldOutPrediction> sample =
-        sample(training, Math.min(affordable, Math.min(MAX_ROWS, scan.maxItemsInMemory())));
+        sample(training, Math.min(affordable, Math.min(MAX_ROWS, reader.maxItemsInMemory())));
     if (columns.size() < 2 || sample.size() < MIN_ROWS) {
       return List.of();
     }
-    int rounds = (int) Math.min(MAX_ROUNDS, Math.min(MAX_ROWS, affordable) / sample.size());
+    int repeats = (int) Math.min(MAX_REPEATS, Math.min(MAX_ROWS, affordable) / sample.size());
     PermutationImportance permutation =
-        new PermutationImportance(training, answers, sample, rounds);
+        new PermutationImportance(training, predictor, sample, repeats);
     double[] unshuffled = permutation.errors(permutation.rows::get);
     return columns.stream()
         .map(column -> permutation.importance(column, unshuffled))
@@ -91,29 +91,29 @@ final class PermutationImportance {
    * The first rows of the splits. With folds, a test row that stays apart would cost a pass through
    * each network.
    */
-  private static List<HeldOutPrediction> sample(FinishedTraining training, long most) {
-    List<HeldOutPrediction> pooled =
+  private static List<HeldOutPrediction> sample(FinishedTraining training, long maxRows) {
+    List<HeldOutPrediction> outOfFold =
         training.heldOut().stream()
-            .filter(held -> !training.job().isUnseenByAllNetworks(held.split()))
+            .filter(prediction -> !training.job().isUnseenByAllNetworks(prediction.split()))
             .toList();
-    boolean pooledOnly = training.hasFolds() && !pooled.isEmpty();
-    return (pooledOnly ? pooled : training.heldOut())
+    boolean outOfFoldOnly = training.hasFolds() && !outOfFold.isEmpty();
+    return (outOfFoldOnly ? outOfFold : training.heldOut())
         .stream()
             .sorted(
                 Comparator.comparingLong(HeldOutPrediction::index).thenComparing(HeldOutPrediction::split))
-            .limit(pooledOnly ? most : most / training.model().networks().size())
+            .limit(outOfFoldOnly ? maxRows : maxRows / training.model().networks().size())
             .toList();
   }
 
   private ColumnImportance importance(InputRange column, double[] unshuffled) {
-    double[] added = new double[rows.size()];
-    for (int round = 0; round < rounds; round++) {
+    double[] errorIncrease = new double[rows.size()];
+    for (int repeat = 0; repeat < repeats; repeat++) {
       List<AssessmentItemReader.Item> donors = new ArrayList<>(rows);
-      Collections.shuffle(donors, new Random(round));
+      Collections.shuffle(donors, new Random(repeat));
       double[] errors = errors(row -> withCell(rows.get(row), column, donors.get(row)));
-      Arrays.setAll(added, row -> added[row] + (errors[row] - unshuffled[row]) / rounds);
+      Arrays.setAll(errorIncrease, row -> errorIncrease[row] + (errors[row] - unshuffled[row]) / repeats);
     }
-    SampleMean loss = SampleMean.of(Arrays.stream(added));
+    SampleMean loss = SampleMean.of(Arrays.stream(errorIncrease));
     return new ColumnImportance(column.name(), loss.value(), 2 * loss.standardError());
   }
 
@@ -126,27 +126,27 @@ final class PermutationImportance {
 
   private double[] errors(IntFunction<AssessmentItemReader.Item> row) {
     double[] errors = new double[rows.size()];
-    List<List<Network>> groups = List.copyOf(byNetworks.keySet());
-    List<List<Integer>> numbers = List.copyOf(byNetworks.values());
-    List<List<ScoredPrediction>> judged =
-        judged(groups, group -> numbers.get(group).stream().map(row::apply).toList());
+    List<List<Network>> groups = List.copyOf(rowsByNetworks.keySet());
+    List<List<Integer>> numbers = List.copyOf(rowsByNetworks.values());
+    List<List<ScoredPrediction>> scored =
+        score(groups, group -> numbers.get(group).stream().map(row::apply).toList());
     for (int group = 0; group < groups.size(); group++) {
       for (int i = 0; i < numbers.get(group).size(); i++) {
-        errors[numbers.get(group).get(i)] = judged.get(group).get(i).error();
+        errors[numbers.get(group).get(i)] = scored.get(group).get(i).error();
       }
     }
     return errors;
   }
 
   /** There is one group of networks, or one for each fold. */
-  private List<List<ScoredPrediction>> judged(
+  private List<List<ScoredPrediction>> score(
       List<List<Network>> groups, IntFunction<List<AssessmentItemReader.Item>> items) {
-    if (ofFolds.isEmpty()) {
-      return List.of(answers.score(groups.get(0), items.apply(0)));
+    if (foldPredictors.isEmpty()) {
+      return List.of(predictor.score(groups.get(0), items.apply(0)));
     }
     training.cancelCheck().run();
     return ParallelInference.map(
         groups.stream().map(networks -> networks.get(0)).toList(),
-        fold -> ofFolds.get(fold).score(groups.get(fold), items.apply(fold)));
+        fold -> foldPredictors.get(fold).score(groups.get(fold), items.apply(fold)));
   }
 }

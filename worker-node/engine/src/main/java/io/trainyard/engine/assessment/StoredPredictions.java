@@ -70,7 +70,7 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
 
   /** As if one class were a tag, so that their score is its F1. */
   StoredPredictions ofClass(int index) {
-    UnaryOperator<List<Double>> only =
+    UnaryOperator<List<Double>> onlyThisClass =
         classes -> classes.stream().filter(label -> label == index).toList();
     return new StoredPredictions(
         ScoreMetric.F1,
@@ -80,8 +80,8 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
                     new Entry(
                         answer.position,
                         answer.group,
-                        only.apply(answer.label),
-                        only.apply(answer.answer)))
+                        onlyThisClass.apply(answer.label),
+                        onlyThisClass.apply(answer.answer)))
             .toList());
   }
 

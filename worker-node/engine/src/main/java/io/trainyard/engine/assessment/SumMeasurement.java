@@ -17,25 +17,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class SumMeasurement {
   /** A total below this share of all amounts without their signs is mostly noise. */
-  private static final double CANCELLED = 0.2;
+  private static final double MIN_NET_FRACTION = 0.2;
 
   /** A label with this share of zeros is taken for an amount, whatever its other values are. */
-  private static final double MANY_ZEROS = 0.2;
+  private static final double MIN_ZERO_FRACTION = 0.2;
 
   private final RegressionTarget target;
   private long items;
   private long zeros;
   private long outliers;
   private double total;
-  private double learnedTotal;
-  private double learnedSize;
+  private double clippedTotal;
+  private double clippedAbsoluteTotal;
 
   SumMeasurement(RegressionTarget target) {
     this.target = target;
   }
 
   /** Null for other labels, and for a number that is no amount and whose sum needs no warning. */
-  static @Nullable Sums of(FinishedTraining training, List<ScoredPrediction> answers)
+  static @Nullable Sums of(FinishedTraining training, List<ScoredPrediction> predictions)
       throws IOException {
     if (!(training.job().layout().target() instanceof RegressionTarget target)) {
       return null;
@@ -43,63 +43,63 @@ final class SumMeasurement {
     SumMeasurement measurement = new SumMeasurement(target);
     training.labels().forEachNumber(measurement::add, training.cancelCheck());
     return measurement.sums(
-        answers.stream().map(NumberPrediction.class::cast).toList(),
-        target.deviance().isPresent() && training.scorer().beatsChance(answers),
+        predictions.stream().map(NumberPrediction.class::cast).toList(),
+        target.deviance().isPresent() && training.scorer().beatsChance(predictions),
         training.labels().leftOut());
   }
 
   void add(double label) {
-    double learned = target.loss().clipLabel(label);
+    double clipped = target.loss().clipLabel(label);
     items++;
     zeros += label == 0 ? 1 : 0;
-    outliers += learned == label ? 0 : 1;
+    outliers += clipped == label ? 0 : 1;
     total += label;
-    learnedTotal += learned;
-    learnedSize += Math.abs(learned);
+    clippedTotal += clipped;
+    clippedAbsoluteTotal += Math.abs(clipped);
   }
 
-  @Nullable Sums sums(List<NumberPrediction> heldOut, boolean beatsGuessing, long leftOut) {
-    SampleMean error = SampleMean.of(heldOut.stream().mapToDouble(item -> item.predicted() - learned(item)));
-    double size = heldOut.stream().mapToDouble(item -> Math.abs(learned(item))).average().orElse(0);
-    double sum = learnedTotal + error.value() * (size > 0 ? learnedSize / size : items);
-    Deviation deviation = deviation(sum, heldOut.size() < items && !error.isSignificantlyNonZero());
-    boolean amount =
-        target.biasCorrected() || !target.predictionType().equals(Sums.MEAN) || zeros >= MANY_ZEROS * items;
-    if (!amount && !warns(deviation, error)) {
+  @Nullable Sums sums(List<NumberPrediction> heldOut, boolean beatsBaseline, long leftOut) {
+    SampleMean bias = SampleMean.of(heldOut.stream().mapToDouble(item -> item.predicted() - clippedLabel(item)));
+    double meanMagnitude = heldOut.stream().mapToDouble(item -> Math.abs(clippedLabel(item))).average().orElse(0);
+    double predictedTotal = clippedTotal + bias.value() * (meanMagnitude > 0 ? clippedAbsoluteTotal / meanMagnitude : items);
+    Deviation deviation = deviation(predictedTotal, heldOut.size() < items && !bias.isSignificantlyNonZero());
+    boolean isAmount =
+        target.biasCorrected() || !target.predictionType().equals(Sums.MEAN) || zeros >= MIN_ZERO_FRACTION * items;
+    if (!isAmount && !warns(deviation, bias)) {
       return null;
     }
     return new Sums(
         target.predictionType(),
-        total == 0 ? 0 : sum / total,
-        beatsGuessing,
+        total == 0 ? 0 : predictedTotal / total,
+        beatsBaseline,
         deviation,
         Sums.LeftOut.matter(leftOut, items + leftOut)
             ? new Sums.LeftOut(leftOut, items + leftOut)
             : null);
   }
 
-  private double learned(NumberPrediction item) {
+  private double clippedLabel(NumberPrediction item) {
     return target.loss().clipLabel(item.actual());
   }
 
-  private @Nullable Deviation deviation(double sum, boolean mayBeChance) {
-    if (total != 0 && !cancels() && Math.abs(sum / total - 1) <= Sums.TOLERANCE) {
+  private @Nullable Deviation deviation(double predictedTotal, boolean mayBeChance) {
+    if (total != 0 && !cancels() && Math.abs(predictedTotal / total - 1) <= Sums.TOLERANCE) {
       return null;
     }
-    String cause = cause(sum - total, mayBeChance);
+    String cause = cause(predictedTotal - total, mayBeChance);
     // That they are typical values is the cause, and the verdict says so anyway.
     return target.predictionType().equals(Sums.TYPICAL) && !cause.equals(Deviation.OUTLIERS)
         ? null
-        : new Deviation(sum, total, cause, outliers);
+        : new Deviation(predictedTotal, total, cause, outliers);
   }
 
   /**
    * Outliers are the cause if they explain half of the difference, and are large among all amounts.
    */
-  private String cause(double off, boolean mayBeChance) {
-    double ofOutliers = learnedTotal - total;
-    if (ofOutliers / off >= 0.5
-        && (!cancels() || Math.abs(ofOutliers) > Sums.TOLERANCE * learnedSize)) {
+  private String cause(double difference, boolean mayBeChance) {
+    double outlierDifference = clippedTotal - total;
+    if (outlierDifference / difference >= 0.5
+        && (!cancels() || Math.abs(outlierDifference) > Sums.TOLERANCE * clippedAbsoluteTotal)) {
       return Deviation.OUTLIERS;
     }
     if (cancels()) {
@@ -109,13 +109,13 @@ final class SumMeasurement {
   }
 
   private boolean cancels() {
-    return Math.abs(total) < CANCELLED * learnedSize;
+    return Math.abs(total) < MIN_NET_FRACTION * clippedAbsoluteTotal;
   }
 
   /** Nobody adds up temperatures, so only a difference beyond noise is worth a sentence there. */
-  private static boolean warns(@Nullable Deviation deviation, SampleMean error) {
+  private static boolean warns(@Nullable Deviation deviation, SampleMean bias) {
     return deviation != null
         && (deviation.cause().equals(Deviation.OUTLIERS)
-            || (deviation.cause().equals(Deviation.BIAS) && error.isSignificantlyNonZero()));
+            || (deviation.cause().equals(Deviation.BIAS) && bias.isSignificantlyNonZero()));
   }
 }

@@ -36,13 +36,13 @@ public record ThresholdedAssessment(Assessment stored, Optional<StoredPrediction
         .filter(all -> all.answers().stream().allMatch(item -> item.judged() != null))
         .map(
             all ->
-                new StoredPredictions(all.metric(), all.answers().stream().map(this::decide).toList()));
+                new StoredPredictions(all.metric(), all.answers().stream().map(this::applyThreshold).toList()));
   }
 
-  private StoredPredictions.Entry decide(StoredPredictions.Entry item) {
+  private StoredPredictions.Entry applyThreshold(StoredPredictions.Entry item) {
     ClassPrediction before = Objects.requireNonNull(item.judged());
     ClassPrediction now =
-        stays(before.predicted(), before.ofPredicted())
+        keepsClass(before.predicted(), before.ofPredicted())
             ? before
             : new ClassPrediction(
                 before.position(),
@@ -54,7 +54,7 @@ public record ThresholdedAssessment(Assessment stored, Optional<StoredPrediction
         item.position(), item.group(), item.label(), now.predictedValues(), now);
   }
 
-  private boolean stays(int predicted, float probability) {
+  private boolean keepsClass(int predicted, float probability) {
     return predicted == 1 ? probability >= (float) threshold : 1 - probability < (float) threshold;
   }
 
@@ -68,15 +68,15 @@ public record ThresholdedAssessment(Assessment stored, Optional<StoredPrediction
         || stored.classes().size() != 2) {
       return stored;
     }
-    Scorer judge = new ClassificationTarget(2).scorer(names(), Calibration.NONE);
-    Optional<List<ScoredPrediction>> judged =
+    Scorer scorer = new ClassificationTarget(2).scorer(classNames(), Calibration.NONE);
+    Optional<List<ScoredPrediction>> scored =
         predictions()
             .map(
                 all ->
                     all.answers().stream()
                         .<ScoredPrediction>map(item -> Objects.requireNonNull(item.judged()))
                         .toList());
-    List<ConfusionCell> cells = judged.map(judge::confusionMatrix).orElseGet(() -> cellsOf(curve));
+    List<ConfusionCell> cells = scored.map(scorer::confusionMatrix).orElseGet(() -> cellsOf(curve));
     List<ClassFigures> classes = List.of(figures(0, cells), figures(1, cells));
     return new Assessment(
         estimate(estimate, classes),
@@ -85,7 +85,7 @@ public record ThresholdedAssessment(Assessment stored, Optional<StoredPrediction
         curve,
         stored.points(),
         stored.importance(),
-        judged.map(all -> mistakes(judge, all)).orElseGet(() -> stillWrong(stored.mistakes())),
+        scored.map(all -> mistakes(scorer, all)).orElseGet(() -> stillWrong(stored.mistakes())),
         stillWrong(stored.doubtfulLabels()),
         stored.columns(),
         /* verdict= */ null,
@@ -96,70 +96,70 @@ public record ThresholdedAssessment(Assessment stored, Optional<StoredPrediction
 
   private List<ConfusionCell> cellsOf(ThresholdCurve curve) {
     ThresholdCurve.Point point = curve.nearest(threshold);
-    int positive = names().get(1).equals(curve.positive()) ? 1 : 0;
+    int positive = classNames().get(1).equals(curve.positive()) ? 1 : 0;
     List<ConfusionCell> cells = new ArrayList<>();
     for (int actual = 0; actual < 2; actual++) {
-      int alarms =
+      int predictedPositives =
           (int)
               (actual == positive
                   ? point.found(stored.classes())
                   : point.falseAlarms(stored.classes()));
-      cells.add(new ConfusionCell(actual, positive, alarms, List.of()));
+      cells.add(new ConfusionCell(actual, positive, predictedPositives, List.of()));
       cells.add(
           new ConfusionCell(
               actual,
               1 - positive,
-              (int) stored.classes().get(actual).items() - alarms,
+              (int) stored.classes().get(actual).items() - predictedPositives,
               List.of()));
     }
     return cells.stream().filter(cell -> cell.count() > 0).toList();
   }
 
   private ClassFigures figures(int index, List<ConfusionCell> cells) {
-    List<ConfusionCell> given = cells.stream().filter(cell -> cell.predicted() == index).toList();
+    List<ConfusionCell> predictedCells = cells.stream().filter(cell -> cell.predicted() == index).toList();
     long correct =
-        given.stream().filter(cell -> cell.actual() == index).mapToLong(ConfusionCell::count).sum();
+        predictedCells.stream().filter(cell -> cell.actual() == index).mapToLong(ConfusionCell::count).sum();
     return ClassFigures.of(
         new ClassAccuracy(
-            names().get(index),
+            classNames().get(index),
             stored.classes().get(index).items(),
             correct,
-            given.stream().mapToLong(ConfusionCell::count).sum()));
+            predictedCells.stream().mapToLong(ConfusionCell::count).sum()));
   }
 
   /** Keeps the effective number of items, and the discount for changed data. */
   private static Estimate estimate(Estimate before, List<ClassFigures> classes) {
     Estimate measured = before.byNewestLabels();
     long items = before.items();
-    double ofIndependent =
+    double independentMargin =
         measured.value() - Interval.ofShare(measured.value(), (double) items).low();
-    double reach = measured.value() - measured.low();
-    double effective = reach > ofIndependent ? items * Math.pow(ofIndependent / reach, 2) : items;
-    double right =
+    double margin = measured.value() - measured.low();
+    double effectiveSampleSize = margin > independentMargin ? items * Math.pow(independentMargin / margin, 2) : items;
+    double accuracy =
         classes.stream().mapToDouble(figures -> (double) figures.correct()).sum() / items;
-    double promised = Math.max(0, right - measured.value() + before.value());
-    Estimate plain = Estimate.ofAccuracy(right, measured.baseline(), items, effective);
+    double conservativeAccuracy = Math.max(0, accuracy - measured.value() + before.value());
+    Estimate unadjusted = Estimate.ofAccuracy(accuracy, measured.baseline(), items, effectiveSampleSize);
     Estimate now =
         before.changed() == null
-            ? plain
-            : plain.limitedTo(Estimate.ofAccuracy(promised, before.baseline(), items, effective));
+            ? unadjusted
+            : unadjusted.limitedTo(Estimate.ofAccuracy(conservativeAccuracy, before.baseline(), items, effectiveSampleSize));
     return before.rare() == null
         ? now
         : now.withRare(
             RareClass.of(Collections.min(classes, Comparator.comparingLong(ClassFigures::items))));
   }
 
-  private ItemPage mistakes(Scorer judge, List<ScoredPrediction> answers) {
+  private ItemPage mistakes(Scorer scorer, List<ScoredPrediction> predictions) {
     Map<AssessedItem.Place, List<AssessedItem.Place>> similar = new HashMap<>();
     stored.mistakes().items().forEach(item -> similar.put(item.place(), item.similar()));
     return ItemPage.of(
-        judge
-            .worstMistakes(answers)
+        scorer
+            .worstMistakes(predictions)
             .limit(Assessor.MAX_MISTAKES)
             .map(
-                answer ->
-                    judge.describe(
-                        answer, similar.getOrDefault(answer.position().place(), List.of())))
+                prediction ->
+                    scorer.describe(
+                        prediction, similar.getOrDefault(prediction.position().place(), List.of())))
             .toList());
   }
 
@@ -169,12 +169,12 @@ public record ThresholdedAssessment(Assessment stored, Optional<StoredPrediction
             .filter(
                 item ->
                     item.probability() == null
-                        || stays(
-                            names().indexOf(item.predicted()), item.probability().floatValue()))
+                        || keepsClass(
+                            classNames().indexOf(item.predicted()), item.probability().floatValue()))
             .toList());
   }
 
-  private List<String> names() {
+  private List<String> classNames() {
     return stored.classes().stream().map(ClassFigures::name).toList();
   }
 }

@@ -19,7 +19,7 @@ public final class ValidationLossCurve {
   private static final double LARGE_GAIN = 0.1;
 
   /** The last loss over the lowest. */
-  private static final double RISEN = 1.3;
+  private static final double OVERFITTING_RATIO = 1.3;
 
   private final NavigableMap<Integer, Double> losses = new TreeMap<>();
 
@@ -36,26 +36,26 @@ public final class ValidationLossCurve {
    * The share of the loss that the recent epochs have saved, if that is much, or as much as they
    * would if the learning had hardly slowed down; else 0.
    *
-   * @param untrained the loss before the first epoch
+   * @param initialLoss the loss before the first epoch
    */
-  double recentGain(double untrained) {
+  double recentGain(double initialLoss) {
     if (losses.isEmpty()) {
       return 0;
     }
     int last = losses.lastKey();
     Map<Integer, Double> earlier =
-        last == 1 ? Map.of(0, untrained) : losses.headMap(last - recentEpochs(), true);
+        last == 1 ? Map.of(0, initialLoss) : losses.headMap(last - recentEpochs(), true);
     if (earlier.isEmpty()) {
       return 0;
     }
     double before = Collections.min(earlier.values());
-    double gained = before - losses.lastEntry().getValue();
-    double perEpoch =
+    double reduction = before - losses.lastEntry().getValue();
+    double reductionPerEpoch =
         (losses.firstEntry().getValue() - losses.lastEntry().getValue())
             / Math.max(1, last - losses.firstKey());
-    boolean keepsHalfItsPace = gained >= 0.5 * perEpoch * recentEpochs();
-    boolean steady = gained > MIN_GAIN * before && keepsHalfItsPace && isFalling();
-    return gained > LARGE_GAIN * before || steady ? gained / before : 0;
+    boolean keepsHalfItsPace = reduction >= 0.5 * reductionPerEpoch * recentEpochs();
+    boolean steady = reduction > MIN_GAIN * before && keepsHalfItsPace && isFalling();
+    return reduction > LARGE_GAIN * before || steady ? reduction / before : 0;
   }
 
   /** Noise also sets a record now and then, but does not do so in every epoch. */
@@ -67,6 +67,6 @@ public final class ValidationLossCurve {
   /** Whether the last loss is far above the lowest. */
   boolean hasRisen() {
     return !losses.isEmpty()
-        && losses.lastEntry().getValue() > RISEN * Collections.min(losses.values());
+        && losses.lastEntry().getValue() > OVERFITTING_RATIO * Collections.min(losses.values());
   }
 }

@@ -24,7 +24,7 @@ import java.util.List;
  */
 public final class ModelCalibrator {
 
-  private static final int BATCH = 32;
+  private static final int BATCH_SIZE = 32;
   private static final int MAX_ITEMS = 256;
 
   private ModelCalibrator() {}
@@ -33,39 +33,39 @@ public final class ModelCalibrator {
    * Returns the same networks with their calibration and that test.
    *
    * @param heldOut as the networks gave them
-   * @param step is called after each piece of work, and may throw to end it
+   * @param cancelCheck is called after each piece of work, and may throw to end it
    * @throws IOException if a chunk cannot be loaded
    */
   public static TrainedModel calibrate(
-      TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable step)
+      TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable cancelCheck)
       throws IOException {
-    TrainedModel measured =
-        heldOut.isEmpty() ? model : model.with(measured(model, job, heldOut, step));
-    return new NoveltyDetectorFitter(model.provenance(), job, step)
+    TrainedModel calibrated =
+        heldOut.isEmpty() ? model : model.with(calibratedProvenance(model, job, heldOut, cancelCheck));
+    return new NoveltyDetectorFitter(model.provenance(), job, cancelCheck)
         .fit(model.familiarity())
-        .map(measured::with)
-        .orElse(measured);
+        .map(calibrated::with)
+        .orElse(calibrated);
   }
 
   /**
    * Gives a model the ranges of this job's columns, which {@link #calibrate} keeps if it sees fewer
    * items.
    */
-  public static TrainedModel addColumnRanges(TrainedModel model, TrainingJob job, Runnable step)
+  public static TrainedModel addColumnRanges(TrainedModel model, TrainingJob job, Runnable cancelCheck)
       throws IOException {
-    ColumnRanges columns = new NoveltyDetectorFitter(model.provenance(), job, step).ranges();
+    ColumnRanges columns = new NoveltyDetectorFitter(model.provenance(), job, cancelCheck).ranges();
     return columns == null ? model : model.with(new NoveltyDetector(columns, null));
   }
 
-  private static ModelProvenance measured(
-      TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable step)
+  private static ModelProvenance calibratedProvenance(
+      TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable cancelCheck)
       throws IOException {
-    List<HeldOutPrediction> single =
-        heldOut.stream().filter(answer -> !job.isUnseenByAllNetworks(answer.split())).toList();
+    List<HeldOutPrediction> outOfFold =
+        heldOut.stream().filter(prediction -> !job.isUnseenByAllNetworks(prediction.split())).toList();
     Target target = job.layout().target();
     Calibration calibration =
-        model.networks().size() > 1 && job.test().items() > 0 && !single.isEmpty()
-            ? target.calibrateEnsemble(single, answers(model, job.test(), step))
+        model.networks().size() > 1 && job.test().items() > 0 && !outOfFold.isEmpty()
+            ? target.calibrateEnsemble(outOfFold, answers(model, job.test(), cancelCheck))
             : target.calibrate(heldOut);
     return model.provenance().with(calibration);
   }
@@ -74,24 +74,24 @@ public final class ModelCalibrator {
    * Stored splits are interleaved, so their first items come from all parts. If the folds have
    * learned the test items, the networks differ less on them, and the correction is a cautious one.
    */
-  private static EnsemblePredictions answers(TrainedModel model, SplitData test, Runnable step)
+  private static EnsemblePredictions answers(TrainedModel model, SplitData test, Runnable cancelCheck)
       throws IOException {
     List<Network> networks = model.networks();
     List<List<float[]>> items = new ArrayList<>();
-    Batch batch = networks.get(0).newBatch(BATCH);
-    int outputs = networks.get(0).layout().target().outputSize();
+    Batch batch = networks.get(0).newBatch(BATCH_SIZE);
+    int outputSize = networks.get(0).layout().target().outputSize();
     try (ItemStream stream = test.inOrder()) {
       while (items.size() < MAX_ITEMS && stream.next(batch)) {
-        List<float[]> answers =
+        List<float[]> outputs =
             networks.stream()
                 .map(network -> model.meanOutputsWithTrees(List.of(network), batch))
                 .toList();
         for (int item = 0; item < batch.items(); item++) {
-          int from = item * outputs;
+          int offset = item * outputSize;
           items.add(
-              answers.stream().map(all -> Arrays.copyOfRange(all, from, from + outputs)).toList());
+              outputs.stream().map(all -> Arrays.copyOfRange(all, offset, offset + outputSize)).toList());
         }
-        step.run();
+        cancelCheck.run();
       }
     }
     return new EnsemblePredictions(items);

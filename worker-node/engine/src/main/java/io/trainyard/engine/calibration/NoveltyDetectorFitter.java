@@ -25,21 +25,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the items of a training, and summarises them in the way that suits their kind. */
-record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable step) {
+record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable cancelCheck) {
 
   private static final int MAX_POINTS = 2000;
 
   /** Of all points from the training split: 8 MB. */
-  private static final int MAX_NUMBERS = 2_000_000;
+  private static final int MAX_FLOATS = 2_000_000;
 
-  private static final int ROWS_OF_STEP = 1000;
+  private static final int ROWS_PER_CANCEL_CHECK = 1000;
 
   /** Empty if the items cannot be summarised. */
-  Optional<NoveltyDetector> fit(@Nullable NoveltyDetector known) throws IOException {
+  Optional<NoveltyDetector> fit(@Nullable NoveltyDetector existing) throws IOException {
     ModelKind kind = model.kind();
-    ColumnRanges columns = known == null ? ranges() : known.columns();
-    Optional<NoveltyFeatures> view = kind.noveltyFeatures(job.layout().itemShape(), model.embedding());
-    Prototypes prototypes = view.isPresent() ? prototypes(view.get()).orElse(null) : null;
+    ColumnRanges columns = existing == null ? ranges() : existing.columns();
+    Optional<NoveltyFeatures> features = kind.noveltyFeatures(job.layout().itemShape(), model.embedding());
+    Prototypes prototypes = features.isPresent() ? prototypes(features.get()).orElse(null) : null;
     return columns == null && prototypes == null
         ? Optional.empty()
         : Optional.of(new NoveltyDetector(columns, prototypes));
@@ -50,39 +50,39 @@ record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable st
     if (columns.isEmpty()) {
       return null;
     }
-    ColumnRangesFitter survey = new ColumnRangesFitter(columns);
+    ColumnRangesFitter fitter = new ColumnRangesFitter(columns);
     for (SplitData split :
         Stream.of(Split.values())
             .filter(split -> !job.isUnseenByAllNetworks(split))
             .map(job::split)
             .toList()) {
-      read(split, split.items(), ColumnRanges.size(columns), item -> survey.add(item.features()));
+      read(split, split.items(), ColumnRanges.size(columns), item -> fitter.add(item.features()));
     }
-    return survey.ranges();
+    return fitter.ranges();
   }
 
-  private Optional<Prototypes> prototypes(NoveltyFeatures view) throws IOException {
-    int most = Math.min(MAX_POINTS, MAX_NUMBERS / view.size());
-    List<Point> heldOut = new ArrayList<>(points(job.validation(), most / 4, view));
-    heldOut.addAll(points(job.test(), most / 4, view));
-    return new PrototypeFitter(view, step).fit(points(job.training(), most, view), heldOut);
+  private Optional<Prototypes> prototypes(NoveltyFeatures features) throws IOException {
+    int maxPoints = Math.min(MAX_POINTS, MAX_FLOATS / features.size());
+    List<Point> heldOut = new ArrayList<>(points(job.validation(), maxPoints / 4, features));
+    heldOut.addAll(points(job.test(), maxPoints / 4, features));
+    return new PrototypeFitter(features, cancelCheck).fit(points(job.training(), maxPoints, features), heldOut);
   }
 
-  private List<Point> points(SplitData split, int most, NoveltyFeatures view) throws IOException {
-    boolean classes = job.layout().target().classCount() > 0;
+  private List<Point> points(SplitData split, int maxPoints, NoveltyFeatures features) throws IOException {
+    boolean hasClasses = job.layout().target().classCount() > 0;
     List<Point> points = new ArrayList<>();
     read(
         split,
-        Math.min(most, split.items()),
+        Math.min(maxPoints, split.items()),
         job.layout().itemShape().size(),
-        item -> points.add(new Point(view.of(item.features()), classes ? item.classOf(0) : 0)));
+        item -> points.add(new Point(features.of(item.features()), hasClasses ? item.classOf(0) : 0)));
     return points;
   }
 
   /** Hands on the first numbers of evenly drawn items, each as a batch that is then used again. */
-  private void read(SplitData split, long count, int numbers, Consumer<Batch> receiver)
+  private void read(SplitData split, long count, int featureCount, Consumer<Batch> receiver)
       throws IOException {
-    Batch item = new Batch(1, IntStream.range(0, numbers).toArray());
+    Batch item = new Batch(1, IntStream.range(0, featureCount).toArray());
     try (ItemStream stream = split.inOrder()) {
       long position = 0;
       for (long i = 0; i < count; i++) {
@@ -90,8 +90,8 @@ record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable st
         if (stream.next(item)) {
           receiver.accept(item);
         }
-        if (i % ROWS_OF_STEP == 0) {
-          step.run();
+        if (i % ROWS_PER_CANCEL_CHECK == 0) {
+          cancelCheck.run();
         }
       }
     }

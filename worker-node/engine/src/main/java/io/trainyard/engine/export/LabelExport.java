@@ -5,7 +5,7 @@ import io.trainyard.engine.graph.OnnxGraph;
 /** How one model is used without Trainyard, as far as that depends on what it predicts. */
 public interface LabelExport {
   /** Adds the outputs, given the calibrated mean answer of the networks. */
-  void addOutputs(OnnxGraph graph, String answers);
+  void addOutputs(OnnxGraph graph, String outputs);
 
   /**
    * For the READMEs, it has {@code purpose.md}, {@code about-answer.md} and the values {@code

@@ -15,7 +15,7 @@ public interface OnnxInputs {
 
   /**
    * Has the programs {@code classify.py}, {@code classify.mjs} and {@code Classify.java}, which
-   * fill {@code inputs} and then include {@code answer.py} and so on; {@code input-rows.md} and
+   * fill {@code inputs} and then include {@code prediction.py} and so on; {@code input-rows.md} and
    * {@code about-items.md} for the README; and the value {@code argument}. It may set {@code
    * browserNote} and {@code javaNote}, and in {@code pip} and {@code npm} further packages, whose
    * versions must be listed in {@code onnx/tested}.

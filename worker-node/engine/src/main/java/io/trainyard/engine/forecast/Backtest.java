@@ -29,7 +29,7 @@ record Backtest(
   /** Backtests that overlap judge the same values, which count once. */
   static long distinctValues(List<Backtest> backtests) {
     return backtests.stream()
-        .flatMap(test -> test.observedSteps().mapToObj(i -> List.of(test.past().id(), test.origin() + i)))
+        .flatMap(backtest -> backtest.observedSteps().mapToObj(i -> List.of(backtest.past().id(), backtest.origin() + i)))
         .distinct()
         .count();
   }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** What the backtests of a model say about it, in the unit of its label. */
 record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
   NumberErrors errors() {
-    double rmse = Math.sqrt(errors(Backtest::mean).map(off -> off * off).average().orElse(0));
+    double rmse = Math.sqrt(errors(Backtest::mean).map(error -> error * error).average().orElse(0));
     return new NumberErrors(
         errors(Backtest::mean).count(),
         error(Backtest::mean),
@@ -45,12 +45,12 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
                 ? ForecastSpan.LAST_VALUE
                 : model.step().wordForSteps(season).orElse("season"),
             (int) backtests.stream().mapToLong(Backtest::origin).distinct().count(),
-            new ForecastSpan.Details(bySeries().size(), share(), isClearlyBetter()));
-    return Estimate.ofErrors(errors(), independentErrors()).withSpan(span);
+            new ForecastSpan.Details(bySeries().size(), reportedRelativeError(), beatsBaselineSignificantly()));
+    return Estimate.ofErrors(errors(), effectiveSampleSize()).withSpan(span);
   }
 
   /** The errors of one backtest share its miss of the level, so they count as their square root. */
-  private double independentErrors() {
+  private double effectiveSampleSize() {
     return Math.max(1, Backtest.distinctValues(backtests) / Math.sqrt(model.horizon()));
   }
 
@@ -59,15 +59,15 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
    * more than their means do. Each horizon of each series counts once, and a shock no more than
    * any.
    */
-  private boolean isClearlyBetter() {
+  private boolean beatsBaselineSignificantly() {
     Map<List<Object>, double[]> periods = new LinkedHashMap<>();
-    for (Backtest test : backtests) {
-      for (int i : test.observedSteps().toArray()) {
-        long period = (test.origin() + i - model.cutoff()) / model.horizon();
+    for (Backtest backtest : backtests) {
+      for (int i : backtest.observedSteps().toArray()) {
+        long period = (backtest.origin() + i - model.cutoff()) / model.horizon();
         double[] sums =
-            periods.computeIfAbsent(List.of(test.past().id(), period), key -> new double[2]);
-        sums[0] += Math.abs(test.mean()[i] - test.actual()[i]);
-        sums[1] += Math.abs(test.baseline()[i] - test.actual()[i]);
+            periods.computeIfAbsent(List.of(backtest.past().id(), period), key -> new double[2]);
+        sums[0] += Math.abs(backtest.mean()[i] - backtest.actual()[i]);
+        sums[1] += Math.abs(backtest.baseline()[i] - backtest.actual()[i]);
       }
     }
     double[] gains =
@@ -76,25 +76,25 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
             .filter(Double::isFinite)
             .toArray();
     double mean = DoubleStream.of(gains).average().orElse(0);
-    double squares = DoubleStream.of(gains).map(gain -> Math.pow(gain - mean, 2)).sum();
-    int freedom = gains.length - 1;
-    return freedom >= 2
+    double sumOfSquares = DoubleStream.of(gains).map(gain -> Math.pow(gain - mean, 2)).sum();
+    int degreesOfFreedom = gains.length - 1;
+    return degreesOfFreedom >= 2
         && error(Backtest::mean) < error(Backtest::baseline)
-        && mean > StudentT.quantile(freedom) * Math.sqrt(squares / freedom / gains.length);
+        && mean > StudentT.quantile(degreesOfFreedom) * Math.sqrt(sumOfSquares / degreesOfFreedom / gains.length);
   }
 
   /** The error relative to the true values; NaN unless they are amounts that are never negative. */
   double relativeError() {
     DoubleSummaryStatistics actual =
         backtests.stream()
-            .flatMapToDouble(test -> test.observedSteps().mapToDouble(i -> test.actual()[i]))
+            .flatMapToDouble(backtest -> backtest.observedSteps().mapToDouble(i -> backtest.actual()[i]))
             .summaryStatistics();
     return new HorizonTotals(model).areMeaningful() && actual.getMin() >= 0
         ? error(Backtest::mean) / actual.getAverage()
         : Double.NaN;
   }
 
-  private @Nullable Double share() {
+  private @Nullable Double reportedRelativeError() {
     double relative = relativeError();
     return relative <= 1 ? relative : null;
   }
@@ -102,11 +102,11 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
   /** The worst first: by their relative errors if there are such, or else by their errors. */
   List<SeriesScore> series(Map<List<String>, PredictedNumber> totals) {
     return bySeries().values().stream()
-        .map(own -> new BacktestMetrics(model, own))
+        .map(ofSeries -> new BacktestMetrics(model, ofSeries))
         .sorted(
-            Comparator.<BacktestMetrics>comparingDouble(own -> -own.relativeError())
-                .thenComparingDouble(own -> -own.error(Backtest::mean)))
-        .map(own -> own.score(totals))
+            Comparator.<BacktestMetrics>comparingDouble(ofSeries -> -ofSeries.relativeError())
+                .thenComparingDouble(ofSeries -> -ofSeries.error(Backtest::mean)))
+        .map(ofSeries -> ofSeries.score(totals))
         .toList();
   }
 
@@ -116,7 +116,7 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
         ForecastCharts.name(model, id),
         error(Backtest::mean),
         error(Backtest::baseline),
-        share(),
+        reportedRelativeError(),
         totals.get(id));
   }
 
@@ -124,7 +124,7 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
     return backtests.stream()
         .collect(
             Collectors.groupingBy(
-                test -> test.past().id(), LinkedHashMap::new, Collectors.toList()));
+                backtest -> backtest.past().id(), LinkedHashMap::new, Collectors.toList()));
   }
 
   List<MemberScore> members(Map<String, Double> weights) {
@@ -133,7 +133,7 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
             entry ->
                 new MemberScore(
                     entry.getKey(),
-                    error(test -> Objects.requireNonNull(test.members().get(entry.getKey()))),
+                    error(backtest -> Objects.requireNonNull(backtest.members().get(entry.getKey()))),
                     entry.getValue()))
         .toList();
   }
@@ -143,6 +143,6 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
   }
 
   private DoubleStream errors(Function<Backtest, double[]> forecast) {
-    return backtests.stream().flatMapToDouble(test -> test.errors(forecast.apply(test)));
+    return backtests.stream().flatMapToDouble(backtest -> backtest.errors(forecast.apply(backtest)));
   }
 }

@@ -16,16 +16,16 @@ import java.util.stream.LongStream;
  * from its origin on: the network learned before the cutoff, the other members see only the past,
  * and the weights follow from earlier errors.
  *
- * @param step called between pieces of work; it may throw to stop
+ * @param cancelCheck called between pieces of work; it may throw to stop
  */
-record Backtester(ForecastPreparation model, ForecastEnsemble ensemble, Runnable step) {
+record Backtester(ForecastPreparation model, ForecastEnsemble ensemble, Runnable cancelCheck) {
   private static final int MAX_SERIES = 100;
   private static final int MAX_ORIGINS = 16;
 
   /** Of all series together, because a pretrained member takes a while for each. */
   private static final int MAX_FORECASTS = 300;
 
-  private static final int AT_ONCE = 32;
+  private static final int BATCH_SIZE = 32;
 
   static int maxForecasts(ForecastPreparation model) {
     return Math.min(MAX_FORECASTS, MAX_ORIGINS * model.history().size());
@@ -38,20 +38,20 @@ record Backtester(ForecastPreparation model, ForecastEnsemble ensemble, Runnable
         LongStream.of(origins(tested))
             .boxed()
             .flatMap(origin -> tested.stream().map(series -> start(series, origin)))
-            .filter(Start::canBeJudged)
+            .filter(Start::canBeScored)
             .toList();
     List<Backtest> done = new ArrayList<>();
     // Several origins at once, so that a single series has work for all threads, too.
-    for (int from = 0; from < starts.size(); from += AT_ONCE) {
-      run(starts.subList(from, Math.min(starts.size(), from + AT_ONCE)), done);
-      step.run();
+    for (int from = 0; from < starts.size(); from += BATCH_SIZE) {
+      run(starts.subList(from, Math.min(starts.size(), from + BATCH_SIZE)), done);
+      cancelCheck.run();
     }
     return done;
   }
 
   @SuppressWarnings("ArrayRecordComponent") // They are never compared.
   private record Start(Series past, double[] actual) {
-    boolean canBeJudged() {
+    boolean canBeScored() {
       return past.known().findAny().isPresent()
           && DoubleStream.of(actual).anyMatch(Double::isFinite);
     }
@@ -100,11 +100,11 @@ record Backtester(ForecastPreparation model, ForecastEnsemble ensemble, Runnable
   private long[] origins(List<Series> tested) {
     long[] ends = tested.stream().mapToLong(Series::end).sorted().toArray();
     long end = ends.length == 0 ? model.cutoff() : ends[ends.length / 2];
-    long room = Math.max(0, end - model.horizon() - model.cutoff());
+    long originRange = Math.max(0, end - model.horizon() - model.cutoff());
     long count =
-        Math.min(room + 1, Math.min(MAX_ORIGINS, MAX_FORECASTS / Math.max(1, tested.size())));
+        Math.min(originRange + 1, Math.min(MAX_ORIGINS, MAX_FORECASTS / Math.max(1, tested.size())));
     return LongStream.range(0, count)
-        .map(i -> model.cutoff() + i * room / Math.max(1, count - 1))
+        .map(i -> model.cutoff() + i * originRange / Math.max(1, count - 1))
         .toArray();
   }
 }

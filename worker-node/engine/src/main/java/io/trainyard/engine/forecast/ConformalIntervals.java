@@ -29,67 +29,67 @@ import java.util.stream.Stream;
  */
 record ConformalIntervals(ForecastPreparation model) {
   static final double COVERAGE = 0.9;
-  private static final double MIN_GROWTH = 0.1;
-  private static final double MAX_GROWTH = 0.8;
-  private static final int RECENT = 100;
+  private static final double MIN_EXPONENT = 0.1;
+  private static final double MAX_EXPONENT = 0.8;
+  private static final int RECENT_STEPS = 100;
 
   /** A change counts as at most so many typical ones, so that a shock is soon forgotten. */
-  private static final double MAX_CHANGE = 5;
+  private static final double MAX_CHANGE_FACTOR = 5;
 
   /** A series stood still at an origin if its usual error is so many times larger at its end. */
-  private static final double STILL = 10;
+  private static final double PAUSE_FACTOR = 10;
 
   /** Nine in ten normally distributed errors are within so many times their mean size. */
-  private static final double NORMAL = 2.06;
+  private static final double MARGIN_PER_MEAN_ERROR = 2.06;
 
   /** For a model that has no backtests yet. */
   List<Double> defaultMargins() {
-    return grown(NORMAL, 0.3);
+    return marginsByStep(MARGIN_PER_MEAN_ERROR, 0.3);
   }
 
   List<Double> fitMargins(List<Backtest> backtests) {
-    List<Miss> errors = errors(backtests);
-    if (errors.size() < 1 / (1 - COVERAGE)) {
+    List<Residual> residuals = residuals(backtests);
+    if (residuals.size() < 1 / (1 - COVERAGE)) {
       return defaultMargins();
     }
-    double growth = growth(errors);
+    double exponent = fitExponent(residuals);
     double[] sorted =
-        errors.stream()
-            .mapToDouble(miss -> miss.size() / StrictMath.pow(miss.ahead() + 1, growth))
+        residuals.stream()
+            .mapToDouble(residual -> residual.size() / StrictMath.pow(residual.ahead() + 1, exponent))
             .sorted()
             .toArray();
     int rank = (int) Math.min(sorted.length, Math.ceil(COVERAGE * (sorted.length + 1)));
-    return grown(sorted[rank - 1], growth);
+    return marginsByStep(sorted[rank - 1], exponent);
   }
 
-  private record Miss(int ahead, double size) {}
+  private record Residual(int ahead, double size) {}
 
   /**
    * During a long pause, the usual error is almost 0, and the first values after it would be off by
    * billions of it. Such errors count relative to the usual error at the end of the series.
    */
-  private List<Miss> errors(List<Backtest> backtests) {
+  private List<Residual> residuals(List<Backtest> backtests) {
     Set<List<String>> tested =
-        backtests.stream().map(test -> test.past().id()).collect(Collectors.toSet());
-    Map<List<String>, Double> latest = new HashMap<>();
+        backtests.stream().map(backtest -> backtest.past().id()).collect(Collectors.toSet());
+    Map<List<String>, Double> latestScale = new HashMap<>();
     model.history().stream()
         .filter(series -> tested.contains(series.id()))
-        .forEach(series -> latest.put(series.id(), usualError(Series.of(series))));
+        .forEach(series -> latestScale.put(series.id(), errorScale(Series.of(series))));
     return backtests.stream()
-        .flatMap(test -> errors(test, latest.getOrDefault(test.past().id(), 0.0)))
+        .flatMap(backtest -> residuals(backtest, latestScale.getOrDefault(backtest.past().id(), 0.0)))
         .toList();
   }
 
   /** A series may have values at a time that was closed until the origin. */
-  private Stream<Miss> errors(Backtest test, double latest) {
-    double then = usualError(test.past());
-    boolean still = latest > STILL * then;
-    double[] usual = usualErrors(test.past(), still ? latest : then);
-    return test.observedSteps()
+  private Stream<Residual> residuals(Backtest backtest, double latestScale) {
+    double scaleAtOrigin = errorScale(backtest.past());
+    boolean paused = latestScale > PAUSE_FACTOR * scaleAtOrigin;
+    double[] scale = errorScalesByStep(backtest.past(), paused ? latestScale : scaleAtOrigin);
+    return backtest.observedSteps()
         // That the pause was forecast exactly would shrink the range after it to nothing.
-        .filter(i -> !still || test.actual()[i] != test.past().valueAt(test.origin() - 1))
-        .filter(i -> usual[i] > 0)
-        .mapToObj(i -> new Miss(i, Math.abs(test.mean()[i] - test.actual()[i]) / usual[i]));
+        .filter(i -> !paused || backtest.actual()[i] != backtest.past().valueAt(backtest.origin() - 1))
+        .filter(i -> scale[i] > 0)
+        .mapToObj(i -> new Residual(i, Math.abs(backtest.mean()[i] - backtest.actual()[i]) / scale[i]));
   }
 
   /** The mean size of the errors of each origin, the earliest first. */
@@ -100,68 +100,68 @@ record ConformalIntervals(ForecastPreparation model) {
                 Backtest::origin,
                 TreeMap::new,
                 Collectors.flatMapping(
-                    test -> errors(test, 0), Collectors.averagingDouble(Miss::size))));
+                    backtest -> residuals(backtest, 0), Collectors.averagingDouble(Residual::size))));
   }
 
   /** For each step ahead: 0 at a closed time, and more on a special day with larger values. */
-  private double[] usualErrors(Series past, double usual) {
+  private double[] errorScalesByStep(Series past, double scale) {
     LongPredicate closed = ClosedTimes.of(past, model);
     SpecialDays special = SpecialDays.of(past, model.source(), model.step());
     return LongStream.range(past.end(), past.end() + model.horizon())
-        .mapToDouble(time -> closed.test(time) ? 0 : usual * Math.max(1, special.factorAt(time)))
+        .mapToDouble(time -> closed.test(time) ? 0 : scale * Math.max(1, special.factorAt(time)))
         .toArray();
   }
 
   /** From the errors of the near and the far half of the horizon. */
-  private double growth(List<Miss> errors) {
-    int farthest = errors.stream().mapToInt(Miss::ahead).max().orElseThrow();
-    Map<Boolean, List<Miss>> halves =
-        errors.stream().collect(Collectors.partitioningBy(miss -> 2 * miss.ahead() > farthest));
-    double growth =
-        StrictMath.log(ratio(halves, Miss::size))
-            / StrictMath.log(ratio(halves, miss -> miss.ahead() + 1));
-    return Double.isNaN(growth) ? MIN_GROWTH : Math.max(MIN_GROWTH, Math.min(MAX_GROWTH, growth));
+  private double fitExponent(List<Residual> residuals) {
+    int farthest = residuals.stream().mapToInt(Residual::ahead).max().orElseThrow();
+    Map<Boolean, List<Residual>> halves =
+        residuals.stream().collect(Collectors.partitioningBy(residual -> 2 * residual.ahead() > farthest));
+    double exponent =
+        StrictMath.log(ratio(halves, Residual::size))
+            / StrictMath.log(ratio(halves, residual -> residual.ahead() + 1));
+    return Double.isNaN(exponent) ? MIN_EXPONENT : Math.max(MIN_EXPONENT, Math.min(MAX_EXPONENT, exponent));
   }
 
-  private static double ratio(Map<Boolean, List<Miss>> halves, ToDoubleFunction<Miss> of) {
+  private static double ratio(Map<Boolean, List<Residual>> halves, ToDoubleFunction<Residual> quantity) {
     Function<Boolean, Double> mean =
-        far -> halves.getOrDefault(far, List.of()).stream().mapToDouble(of).average().orElse(0);
+        far -> halves.getOrDefault(far, List.of()).stream().mapToDouble(quantity).average().orElse(0);
     return mean.apply(true) / mean.apply(false);
   }
 
-  private List<Double> grown(double first, double growth) {
+  private List<Double> marginsByStep(double firstMargin, double exponent) {
     return IntStream.rangeClosed(1, model.horizon())
-        .mapToObj(distance -> first * StrictMath.pow(distance, growth))
+        .mapToObj(distance -> firstMargin * StrictMath.pow(distance, exponent))
         .toList();
   }
 
   /** How far repeating the last season was off lately; a short series adds a share of its size. */
-  private double usualError(Series past) {
+  private double errorScale(Series past) {
     int season = model.step().season(past.length() / 2);
     double[] values = past.filled(season);
     double[] all =
         IntStream.range(
-                Math.max(season, values.length - Math.max(RECENT, 4 * season)), values.length)
+                Math.max(season, values.length - Math.max(RECENT_STEPS, 4 * season)), values.length)
             .mapToDouble(i -> Math.abs(values[i] - values[i - season]))
             .toArray();
     // Models of 0.3.0 have measured their margins without this limit.
-    double most = model.source().reading() == null ? Double.MAX_VALUE : MAX_CHANGE * typical(all);
+    double maxChange = model.source().reading() == null ? Double.MAX_VALUE : MAX_CHANGE_FACTOR * nonZeroMedian(all);
     DoubleSummaryStatistics changes =
-        DoubleStream.of(all).map(change -> Math.min(most, change)).summaryStatistics();
+        DoubleStream.of(all).map(change -> Math.min(maxChange, change)).summaryStatistics();
     double size = Math.abs(values[values.length - 1]);
-    double unknown = 0.3 * size / Math.pow(1.0 + changes.getCount(), 2);
-    return Math.max(changes.getAverage() + unknown, 1e-3 * model.scaling().spread());
+    double shortSeriesAllowance = 0.3 * size / Math.pow(1.0 + changes.getCount(), 2);
+    return Math.max(changes.getAverage() + shortSeriesAllowance, 1e-3 * model.scaling().spread());
   }
 
   /** The median of those that are not 0, as most are for a product that is seldom sold. */
-  private static double typical(double[] changes) {
+  private static double nonZeroMedian(double[] changes) {
     double[] sorted = DoubleStream.of(changes).filter(change -> change > 0).sorted().toArray();
     return sorted.length == 0 ? 0 : sorted[sorted.length / 2];
   }
 
   /** How far the range of each step reaches to either side. */
   double[] halfWidths(Series past, List<Double> margins) {
-    double[] widths = usualErrors(past, usualError(past));
+    double[] widths = errorScalesByStep(past, errorScale(past));
     Arrays.setAll(widths, i -> margins.get(i) * widths[i]);
     return widths;
   }

@@ -13,10 +13,10 @@ import java.util.Objects;
  */
 final class EnsembleWeights {
   /** With so many errors, the weights move half as far as they can. */
-  private static final double HALF_EVIDENCE = 50;
+  private static final double PRIOR_ERROR_COUNT = 50;
 
   /** With all evidence, twice the error gives a sixteenth of the weight. */
-  private static final double POWER = 4;
+  private static final double MAX_EXPONENT = 4;
 
   private EnsembleWeights() {}
 
@@ -31,10 +31,10 @@ final class EnsembleWeights {
             .orElseThrow();
     Map<String, Double> weights = new LinkedHashMap<>();
     errors.forEach(
-        (name, own) -> {
-          double power = POWER * own.getCount() / (own.getCount() + HALF_EVIDENCE);
-          double ratio = own.getAverage() > 0 ? best / own.getAverage() : 1;
-          weights.put(name, start(name) * StrictMath.pow(ratio, power));
+        (name, memberErrors) -> {
+          double exponent = MAX_EXPONENT * memberErrors.getCount() / (memberErrors.getCount() + PRIOR_ERROR_COUNT);
+          double ratio = memberErrors.getAverage() > 0 ? best / memberErrors.getAverage() : 1;
+          weights.put(name, priorWeight(name) * StrictMath.pow(ratio, exponent));
         });
     double total = weights.values().stream().mapToDouble(Double::doubleValue).sum();
     weights.replaceAll((name, weight) -> weight / total);
@@ -42,18 +42,18 @@ final class EnsembleWeights {
   }
 
   /** A pretrained model starts with as much as the three other members together. */
-  private static double start(String member) {
+  private static double priorWeight(String member) {
     return Encoder.find(member).isPresent() ? 3 : 1;
   }
 
   private static DoubleSummaryStatistics errors(String name, List<Backtest> all, long until) {
     return all.stream()
         .flatMapToDouble(
-            test -> {
-              double[] forecast = Objects.requireNonNull(test.members().get(name));
-              return test.observedSteps()
-                  .filter(ahead -> test.origin() + ahead < until)
-                  .mapToDouble(ahead -> Math.abs(forecast[ahead] - test.actual()[ahead]));
+            backtest -> {
+              double[] forecast = Objects.requireNonNull(backtest.members().get(name));
+              return backtest.observedSteps()
+                  .filter(ahead -> backtest.origin() + ahead < until)
+                  .mapToDouble(ahead -> Math.abs(forecast[ahead] - backtest.actual()[ahead]));
             })
         .summaryStatistics();
   }

@@ -17,16 +17,16 @@ import java.util.Map;
 
 /** Runs the backtests of a trained model, and gives it their weights and ranges. */
 record ForecastAssessor(ForecastPreparation forecast) {
-  WholeTablePredictor.Assessed assess(InferenceModel inUse, Runnable step) throws IOException {
+  WholeTablePredictor.Assessed assess(InferenceModel inference, Runnable cancelCheck) throws IOException {
     List<Series> all = forecast.history().stream().map(Series::of).toList();
-    ForecastEnsemble ensemble = ForecastEnsemble.of(forecast, inUse);
-    List<Backtest> backtests = new Backtester(forecast, ensemble, step).run(all);
+    ForecastEnsemble ensemble = ForecastEnsemble.of(forecast, inference);
+    List<Backtest> backtests = new Backtester(forecast, ensemble, cancelCheck).run(all);
     Map<String, Double> weights = EnsembleWeights.of(ensemble, backtests, Long.MAX_VALUE);
     Shock shock = Shock.among(new ConformalIntervals(forecast).meanResidualByOrigin(backtests)).orElse(null);
     ForecastBlend blend = blend(weights, shock == null ? backtests : shock.removedFrom(backtests));
     ForecastPreparation blended = forecast.withBlend(blend);
     ForecastCharts charts = new ForecastCharts(blended, blend.margins(), backtests);
-    HorizonTotals sums = new HorizonTotals(blended);
+    HorizonTotals horizonTotals = new HorizonTotals(blended);
     List<ForecastChart> drawn = new ArrayList<>();
     Map<List<String>, PredictedNumber> totals = new HashMap<>();
     new ForecastPredictor(blended, ensemble)
@@ -34,22 +34,22 @@ record ForecastAssessor(ForecastPreparation forecast) {
             charts.shown(EndedSeries.current(all, forecast)),
             (series, steps) -> {
               drawn.add(charts.of(series, steps));
-              totals.put(series.id(), sums.of(series, steps).number());
+              totals.put(series.id(), horizonTotals.of(series, steps).number());
             });
-    BacktestMetrics verdict = new BacktestMetrics(blended, backtests);
+    BacktestMetrics metrics = new BacktestMetrics(blended, backtests);
     return new WholeTablePredictor.Assessed(
         blended,
         Assessment.ofForecast(
-            verdict.estimate(),
-            new ForecastFindings(blended, all, verdict).of(shock),
-            verdict.members(weights),
+            metrics.estimate(),
+            new ForecastFindings(blended, all, metrics).of(shock),
+            metrics.members(weights),
             drawn,
-            verdict.series(sums.areMeaningful() ? totals : Map.of())),
-        verdict.errors());
+            metrics.series(horizonTotals.areMeaningful() ? totals : Map.of())),
+        metrics.errors());
   }
 
-  private ForecastBlend blend(Map<String, Double> weights, List<Backtest> usual) {
-    List<Double> margins = new ConformalIntervals(forecast).fitMargins(usual);
-    return new ForecastBlend(weights, margins, new HorizonTotals(forecast).fitWidthFraction(usual, margins));
+  private ForecastBlend blend(Map<String, Double> weights, List<Backtest> withoutShock) {
+    List<Double> margins = new ConformalIntervals(forecast).fitMargins(withoutShock);
+    return new ForecastBlend(weights, margins, new HorizonTotals(forecast).fitWidthFraction(withoutShock, margins));
   }
 }

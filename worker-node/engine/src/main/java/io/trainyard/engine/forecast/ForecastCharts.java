@@ -19,7 +19,7 @@ record ForecastCharts(ForecastPreparation model, List<Double> margins, List<Back
   /** The series with backtests that have the largest values. */
   List<Series> shown(List<Series> all) {
     Set<List<String>> tested =
-        backtests.stream().map(test -> test.past().id()).collect(Collectors.toSet());
+        backtests.stream().map(backtest -> backtest.past().id()).collect(Collectors.toSet());
     return Backtester.bySize(all.stream().filter(series -> tested.contains(series.id())).toList())
         .stream()
         .limit(ForecastChart.MAX_SERIES)
@@ -31,8 +31,8 @@ record ForecastCharts(ForecastPreparation model, List<Double> margins, List<Back
   }
 
   ForecastChart of(Series series, List<PredictedNumber> forecast) {
-    long wanted = Math.min(MAX_VALUES, Math.max(MIN_VALUES, 2 * (series.end() - model.cutoff())));
-    long first = Math.max(series.first(), series.end() - wanted);
+    long length = Math.min(MAX_VALUES, Math.max(MIN_VALUES, 2 * (series.end() - model.cutoff())));
+    long first = Math.max(series.first(), series.end() - length);
     List<@Nullable Double> values = new ArrayList<>();
     for (long time = first; time < series.end(); time++) {
       float value = series.valueAt(time);
@@ -51,18 +51,18 @@ record ForecastCharts(ForecastPreparation model, List<Double> margins, List<Back
   /** From the latest one back, those that do not overlap. */
   private List<ForecastChart.Part> parts(Series series, long first) {
     List<ForecastChart.Part> parts = new ArrayList<>();
-    long free = Long.MAX_VALUE;
+    long laterOrigin = Long.MAX_VALUE;
     for (int i = backtests.size() - 1; i >= 0; i--) {
-      Backtest test = backtests.get(i);
-      if (test.past().id().equals(series.id())
-          && test.origin() >= first
-          && test.origin() + model.horizon() <= free) {
+      Backtest backtest = backtests.get(i);
+      if (backtest.past().id().equals(series.id())
+          && backtest.origin() >= first
+          && backtest.origin() + model.horizon() <= laterOrigin) {
         List<PredictedNumber> steps =
-            new ConformalIntervals(model).predictionIntervals(test.mean(), test.past(), margins);
-        int happened = (int) Math.min(steps.size(), series.end() - test.origin());
+            new ConformalIntervals(model).predictionIntervals(backtest.mean(), backtest.past(), margins);
+        int observedSteps = (int) Math.min(steps.size(), series.end() - backtest.origin());
         parts.add(
-            0, new ForecastChart.Part((int) (test.origin() - first), steps.subList(0, happened)));
-        free = test.origin();
+            0, new ForecastChart.Part((int) (backtest.origin() - first), steps.subList(0, observedSteps)));
+        laterOrigin = backtest.origin();
       }
     }
     return parts;

@@ -19,14 +19,14 @@ import java.util.stream.IntStream;
 /** The members of a forecast by their names, whose weighted mean the model answers with. */
 record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byName) {
   /** The one list of them. */
-  static ForecastEnsemble of(ForecastPreparation model, InferenceModel inUse) {
+  static ForecastEnsemble of(ForecastPreparation model, InferenceModel inference) {
     Map<String, Forecaster> all = new LinkedHashMap<>();
-    all.put(MemberScore.NETWORK, new NetworkForecaster(model, inUse.network()));
+    all.put(MemberScore.NETWORK, new NetworkForecaster(model, inference.network()));
     all.put("smoothing", new ExponentialSmoothing(model.step(), model.horizon()));
     all.put("theta", new Theta(model.step(), model.horizon()));
-    Encoder.of(inUse.settings())
+    Encoder.of(inference.settings())
         .ifPresent(
-            encoder -> all.put(encoder.key(), PretrainedForecaster.of(model, inUse, encoder)));
+            encoder -> all.put(encoder.key(), PretrainedForecaster.of(model, inference, encoder)));
     return new ForecastEnsemble(model, all);
   }
 
@@ -36,35 +36,35 @@ record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byNam
     pasts.forEach(past -> all.add(new LinkedHashMap<>()));
     List<SpecialDays> special =
         pasts.stream().map(past -> SpecialDays.of(past, model.source(), model.step())).toList();
-    List<Series> usual =
+    List<Series> adjusted =
         IntStream.range(0, pasts.size())
             .mapToObj(i -> special.get(i).removedFrom(pasts.get(i)))
             .toList();
     byName.forEach(
         (name, member) -> {
-          List<double[]> forecasts = member.forecast(usual);
+          List<double[]> forecasts = member.forecast(adjusted);
           for (int i = 0; i < forecasts.size(); i++) {
-            all.get(i).put(name, withDays(forecasts.get(i), pasts.get(i).end(), special.get(i)));
+            all.get(i).put(name, withSpecialDays(forecasts.get(i), pasts.get(i).end(), special.get(i)));
           }
         });
     return all;
   }
 
-  private static double[] withDays(double[] usual, long origin, SpecialDays special) {
-    return IntStream.range(0, usual.length)
-        .mapToDouble(ahead -> usual[ahead] * special.factorAt(origin + ahead))
+  private static double[] withSpecialDays(double[] adjusted, long origin, SpecialDays special) {
+    return IntStream.range(0, adjusted.length)
+        .mapToDouble(ahead -> adjusted[ahead] * special.factorAt(origin + ahead))
         .toArray();
   }
 
   /** The weighted mean; never below zero if the past never was. */
   static double[] mean(Series past, Map<String, double[]> forecasts, Map<String, Double> weights) {
     double[] mean = new double[forecasts.values().iterator().next().length];
-    double total = forecasts.keySet().stream().mapToDouble(n -> weights.getOrDefault(n, 0.0)).sum();
+    double total = forecasts.keySet().stream().mapToDouble(name -> weights.getOrDefault(name, 0.0)).sum();
     forecasts.forEach(
         (name, forecast) -> {
-          double share =
+          double weight =
               total > 0 ? weights.getOrDefault(name, 0.0) / total : 1.0 / forecasts.size();
-          Arrays.setAll(mean, ahead -> mean[ahead] + share * forecast[ahead]);
+          Arrays.setAll(mean, ahead -> mean[ahead] + weight * forecast[ahead]);
         });
     double floor = floor(past);
     return DoubleStream.of(mean).map(value -> Math.max(floor, value)).toArray();

@@ -15,13 +15,13 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** What holds a forecast back. Each cure is another table, so none has a command. */
-record ForecastFindings(ForecastPreparation model, List<Series> all, BacktestMetrics verdict) {
-  private static final double MOSTLY_CHANCE = 0.5;
+record ForecastFindings(ForecastPreparation model, List<Series> all, BacktestMetrics metrics) {
+  private static final double NOISY_RELATIVE_ERROR = 0.5;
   private static final int WEEKS_FOR_CHRISTMAS = 3 * 52;
 
   List<Finding> of(@Nullable Shock shock) {
     List<Finding> found = new ArrayList<>();
-    Estimate estimate = verdict.estimate();
+    Estimate estimate = metrics.estimate();
     // A series that repeats itself exactly leaves nothing to gain.
     if (estimate != null && !estimate.beatsBaseline() && estimate.baseline() > 0) {
       boolean better = estimate.value() < estimate.baseline();
@@ -57,7 +57,7 @@ record ForecastFindings(ForecastPreparation model, List<Series> all, BacktestMet
   }
 
   private Optional<Finding> advice() {
-    if (verdict.relativeError() > MOSTLY_CHANCE) {
+    if (metrics.relativeError() > NOISY_RELATIVE_ERROR) {
       return Optional.of(FindingCode.FORECAST_MOSTLY_CHANCE.with(Remedy.none()));
     }
     // With many series, the model keeps less than it has learned from.

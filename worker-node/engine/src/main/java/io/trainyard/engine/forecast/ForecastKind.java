@@ -78,40 +78,40 @@ public record ForecastKind(ForecastPreparation forecast)
   }
 
   @Override
-  public Assessed assess(InferenceModel inUse, Runnable step) throws IOException {
-    return new ForecastAssessor(forecast).assess(inUse, step);
+  public Assessed assess(InferenceModel inference, Runnable cancelCheck) throws IOException {
+    return new ForecastAssessor(forecast).assess(inference, cancelCheck);
   }
 
   @Override
-  public void predict(InferenceModel inUse, DatasetFile table, Path scratch, PredictionSink answers)
+  public void predict(InferenceModel inference, DatasetFile table, Path scratch, PredictionSink sink)
       throws IOException {
     HorizonTotals totals = new HorizonTotals(forecast);
-    if (answers.onlyTotals() && !totals.areMeaningful()) {
+    if (sink.onlyTotals() && !totals.areMeaningful()) {
       throw WholeTablePredictor.withoutTotals();
     }
-    NewerHistory history = NewerHistory.read(forecast, table, scratch, answers.dates());
-    answers.begin(
-        answers.onlyTotals()
+    NewerHistory history = NewerHistory.read(forecast, table, scratch, sink.dates());
+    sink.begin(
+        sink.onlyTotals()
             ? withTimes(forecast.source().idColumns(), "from", "to")
             : new ForecastData(forecast).columns(),
         history.notes());
-    new ForecastPredictor(forecast, ForecastEnsemble.of(forecast, inUse))
-        .predict(history.series(), (series, steps) -> handOn(series, steps, totals, answers));
+    new ForecastPredictor(forecast, ForecastEnsemble.of(forecast, inference))
+        .predict(history.series(), (series, steps) -> emit(series, steps, totals, sink));
   }
 
-  private void handOn(Series series, List<PredictedNumber> steps, HorizonTotals totals, PredictionSink answers)
+  private void emit(Series series, List<PredictedNumber> steps, HorizonTotals totals, PredictionSink sink)
       throws IOException {
     ForecastTotal total = totals.of(series, steps);
-    if (answers.onlyTotals()) {
-      answers.add(withTimes(series.id(), total.from(), total.to()), total.number());
+    if (sink.onlyTotals()) {
+      sink.add(withTimes(series.id(), total.from(), total.to()), total.number());
       return;
     }
     ForecastData data = new ForecastData(forecast);
     for (int ahead = 0; ahead < steps.size(); ahead++) {
-      answers.add(data.cells(series, series.end() + ahead), steps.get(ahead));
+      sink.add(data.cells(series, series.end() + ahead), steps.get(ahead));
     }
     if (totals.areMeaningful()) {
-      answers.total(total);
+      sink.total(total);
     }
   }
 

@@ -11,7 +11,7 @@ import java.util.Objects;
 
 /** The forecasts of a model from the ends of series. */
 record ForecastPredictor(ForecastPreparation model, ForecastEnsemble ensemble) {
-  private static final int AT_ONCE = 32;
+  private static final int BATCH_SIZE = 32;
 
   /** Receives the forecast of one series. */
   @FunctionalInterface
@@ -25,16 +25,16 @@ record ForecastPredictor(ForecastPreparation model, ForecastEnsemble ensemble) {
     ForecastBlend blend =
         Objects.requireNonNullElseGet(
             model.blend(), () -> new ForecastBlend(Map.of(), intervals.defaultMargins()));
-    for (int from = 0; from < all.size(); from += AT_ONCE) {
-      List<Series> some = all.subList(from, Math.min(all.size(), from + AT_ONCE));
+    for (int from = 0; from < all.size(); from += BATCH_SIZE) {
+      List<Series> batch = all.subList(from, Math.min(all.size(), from + BATCH_SIZE));
       List<Series> pasts =
-          some.stream()
+          batch.stream()
               .map(series -> series.before(series.end(), model.source(), model.horizon()))
               .toList();
       List<Map<String, double[]>> forecasts = ensemble.forecast(pasts);
-      for (int i = 0; i < some.size(); i++) {
+      for (int i = 0; i < batch.size(); i++) {
         double[] mean = ForecastEnsemble.mean(pasts.get(i), forecasts.get(i), blend.weights());
-        receiver.accept(some.get(i), intervals.predictionIntervals(mean, pasts.get(i), blend.margins()));
+        receiver.accept(batch.get(i), intervals.predictionIntervals(mean, pasts.get(i), blend.margins()));
       }
     }
   }

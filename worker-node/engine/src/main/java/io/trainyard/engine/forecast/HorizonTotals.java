@@ -17,7 +17,7 @@ import java.util.stream.DoubleStream;
  */
 record HorizonTotals(ForecastPreparation model) {
   /** With fewer, the largest errors say little about a quantile. */
-  private static final int MANY = 40;
+  private static final int MIN_SAMPLES_FOR_QUANTILE = 40;
 
   /** Whether the values are amounts such as sales, and not levels such as a temperature. */
   boolean areMeaningful() {
@@ -29,36 +29,36 @@ record HorizonTotals(ForecastPreparation model) {
 
   /** See {@link ForecastBlend#totalShare}. Errors that never cancel give 1. */
   double fitWidthFraction(List<Backtest> backtests, List<Double> margins) {
-    double[] shares =
+    double[] fractions =
         backtests.stream()
-            .mapToDouble(test -> share(test, margins))
+            .mapToDouble(backtest -> widthFraction(backtest, margins))
             .filter(Double::isFinite)
             .sorted()
             .toArray();
-    if (shares.length == 0 || model.horizon() == 1) {
+    if (fractions.length == 0 || model.horizon() == 1) {
       return 1;
     }
-    double independent = Math.max(1, (double) Backtest.distinctValues(backtests) / model.horizon());
-    double typical =
-        Math.sqrt(DoubleStream.of(shares).map(share -> share * share).average().orElseThrow());
+    double effectiveSampleSize = Math.max(1, (double) Backtest.distinctValues(backtests) / model.horizon());
+    double rootMeanSquare =
+        Math.sqrt(DoubleStream.of(fractions).map(fraction -> fraction * fraction).average().orElseThrow());
     int rank =
-        Math.min(shares.length, (int) Math.ceil(ConformalIntervals.COVERAGE * (shares.length + 1)));
+        Math.min(fractions.length, (int) Math.ceil(ConformalIntervals.COVERAGE * (fractions.length + 1)));
     return Math.min(
-        1, independent < MANY ? StudentT.quantile(independent) * typical : shares[rank - 1]);
+        1, effectiveSampleSize < MIN_SAMPLES_FOR_QUANTILE ? StudentT.quantile(effectiveSampleSize) * rootMeanSquare : fractions[rank - 1]);
   }
 
-  private double share(Backtest test, List<Double> margins) {
-    double[] widths = new ConformalIntervals(model).halfWidths(test.past(), margins);
-    double error = test.observedSteps().mapToDouble(i -> test.mean()[i] - test.actual()[i]).sum();
-    return Math.abs(error) / test.observedSteps().mapToDouble(i -> widths[i]).sum();
+  private double widthFraction(Backtest backtest, List<Double> margins) {
+    double[] widths = new ConformalIntervals(model).halfWidths(backtest.past(), margins);
+    double error = backtest.observedSteps().mapToDouble(i -> backtest.mean()[i] - backtest.actual()[i]).sum();
+    return Math.abs(error) / backtest.observedSteps().mapToDouble(i -> widths[i]).sum();
   }
 
   /** Of the forecast from the end of a series. */
   ForecastTotal of(Series series, List<PredictedNumber> steps) {
     ForecastBlend blend = model.blend();
-    double share = blend == null ? 1 : Objects.requireNonNullElse(blend.totalShare(), 1.0);
+    double fraction = blend == null ? 1 : Objects.requireNonNullElse(blend.totalShare(), 1.0);
     double sum = steps.stream().mapToDouble(PredictedNumber::value).sum();
-    double width = share * steps.stream().mapToDouble(step -> step.high() - step.value()).sum();
+    double width = fraction * steps.stream().mapToDouble(step -> step.high() - step.value()).sum();
     double lowest = steps.stream().mapToDouble(PredictedNumber::low).sum();
     return new ForecastTotal(
         ForecastCharts.name(model, series.id()),

@@ -23,10 +23,10 @@ record NetworkForecaster(ForecastPreparation model, Function<List<float[]>, floa
   }
 
   private double[] forecast(PastFeatures.Past past) {
-    float[][] answers =
+    float[][] outputs =
         network.apply(IntStream.range(0, model.horizon()).mapToObj(past::features).toList());
-    return Stream.of(answers)
-        .mapToDouble(answer -> past.level().value(relative(answer[0])))
+    return Stream.of(outputs)
+        .mapToDouble(output -> past.level().value(relative(output[0])))
         .toArray();
   }
 

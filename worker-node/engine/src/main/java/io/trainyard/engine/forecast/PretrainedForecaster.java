@@ -26,27 +26,27 @@ record PretrainedForecaster(
     Function<List<ChronosTokens>, List<double[]>> model)
     implements Forecaster {
   /** About 0.3 s of one thread. Only horizons of several hundred steps need more. */
-  private static final int TOKENS = 96;
+  private static final int TOKEN_BUDGET = 96;
 
   /** Inputs never shorten the past below so many steps, or two horizons. */
-  private static final int SHORTEST_PAST = 192;
+  private static final int MIN_CONTEXT = 192;
 
   private static final double SECONDS_PER_TOKEN = 0.0035;
 
   /** For a model that has this encoder. */
-  static Forecaster of(ForecastPreparation model, InferenceModel inUse, Encoder encoder) {
+  static Forecaster of(ForecastPreparation model, InferenceModel inference, Encoder encoder) {
     return new PretrainedForecaster(
         model.source(),
         model.step(),
         model.horizon(),
-        groups -> inUse.pretrained().apply(encoder, groups));
+        groups -> inference.pretrained().apply(encoder, groups));
   }
 
   /** Roughly how long one thread needs for one series. */
   static double seconds(ForecastPreparation model) {
-    int members = 1 + model.source().inputs().size();
-    int all = members * ChronosTokens.count(model.scaling().longest(), model.horizon());
-    return SECONDS_PER_TOKEN * Math.min(TOKENS, all);
+    int variates = 1 + model.source().inputs().size();
+    int all = variates * ChronosTokens.count(model.scaling().longest(), model.horizon());
+    return SECONDS_PER_TOKEN * Math.min(TOKEN_BUDGET, all);
   }
 
   @Override
@@ -55,27 +55,27 @@ record PretrainedForecaster(
   }
 
   private ChronosTokens group(Series series) {
-    int shortest = Math.min(series.length(), Math.max(SHORTEST_PAST, 2 * horizon));
-    int room = Math.max(0, TOKENS / ChronosTokens.count(shortest, horizon) - 1);
-    List<Integer> inputs = bestInputs(series.before(series.end(), source, horizon, shortest), room);
-    int patches = TOKENS / (1 + inputs.size()) - ChronosTokens.count(0, horizon);
-    int past = Math.min(series.length(), Math.max(shortest, patches * ChronosTokens.PATCH));
-    Series read = series.before(series.end(), source, horizon, past);
-    if (read.known().findAny().isEmpty()) {
+    int minContext = Math.min(series.length(), Math.max(MIN_CONTEXT, 2 * horizon));
+    int maxCovariates = Math.max(0, TOKEN_BUDGET / ChronosTokens.count(minContext, horizon) - 1);
+    List<Integer> inputs = bestCovariates(series.before(series.end(), source, horizon, minContext), maxCovariates);
+    int patches = TOKEN_BUDGET / (1 + inputs.size()) - ChronosTokens.count(0, horizon);
+    int contextLength = Math.min(series.length(), Math.max(minContext, patches * ChronosTokens.PATCH));
+    Series context = series.before(series.end(), source, horizon, contextLength);
+    if (context.known().findAny().isEmpty()) {
       float last = (float) series.known().reduce((earlier, later) -> later).orElseThrow();
       return new ChronosTokens(List.of(new float[] {last}), 1, horizon);
     }
-    List<float[]> members = new ArrayList<>(List.of(read.values()));
-    inputs.forEach(input -> members.add(read.inputs().get(input)));
-    return new ChronosTokens(members, past, horizon);
+    List<float[]> variates = new ArrayList<>(List.of(context.values()));
+    inputs.forEach(input -> variates.add(context.inputs().get(input)));
+    return new ChronosTokens(variates, contextLength, horizon);
   }
 
   /** Those known in advance come first. An input that never changes says nothing. */
-  private List<Integer> bestInputs(Series recent, int most) {
+  private List<Integer> bestCovariates(Series recent, int maxCount) {
     int season = step.season(recent.length() / 2);
     double[] relevance =
         recent.inputs().stream()
-            .mapToDouble(in -> relevance(recent.values(), in, season))
+            .mapToDouble(input -> relevance(recent.values(), input, season))
             .toArray();
     return IntStream.range(0, relevance.length)
         .filter(input -> Double.isFinite(relevance[input]))
@@ -83,7 +83,7 @@ record PretrainedForecaster(
         .sorted(
             Comparator.<Integer, Boolean>comparing(i -> !source.inputs().get(i).known())
                 .thenComparingDouble(i -> -relevance[i]))
-        .limit(most)
+        .limit(maxCount)
         .toList();
   }
 

@@ -14,9 +14,9 @@ record Shock(long first, long last) {
   private static final int MIN_ORIGINS = 8;
 
   /** In medians of the origins' errors: the worst of a shock, and the others that belong to it. */
-  private static final double PEAK = 6;
+  private static final double PEAK_FACTOR = 6;
 
-  private static final double NEAR = 2;
+  private static final double NEAR_FACTOR = 2;
 
   /** Empty also if there were several, which makes them usual, or if it is not over. */
   static Optional<Shock> among(SortedMap<Long, Double> errorsByOrigin) {
@@ -27,16 +27,16 @@ record Shock(long first, long last) {
     }
     double median = errors.stream().sorted().toList().get((errors.size() - 1) / 2);
     int[] peaks =
-        IntStream.range(0, errors.size()).filter(i -> errors.get(i) > PEAK * median).toArray();
+        IntStream.range(0, errors.size()).filter(i -> errors.get(i) > PEAK_FACTOR * median).toArray();
     if (peaks.length == 0 || median == 0) {
       return Optional.empty();
     }
     int first = peaks[0];
     int last = first;
-    while (first > 0 && errors.get(first - 1) > NEAR * median) {
+    while (first > 0 && errors.get(first - 1) > NEAR_FACTOR * median) {
       first--;
     }
-    while (last + 1 < errors.size() && errors.get(last + 1) > NEAR * median) {
+    while (last + 1 < errors.size() && errors.get(last + 1) > NEAR_FACTOR * median) {
       last++;
     }
     boolean isOver = last + 1 < errors.size();
@@ -48,7 +48,7 @@ record Shock(long first, long last) {
 
   List<Backtest> removedFrom(List<Backtest> backtests) {
     return backtests.stream()
-        .filter(test -> test.origin() < first || test.origin() > last)
+        .filter(backtest -> backtest.origin() < first || backtest.origin() > last)
         .toList();
   }
 }

@@ -36,7 +36,7 @@ public interface WholeTablePredictor {
     /** Called once, before the first answer, with what a person should know about the table. */
     void begin(List<String> columns, List<String> notes) throws IOException;
 
-    void add(List<String> cells, PredictedNumber answer) throws IOException;
+    void add(List<String> cells, PredictedNumber prediction) throws IOException;
 
     /** Whether the answers are to be the totals of the series, in place of their steps. */
     boolean onlyTotals();
@@ -55,13 +55,13 @@ public interface WholeTablePredictor {
   double pretrainedSeconds();
 
   /** The step is called between pieces of work; it may throw to stop. */
-  Assessed assess(InferenceModel inUse, Runnable step) throws IOException;
+  Assessed assess(InferenceModel inference, Runnable cancelCheck) throws IOException;
 
   /**
    * Answers a table; an empty file stands for the data that the model contains.
    *
    * @param scratch a folder for temporary files, which the caller deletes
    */
-  void predict(InferenceModel inUse, DatasetFile table, Path scratch, PredictionSink answers)
+  void predict(InferenceModel inference, DatasetFile table, Path scratch, PredictionSink sink)
       throws IOException;
 }

@@ -28,9 +28,9 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
   private static final int MAX_NAMED_CELLS = 3;
 
   /** A float holds seven, and standardising costs one. */
-  private static final int DIGITS = 6;
+  private static final int SIGNIFICANT_DIGITS = 6;
 
-  private static final double SECONDS_OF_DAY = 24 * 60 * 60;
+  private static final double SECONDS_PER_DAY = 24 * 60 * 60;
 
   public ColumnRanges {
     NoveltyDetector.require(lowest != null && highest != null && lowest.length == highest.length);
@@ -47,19 +47,19 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
   /** The value of each column in an item. */
   static float[] values(float[] item, List<InputColumn> inputs) {
     float[] values = new float[inputs.size()];
-    int at = 0;
+    int offset = 0;
     for (int column = 0; column < values.length; column++) {
       InputColumn input = inputs.get(column);
-      for (int i = 0; i < judged(input); i++) {
-        values[column] += item[at + i];
+      for (int i = 0; i < checkedFeatures(input); i++) {
+        values[column] += item[offset + i];
       }
-      at += input.size();
+      offset += input.size();
     }
     return values;
   }
 
   /** How many of the first numbers of a column are judged: not what is derived from its cells. */
-  static int judged(InputColumn input) {
+  static int checkedFeatures(InputColumn input) {
     return input instanceof CategoryInput category ? category.values().size() : 1;
   }
 
@@ -114,7 +114,7 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
     }
     double rounded =
         BigDecimal.valueOf(value)
-            .setScale(DIGITS - (int) Math.ceil(Math.log10(scale)), RoundingMode.HALF_UP)
+            .setScale(SIGNIFICANT_DIGITS - (int) Math.ceil(Math.log10(scale)), RoundingMode.HALF_UP)
             .doubleValue();
     return switch (column.syntax()) {
       case DECIMAL_POINT, DECIMAL_COMMA, YES_NO, TIME -> ValueText.of(rounded, column.syntax());
@@ -125,7 +125,7 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
 
   /** Whole days, unless all dates lie close together. */
   private static double date(double seconds, NumberInput column) {
-    double step = column.deviation() > SECONDS_OF_DAY ? SECONDS_OF_DAY : 1;
+    double step = column.deviation() > SECONDS_PER_DAY ? SECONDS_PER_DAY : 1;
     return Math.rint(seconds / step) * step;
   }
 
@@ -133,33 +133,33 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
     int size = size(inputs);
     float[] floors = new float[size];
     float[] ceilings = new float[size];
-    float[] ofClosedColumn = new float[size];
+    float[] closedColumnMask = new float[size];
     int closedColumns = 0;
-    for (int column = 0, at = 0; column < lowest.length; column++) {
+    for (int column = 0, offset = 0; column < lowest.length; column++) {
       InputColumn input = inputs.get(column);
       boolean number = input instanceof NumberInput;
       boolean closed = !number && lowest[column] > 0;
       closedColumns += closed ? 1 : 0;
-      Arrays.fill(floors, at, at + input.size(), -Float.MAX_VALUE);
-      Arrays.fill(ceilings, at, at + input.size(), Float.MAX_VALUE);
-      Arrays.fill(ofClosedColumn, at, at + judged(input), closed ? 1 : 0);
+      Arrays.fill(floors, offset, offset + input.size(), -Float.MAX_VALUE);
+      Arrays.fill(ceilings, offset, offset + input.size(), Float.MAX_VALUE);
+      Arrays.fill(closedColumnMask, offset, offset + checkedFeatures(input), closed ? 1 : 0);
       if (number) {
-        floors[at] = floor(column);
-        ceilings[at] = ceiling(column);
+        floors[offset] = floor(column);
+        ceilings[offset] = ceiling(column);
       }
-      at += input.size();
+      offset += input.size();
     }
     String cells = graph.columns(items, LongStream.range(0, size).toArray());
-    String beyond =
+    String outOfRange =
         graph.apply(
             "Or",
             graph.apply("Less", cells, graph.row(floors)),
             graph.apply("Greater", cells, graph.row(ceilings)));
-    String knownWords = graph.rowSums(graph.apply("Mul", cells, graph.row(ofClosedColumn)));
+    String knownWords = graph.rowSums(graph.apply("Mul", cells, graph.row(closedColumnMask)));
     return graph.apply(
         "Or",
         graph.apply(
-            "Greater", graph.rowSums(graph.cast(beyond, TensorType.FLOAT)), graph.scalar(0)),
+            "Greater", graph.rowSums(graph.cast(outOfRange, TensorType.FLOAT)), graph.scalar(0)),
         graph.apply("Less", knownWords, graph.scalar(closedColumns)));
   }
 }

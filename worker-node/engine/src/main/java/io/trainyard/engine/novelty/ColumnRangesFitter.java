@@ -16,22 +16,22 @@ public final class ColumnRangesFitter {
   private static final float MAX_SLACK = 10;
 
   /** The share of new rows from the same source that may be outside a range. */
-  private static final double FALSE_ALARMS = 0.02;
+  private static final double FALSE_POSITIVE_RATE = 0.02;
 
   /** The same for unknown words, in each column. */
-  private static final double NEW_WORDS = 0.01;
+  private static final double MAX_NEW_CATEGORY_RATE = 0.01;
 
   private final List<InputColumn> inputs;
   private final List<Extreme> lows;
   private final List<Extreme> highs;
-  private final long[] ones;
+  private final long[] oneHotCounts;
   private long rows;
 
   public ColumnRangesFitter(List<InputColumn> inputs) {
     this.inputs = inputs;
     this.lows = inputs.stream().map(column -> new Extreme()).toList();
     this.highs = inputs.stream().map(column -> new Extreme()).toList();
-    this.ones = new long[ColumnRanges.size(inputs)];
+    this.oneHotCounts = new long[ColumnRanges.size(inputs)];
   }
 
   /** The largest of some numbers with its row, and the second largest. */
@@ -40,11 +40,11 @@ public final class ColumnRangesFitter {
     private float second = Float.NEGATIVE_INFINITY;
     private long row;
 
-    void add(float value, long of) {
+    void add(float value, long valueRow) {
       second = Math.max(second, Math.min(first, value));
       if (value > first) {
         first = value;
-        row = of;
+        row = valueRow;
       }
     }
   }
@@ -56,8 +56,8 @@ public final class ColumnRangesFitter {
       lows.get(column).add(-values[column], rows);
       highs.get(column).add(values[column], rows);
     }
-    for (int at = 0; at < ones.length; at++) {
-      ones[at] += item[at] == 1 ? 1 : 0;
+    for (int offset = 0; offset < oneHotCounts.length; offset++) {
+      oneHotCounts[offset] += item[offset] == 1 ? 1 : 0;
     }
     rows++;
   }
@@ -66,12 +66,12 @@ public final class ColumnRangesFitter {
   public ColumnRanges ranges() {
     float[] lowest = new float[lows.size()];
     float[] highest = new float[lows.size()];
-    for (int column = 0, at = 0; column < lowest.length; column++) {
+    for (int column = 0, offset = 0; column < lowest.length; column++) {
       InputColumn input = inputs.get(column);
-      boolean open = input instanceof CategoryInput category && expectsNewWords(at, category);
+      boolean open = input instanceof CategoryInput category && expectsNewCategories(offset, category);
       lowest[column] = input instanceof CategoryInput ? (open ? 0 : 1) : -lows.get(column).first;
       highest[column] = highs.get(column).first;
-      at += input.size();
+      offset += input.size();
     }
     return new ColumnRanges(lowest, highest, slack());
   }
@@ -80,32 +80,32 @@ public final class ColumnRangesFitter {
    * Good and Turing: a new word is as likely as one that occurred once. Words without an input look
    * like new ones, and lists and codes with parts are expected to be new.
    */
-  private boolean expectsNewWords(int from, CategoryInput column) {
+  private boolean expectsNewCategories(int from, CategoryInput column) {
     int to = from + column.values().size();
-    long repeated = Arrays.stream(ones, from, to).filter(count -> count > 1).sum();
-    return !column.parts().isEmpty() || rows - repeated > NEW_WORDS * rows;
+    long repeated = Arrays.stream(oneHotCounts, from, to).filter(count -> count > 1).sum();
+    return !column.parts().isEmpty() || rows - repeated > MAX_NEW_CATEGORY_RATE * rows;
   }
 
   /** Judges each row by the ranges of all other rows, and lets only few of them fail. */
   private float slack() {
-    Map<Long, Float> beyond = new HashMap<>();
+    Map<Long, Float> excessByRow = new HashMap<>();
     for (int column = 0; column < lows.size(); column++) {
       if (inputs.get(column) instanceof NumberInput) {
-        addExcess(lows.get(column), highs.get(column), beyond);
-        addExcess(highs.get(column), lows.get(column), beyond);
+        addExcess(lows.get(column), highs.get(column), excessByRow);
+        addExcess(highs.get(column), lows.get(column), excessByRow);
       }
     }
     float needed =
-        beyond.values().stream()
+        excessByRow.values().stream()
             .sorted(Comparator.reverseOrder())
-            .skip((long) (FALSE_ALARMS * rows))
+            .skip((long) (FALSE_POSITIVE_RATE * rows))
             .findFirst()
             .orElse(0f);
     return Math.max(MIN_SLACK, Math.min(MAX_SLACK, needed));
   }
 
-  private static void addExcess(Extreme end, Extreme opposite, Map<Long, Float> beyond) {
+  private static void addExcess(Extreme end, Extreme opposite, Map<Long, Float> excessByRow) {
     float width = ColumnRanges.width(-opposite.first, end.second);
-    beyond.merge(end.row, (end.first - end.second) / width, Math::max);
+    excessByRow.merge(end.row, (end.first - end.second) / width, Math::max);
   }
 }

@@ -15,7 +15,7 @@ final class KMeans {
   /** No mean stands for fewer points, so that none gives an item away. */
   static final int MIN_POINTS = 5;
 
-  private static final int ROUNDS = 4;
+  private static final int ITERATIONS = 4;
 
   private KMeans() {}
 
@@ -24,39 +24,39 @@ final class KMeans {
    *
    * @param points at least {@value #MIN_POINTS}
    */
-  static List<float[]> means(List<float[]> points, int wanted) {
-    List<float[]> means =
-        IntStream.range(0, wanted).mapToObj(i -> points.get(i * points.size() / wanted)).toList();
-    for (int round = 1; round <= ROUNDS; round++) {
+  static List<float[]> means(List<float[]> points, int k) {
+    List<float[]> centroids =
+        IntStream.range(0, k).mapToObj(i -> points.get(i * points.size() / k)).toList();
+    for (int iteration = 1; iteration <= ITERATIONS; iteration++) {
       // Small groups end one round early, so that their points join others.
-      int fewest = round < ROUNDS - 1 ? 1 : MIN_POINTS;
-      means =
-          groups(points, means).stream()
-              .filter(group -> group.size() >= fewest)
+      int minClusterSize = iteration < ITERATIONS - 1 ? 1 : MIN_POINTS;
+      centroids =
+          clusters(points, centroids).stream()
+              .filter(cluster -> cluster.size() >= minClusterSize)
               .map(Vectors::mean)
               .toList();
-      if (means.isEmpty()) {
+      if (centroids.isEmpty()) {
         return List.of(Vectors.mean(points));
       }
     }
-    return means;
+    return centroids;
   }
 
-  private static Collection<List<float[]>> groups(List<float[]> points, List<float[]> means) {
+  private static Collection<List<float[]>> clusters(List<float[]> points, List<float[]> centroids) {
     return points.stream()
         .collect(
             Collectors.groupingBy(
-                point -> nearest(means, point), TreeMap::new, Collectors.toList()))
+                point -> nearest(centroids, point), TreeMap::new, Collectors.toList()))
         .values();
   }
 
-  private static int nearest(List<float[]> means, float[] point) {
+  private static int nearest(List<float[]> centroids, float[] point) {
     int best = 0;
-    float least = Float.POSITIVE_INFINITY;
-    for (int i = 0; i < means.size(); i++) {
-      float distance = Vectors.squaredDistance(point, means.get(i), 0);
-      if (distance < least) {
-        least = distance;
+    float minDistance = Float.POSITIVE_INFINITY;
+    for (int i = 0; i < centroids.size(); i++) {
+      float distance = Vectors.squaredDistance(point, centroids.get(i), 0);
+      if (distance < minDistance) {
+        minDistance = distance;
         best = i;
       }
     }

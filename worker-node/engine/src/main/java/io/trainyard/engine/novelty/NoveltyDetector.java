@@ -60,13 +60,13 @@ public record NoveltyDetector(@Nullable ColumnRanges columns, @Nullable Prototyp
     return tests.size() == 1 ? tests.get(0) : graph.add("Or", tests);
   }
 
-  static void require(boolean holds) {
-    if (!holds) {
+  static void require(boolean condition) {
+    if (!condition) {
       throw new IllegalArgumentException("the summary of the training data is impossible");
     }
   }
 
-  static boolean allFinite(float[] numbers) {
-    return IntStream.range(0, numbers.length).allMatch(i -> Float.isFinite(numbers[i]));
+  static boolean allFinite(float[] values) {
+    return IntStream.range(0, values.length).allMatch(i -> Float.isFinite(values[i]));
   }
 }

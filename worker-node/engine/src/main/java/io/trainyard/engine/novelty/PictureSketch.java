@@ -39,31 +39,31 @@ public record PictureSketch(int rows, int columns, int channels) implements Nove
   }
 
   /** The last row and column have no neighbours, and what does not fill a cell is left out. */
-  private static int cell(int length) {
+  private static int cellSize(int length) {
     return (length - 1) / GRID;
   }
 
   @Override
   public float[] of(float[] item) {
     float[] sketch = new float[size()];
-    float share = 1f / (cell(rows) * cell(columns));
-    for (int row = 0; row < GRID * cell(rows); row++) {
-      for (int column = 0; column < GRID * cell(columns); column++) {
-        int place = row / cell(rows) * GRID + column / cell(columns);
-        addPixel(item, (row * columns + column) * channels, share, sketch, place);
+    float pixelWeight = 1f / (cellSize(rows) * cellSize(columns));
+    for (int row = 0; row < GRID * cellSize(rows); row++) {
+      for (int column = 0; column < GRID * cellSize(columns); column++) {
+        int cellIndex = row / cellSize(rows) * GRID + column / cellSize(columns);
+        addPixel(item, (row * columns + column) * channels, pixelWeight, sketch, cellIndex);
       }
     }
     return sketch;
   }
 
-  private void addPixel(float[] item, int pixel, float share, float[] sketch, int place) {
-    float edge = share * EDGE_WEIGHT / channels;
+  private void addPixel(float[] item, int pixel, float pixelWeight, float[] sketch, int cellIndex) {
+    float edgeWeight = pixelWeight * EDGE_WEIGHT / channels;
     for (int channel = 0; channel < channels; channel++) {
-      int at = pixel + channel;
-      sketch[channel * GRID * GRID + place] += share * item[at];
-      sketch[channels * GRID * GRID + place] += edge * Math.abs(item[at + channels] - item[at]);
-      sketch[(channels + 1) * GRID * GRID + place] +=
-          edge * Math.abs(item[at + columns * channels] - item[at]);
+      int index = pixel + channel;
+      sketch[channel * GRID * GRID + cellIndex] += pixelWeight * item[index];
+      sketch[channels * GRID * GRID + cellIndex] += edgeWeight * Math.abs(item[index + channels] - item[index]);
+      sketch[(channels + 1) * GRID * GRID + cellIndex] +=
+          edgeWeight * Math.abs(item[index + columns * channels] - item[index]);
     }
   }
 
@@ -77,7 +77,7 @@ public record PictureSketch(int rows, int columns, int channels) implements Nove
             here,
             edges(graph, here, shifted(graph, planes, 0, 1)),
             edges(graph, here, shifted(graph, planes, 1, 0)));
-    long[] cell = {cell(rows), cell(columns)};
+    long[] cell = {cellSize(rows), cellSize(columns)};
     String means =
         graph.add(
             "AveragePool",
@@ -89,15 +89,15 @@ public record PictureSketch(int rows, int columns, int channels) implements Nove
 
   private String shifted(OnnxGraph graph, String planes, long down, long right) {
     String ends =
-        graph.integers(down + (long) GRID * cell(rows), right + (long) GRID * cell(columns));
+        graph.integers(down + (long) GRID * cellSize(rows), right + (long) GRID * cellSize(columns));
     return graph.apply("Slice", planes, graph.integers(down, right), ends, graph.integers(2, 3));
   }
 
   private String edges(OnnxGraph graph, String here, String neighbours) {
-    String steps = graph.apply("Abs", graph.apply("Sub", neighbours, here));
+    String differences = graph.apply("Abs", graph.apply("Sub", neighbours, here));
     return graph.apply(
         "Mul",
-        graph.apply("ReduceSum", steps, graph.integers(1)),
+        graph.apply("ReduceSum", differences, graph.integers(1)),
         graph.scalar(EDGE_WEIGHT / channels));
   }
 }

@@ -27,28 +27,28 @@ public record Prototypes(NoveltyFeatures view, float[] means, float limit) {
 
   /** The squared distance of a point from the nearest of some means. */
   static float nearest(float[] means, float[] point) {
-    float least = Float.POSITIVE_INFINITY;
-    for (int from = 0; from < means.length; from += point.length) {
-      least = Math.min(least, Vectors.squaredDistance(point, means, from));
+    float minDistance = Float.POSITIVE_INFINITY;
+    for (int offset = 0; offset < means.length; offset += point.length) {
+      minDistance = Math.min(minDistance, Vectors.squaredDistance(point, means, offset));
     }
-    return least;
+    return minDistance;
   }
 
   /** Computes |x|² - 2 x·m + |m|², which needs no tensor of all differences. */
   String addTo(OnnxGraph graph, String items) {
 
     String points = view.addTo(graph, items);
-    String all = graph.floats(List.of(means.length / view.size(), view.size()), means);
+    String centroids = graph.floats(List.of(means.length / view.size(), view.size()), means);
     String products =
         graph.add(
             "Gemm",
-            List.of(points, all, graph.rowSums(graph.apply("Mul", all, all))),
+            List.of(points, centroids, graph.rowSums(graph.apply("Mul", centroids, centroids))),
             OnnxAttribute.ofFloat("alpha", -2),
             OnnxAttribute.of("transB", 1));
-    String lengths =
+    String squaredNorms =
         graph.apply("ReduceSum", graph.apply("Mul", points, points), graph.integers(1));
     String near =
-        graph.apply("LessOrEqual", graph.apply("Add", products, lengths), graph.scalar(limit));
+        graph.apply("LessOrEqual", graph.apply("Add", products, squaredNorms), graph.scalar(limit));
     return graph.apply("Less", graph.rowSums(graph.cast(near, TensorType.FLOAT)), graph.scalar(1));
   }
 }

@@ -40,9 +40,9 @@ public record RecordingSketch(int channels, int steps) implements NoveltyFeature
   public float[] of(float[] item) {
     FloatBuffer sketch = FloatBuffer.allocate(size());
     for (int first = 0; first < channels * steps; first += steps) {
-      sketch.put((float) mean(first, steps, at -> item[at]));
+      sketch.put((float) mean(first, steps, index -> item[index]));
       for (int lag : lags()) {
-        double change = mean(first, steps - lag, at -> Math.abs(item[at + lag] - item[at]));
+        double change = mean(first, steps - lag, index -> Math.abs(item[index + lag] - item[index]));
         sketch.put((float) StrictMath.log(change + MIN_CHANGE));
       }
     }
@@ -51,8 +51,8 @@ public record RecordingSketch(int channels, int steps) implements NoveltyFeature
 
   private static double mean(int first, int count, IntToDoubleFunction values) {
     double sum = 0;
-    for (int at = first; at < first + count; at++) {
-      sum += values.applyAsDouble(at);
+    for (int index = first; index < first + count; index++) {
+      sum += values.applyAsDouble(index);
     }
     return sum / count;
   }

@@ -35,16 +35,16 @@ final class OnnxConverter {
     OnnxGraph graph =
         provenance.embedding().isPresent() ? OnnxGraph.forEncoders() : new OnnxGraph();
     String items = inputs.addTo(graph, weights);
-    String answers =
+    String outputs =
         calibrated(
-            graph, meanAnswers(graph, model, inNetworkOrder(graph, layout, items)), provenance);
-    ModelExports.label(provenance, model.threshold()).addOutputs(graph, answers);
-    NoveltyDetector test = model.familiarity();
-    if (test != null) {
+            graph, meanOutputs(graph, model, inNetworkOrder(graph, layout, items)), provenance);
+    ModelExports.label(provenance, model.threshold()).addOutputs(graph, outputs);
+    NoveltyDetector noveltyDetector = model.familiarity();
+    if (noveltyDetector != null) {
       String rows = graph.apply("Flatten", items);
       graph.output(
           Remarks.UNFAMILIAR,
-          test.addTo(graph, rows, provenance.kind().columns()),
+          noveltyDetector.addTo(graph, rows, provenance.kind().columns()),
           TensorType.BOOL,
           List.of());
     }
@@ -64,26 +64,26 @@ final class OnnxConverter {
     };
   }
 
-  private static String meanAnswers(OnnxGraph graph, ModelParameters model, String items) {
+  private static String meanOutputs(OnnxGraph graph, ModelParameters model, String items) {
     ModelProvenance provenance = model.provenance();
     MultiLayerConfiguration layers =
         NetworkConfiguration.of(provenance.layout(), provenance.hyperparameters());
-    List<String> answers = new ArrayList<>();
+    List<String> outputs = new ArrayList<>();
     for (ByteBuffer network : model.networks()) {
-      String own = OnnxLayers.add(graph, layers, network, items);
-      answers.add(OnnxTrees.blend(graph, model.trees().get(answers.size()), items, own));
+      String networkOutputs = OnnxLayers.add(graph, layers, network, items);
+      outputs.add(OnnxTrees.blend(graph, model.trees().get(outputs.size()), items, networkOutputs));
     }
-    return answers.size() == 1 ? answers.get(0) : graph.add("Mean", answers);
+    return outputs.size() == 1 ? outputs.get(0) : graph.add("Mean", outputs);
   }
 
-  private static String calibrated(OnnxGraph graph, String answers, ModelProvenance provenance) {
+  private static String calibrated(OnnxGraph graph, String outputs, ModelProvenance provenance) {
     Double temperature = provenance.temperature();
     if (temperature == null) {
-      return answers;
+      return outputs;
     }
-    String positive = graph.apply("Max", answers, graph.scalar(TemperatureScaling.MIN_PROBABILITY));
-    String sums = graph.apply("Log", positive);
-    return graph.apply("Softmax", graph.apply("Div", sums, graph.scalar(temperature.floatValue())));
+    String clipped = graph.apply("Max", outputs, graph.scalar(TemperatureScaling.MIN_PROBABILITY));
+    String logits = graph.apply("Log", clipped);
+    return graph.apply("Softmax", graph.apply("Div", logits, graph.scalar(temperature.floatValue())));
   }
 
   /** Like {@link #of}, but the graph ends before the network, with the numbers that it takes. */

@@ -76,16 +76,16 @@ final class OnnxLayers {
 
   private String add(Layer layer, String input) {
     if (layer instanceof LastTimeStep last && last.getUnderlying() instanceof LSTM lstm) {
-      return unitsAfterLastStep(lstm, input);
+      return lstmLastHiddenState(lstm, input);
     }
     if (layer instanceof LSTM lstm) {
-      return unitsAfterEachStep(lstm, input);
+      return lstmAllHiddenStates(lstm, input);
     }
-    if (layer instanceof Convolution1DLayer overTime) {
-      return activated(overTime, convolutionOverTime(overTime, input));
+    if (layer instanceof Convolution1DLayer convolution1d) {
+      return activated(convolution1d, convolution1d(convolution1d, input));
     }
     if (layer instanceof ConvolutionLayer convolution) {
-      return activated(convolution, convolution(convolution, input));
+      return activated(convolution, convolution2d(convolution, input));
     }
     if (layer instanceof GlobalPoolingLayer pooling
         && pooling.getPoolingType() == PoolingType.MAX) {
@@ -124,20 +124,20 @@ final class OnnxLayers {
   }
 
   private String dense(FeedForwardLayer layer, String input) {
-    int in = (int) layer.getNIn();
-    int out = (int) layer.getNOut();
-    String weights = graph.floats(List.of(out, in), next(out * in));
-    String biases = graph.floats(List.of(out), next(out));
+    int inputSize = (int) layer.getNIn();
+    int outputSize = (int) layer.getNOut();
+    String weights = graph.floats(List.of(outputSize, inputSize), next(outputSize * inputSize));
+    String biases = graph.floats(List.of(outputSize), next(outputSize));
     return graph.add("Gemm", List.of(input, weights, biases), OnnxAttribute.of("transB", 1));
   }
 
-  private String convolution(ConvolutionLayer layer, String input) {
-    int in = (int) layer.getNIn();
-    int out = (int) layer.getNOut();
-    int rows = layer.getKernelSize()[0];
+  private String convolution2d(ConvolutionLayer layer, String input) {
+    int inputSize = (int) layer.getNIn();
+    int outputSize = (int) layer.getNOut();
+    int kernelHeight = layer.getKernelSize()[0];
     int columns = layer.getKernelSize()[1];
-    String biases = graph.floats(List.of(out), next(out));
-    String weights = graph.floats(List.of(out, in, rows, columns), next(out * in * rows * columns));
+    String biases = graph.floats(List.of(outputSize), next(outputSize));
+    String weights = graph.floats(List.of(outputSize, inputSize, kernelHeight, columns), next(outputSize * inputSize * kernelHeight * columns));
 
     return graph.add(
         "Conv",
@@ -146,12 +146,12 @@ final class OnnxLayers {
   }
 
   /** Unlike those for pictures, DL4J reads these weights by place, channel and filter. */
-  private String convolutionOverTime(Convolution1DLayer layer, String input) {
-    int in = (int) layer.getNIn();
-    int out = (int) layer.getNOut();
-    int kernel = layer.getKernelSize()[0];
-    String biases = graph.floats(List.of(out), next(out));
-    String stored = graph.floats(List.of(kernel, in, out), next(kernel * in * out));
+  private String convolution1d(Convolution1DLayer layer, String input) {
+    int inputSize = (int) layer.getNIn();
+    int outputSize = (int) layer.getNOut();
+    int kernelSize = layer.getKernelSize()[0];
+    String biases = graph.floats(List.of(outputSize), next(outputSize));
+    String stored = graph.floats(List.of(kernelSize, inputSize, outputSize), next(kernelSize * inputSize * outputSize));
     String weights = graph.transpose(stored, 2, 1, 0);
     return graph.add(
         "Conv",
@@ -160,14 +160,14 @@ final class OnnxLayers {
   }
 
   /** Takes steps x items x numbers and gives items x units. */
-  private String unitsAfterLastStep(LSTM layer, String input) {
-    String last = graph.addForSecondOutput("LSTM", recurrent(layer, input), size(layer));
+  private String lstmLastHiddenState(LSTM layer, String input) {
+    String last = graph.addForSecondOutput("LSTM", lstmInputs(layer, input), size(layer));
     return graph.reshape(last, -1, layer.getNOut());
   }
 
   /** Takes steps x items x numbers and gives steps x items x units. */
-  private String unitsAfterEachStep(LSTM layer, String input) {
-    String all = graph.add("LSTM", recurrent(layer, input), size(layer));
+  private String lstmAllHiddenStates(LSTM layer, String input) {
+    String all = graph.add("LSTM", lstmInputs(layer, input), size(layer));
     // ONNX gives steps x directions x items x units, and a 0 keeps the number of steps.
     return graph.reshape(all, 0, -1, layer.getNOut());
   }
@@ -177,24 +177,24 @@ final class OnnxLayers {
   }
 
   /** The inputs of ONNX's LSTM. */
-  private List<String> recurrent(LSTM layer, String input) {
-    int in = (int) layer.getNIn();
-    int units = (int) layer.getNOut();
-    String inputWeights = graph.floats(List.of(1, LSTM_GATES * units, in), nextGates(units * in));
+  private List<String> lstmInputs(LSTM layer, String input) {
+    int inputSize = (int) layer.getNIn();
+    int hiddenSize = (int) layer.getNOut();
+    String inputWeights = graph.floats(List.of(1, LSTM_GATES * hiddenSize, inputSize), nextGates(hiddenSize * inputSize));
     String recurrentWeights =
-        graph.floats(List.of(1, LSTM_GATES * units, units), nextGates(units * units));
+        graph.floats(List.of(1, LSTM_GATES * hiddenSize, hiddenSize), nextGates(hiddenSize * hiddenSize));
     // ONNX adds a second row of biases, which DL4J does not have.
-    ByteString zeros = ByteString.copyFrom(new byte[LSTM_GATES * units * Float.BYTES]);
+    ByteString zeros = ByteString.copyFrom(new byte[LSTM_GATES * hiddenSize * Float.BYTES]);
     String bothBiases =
-        graph.floats(List.of(1, 2 * LSTM_GATES * units), nextGates(units).concat(zeros));
+        graph.floats(List.of(1, 2 * LSTM_GATES * hiddenSize), nextGates(hiddenSize).concat(zeros));
     return List.of(input, inputWeights, recurrentWeights, bothBiases);
   }
 
   /** DL4J's gates are candidate, forget, output, input; ONNX wants them the other way round. */
-  private ByteString nextGates(int lengthOfGate) {
+  private ByteString nextGates(int floatsPerGate) {
     ByteString gates = ByteString.EMPTY;
     for (int gate = 0; gate < LSTM_GATES; gate++) {
-      gates = next(lengthOfGate).concat(gates);
+      gates = next(floatsPerGate).concat(gates);
     }
     return gates;
   }
@@ -232,7 +232,7 @@ final class OnnxLayers {
     return UnsafeByteOperations.unsafeWrap(part);
   }
 
-  private static long[] longs(int[] numbers) {
-    return java.util.Arrays.stream(numbers).asLongStream().toArray();
+  private static long[] longs(int[] values) {
+    return java.util.Arrays.stream(values).asLongStream().toArray();
   }
 }

@@ -23,7 +23,7 @@ enum PictureAdvice {
   private static final int MANY_PICTURES = 5_000;
 
   /** If the accurate encoder takes longer, the fast one is better. */
-  private static final int PATIENCE_SECONDS = 300;
+  private static final int MAX_ENCODING_SECONDS = 300;
 
   static PictureAdvice of(ItemShape picture, PicturePreparation.Fit fit, long trainingItems) {
     int side = Math.max(picture.length(0), picture.length(1));
@@ -44,7 +44,7 @@ enum PictureAdvice {
    */
   static Encoder encoderFor(ItemShape picture, long items, int workers) {
     return new PictureEmbedding(Encoder.DINOV2_SMALL, picture).seconds(items, workers)
-            <= PATIENCE_SECONDS
+            <= MAX_ENCODING_SECONDS
         ? Encoder.DINOV2_SMALL
         : Encoder.RESNET18;
   }

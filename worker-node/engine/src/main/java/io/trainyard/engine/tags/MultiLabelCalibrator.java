@@ -12,14 +12,14 @@ import java.util.stream.IntStream;
  */
 final class MultiLabelCalibrator {
   /** The inverse variances of slopes and offsets around the shared ones. */
-  private static final double SLOPE_PRIOR = 25;
+  private static final double SLOPE_PRECISION = 25;
 
-  private static final double OFFSET_PRIOR = 2;
+  private static final double OFFSET_PRECISION = 2;
   private static final int NEWTON_STEPS = 12;
-  private static final int MAX_SHARED_ANSWERS = 200_000;
+  private static final int MAX_SHARED_PROBABILITIES = 200_000;
 
   /** A tag of so many items is halfway between the shared threshold and its own best. */
-  private static final double ITEMS_FOR_HALF = 1000;
+  private static final double THRESHOLD_PRIOR_ITEMS = 1000;
 
   private static final int STEPS = 100;
 
@@ -27,94 +27,94 @@ final class MultiLabelCalibrator {
 
   /** Takes at least one answer. */
   static List<PlattScaling> fit(List<HeldOutPrediction> heldOut) {
-    int tags = heldOut.get(0).outputs().length;
-    List<HeldOutPrediction> some =
-        heldOut.subList(0, Math.min(heldOut.size(), MAX_SHARED_ANSWERS / tags));
-    PlattScaling shared = platt(some, 0, tags, PlattScaling.NONE, 1);
-    List<PlattScaling> scales =
-        IntStream.range(0, tags)
-            .mapToObj(tag -> platt(heldOut, tag, tag + 1, shared, SLOPE_PRIOR))
+    int tagCount = heldOut.get(0).outputs().length;
+    List<HeldOutPrediction> sample =
+        heldOut.subList(0, Math.min(heldOut.size(), MAX_SHARED_PROBABILITIES / tagCount));
+    PlattScaling shared = fitPlattScaling(sample, 0, tagCount, PlattScaling.NONE, 1);
+    List<PlattScaling> scalings =
+        IntStream.range(0, tagCount)
+            .mapToObj(tag -> fitPlattScaling(heldOut, tag, tag + 1, shared, SLOPE_PRECISION))
             .toList();
 
     // From each threshold on: how many items get each tag, and how many of them have it.
-    double[][] given = new double[tags + 1][STEPS];
-    double[][] found = new double[tags + 1][STEPS];
-    for (int tag = 0; tag < tags; tag++) {
-      for (HeldOutPrediction answer : heldOut) {
+    double[][] predicted = new double[tagCount + 1][STEPS];
+    double[][] truePositives = new double[tagCount + 1][STEPS];
+    for (int tag = 0; tag < tagCount; tag++) {
+      for (HeldOutPrediction prediction : heldOut) {
         int step =
-            Math.min(STEPS - 1, (int) (scales.get(tag).calibrated(answer.outputs()[tag]) * STEPS));
-        given[tag][step]++;
-        found[tag][step] += answer.label()[tag];
+            Math.min(STEPS - 1, (int) (scalings.get(tag).calibrated(prediction.outputs()[tag]) * STEPS));
+        predicted[tag][step]++;
+        truePositives[tag][step] += prediction.label()[tag];
       }
       for (int step = STEPS - 1; step >= 0; step--) {
-        given[tag][step] += step + 1 < STEPS ? given[tag][step + 1] : 0;
-        found[tag][step] += step + 1 < STEPS ? found[tag][step + 1] : 0;
-        given[tags][step] += given[tag][step];
-        found[tags][step] += found[tag][step];
+        predicted[tag][step] += step + 1 < STEPS ? predicted[tag][step + 1] : 0;
+        truePositives[tag][step] += step + 1 < STEPS ? truePositives[tag][step + 1] : 0;
+        predicted[tagCount][step] += predicted[tag][step];
+        truePositives[tagCount][step] += truePositives[tag][step];
       }
     }
     // A calibrated answer adds to the F1 if its probability is above half the best F1.
-    double half =
+    double halfBestF1 =
         IntStream.range(0, STEPS)
                 .mapToDouble(
-                    at -> MultiLabelEvaluator.f1(found[tags][at], given[tags][at], found[tags][0]))
+                    step -> MultiLabelEvaluator.f1(truePositives[tagCount][step], predicted[tagCount][step], truePositives[tagCount][0]))
                 .max()
                 .orElseThrow()
             / 2;
-    double common = half > 0 ? half : PlattScaling.NONE.threshold();
-    return IntStream.range(0, tags)
+    double sharedThreshold = halfBestF1 > 0 ? halfBestF1 : PlattScaling.NONE.threshold();
+    return IntStream.range(0, tagCount)
         .mapToObj(
             tag ->
                 new PlattScaling(
-                    scales.get(tag).slope(),
-                    scales.get(tag).offset(),
-                    threshold(given[tag], found[tag], common)))
+                    scalings.get(tag).slope(),
+                    scalings.get(tag).offset(),
+                    threshold(predicted[tag], truePositives[tag], sharedThreshold)))
         .toList();
   }
 
   /** In whole percent, because users see it. */
-  private static float threshold(double[] given, double[] found, double common) {
+  private static float threshold(double[] predicted, double[] truePositives, double sharedThreshold) {
     double[] gain = new double[STEPS];
-    Arrays.setAll(gain, step -> found[step] - common * given[step]);
-    int best = (int) Math.round(common * STEPS);
+    Arrays.setAll(gain, step -> truePositives[step] - sharedThreshold * predicted[step]);
+    int best = (int) Math.round(sharedThreshold * STEPS);
     for (int step = 1; step < STEPS; step++) {
       best = gain[step] > gain[best] ? step : best;
     }
-    double own = found[0] / (found[0] + ITEMS_FOR_HALF);
-    return Math.max(1, Math.round(own * best + (1 - own) * common * STEPS)) / (float) STEPS;
+    double ownWeight = truePositives[0] / (truePositives[0] + THRESHOLD_PRIOR_ITEMS);
+    return Math.max(1, Math.round(ownWeight * best + (1 - ownWeight) * sharedThreshold * STEPS)) / (float) STEPS;
   }
 
   /** Platt's logistic regression on the log odds of some tags, by Newton's method. */
-  private static PlattScaling platt(
-      List<HeldOutPrediction> heldOut, int from, int to, PlattScaling prior, double slopePrior) {
+  private static PlattScaling fitPlattScaling(
+      List<HeldOutPrediction> heldOut, int from, int to, PlattScaling prior, double slopePrecision) {
     int width = to - from;
-    double[] odds = new double[heldOut.size() * width];
+    double[] logits = new double[heldOut.size() * width];
     Arrays.setAll(
-        odds, i -> PlattScaling.logit(heldOut.get(i / width).outputs()[from + i % width]));
+        logits, i -> PlattScaling.logit(heldOut.get(i / width).outputs()[from + i % width]));
     double slope = prior.slope();
     double offset = prior.offset();
     for (int round = 0; round < NEWTON_STEPS; round++) {
-      double bySlope = slopePrior * (slope - prior.slope());
-      double byOffset = OFFSET_PRIOR * (offset - prior.offset());
-      double slopes = slopePrior;
-      double mixed = 0;
-      double offsets = OFFSET_PRIOR;
-      for (int i = 0; i < odds.length; i++) {
-        double p = PlattScaling.sigmoid(slope * odds[i] + offset);
-        double error = p - heldOut.get(i / width).label()[from + i % width];
-        bySlope += error * odds[i];
-        byOffset += error;
-        slopes += p * (1 - p) * odds[i] * odds[i];
-        mixed += p * (1 - p) * odds[i];
-        offsets += p * (1 - p);
+      double gradSlope = slopePrecision * (slope - prior.slope());
+      double gradOffset = OFFSET_PRECISION * (offset - prior.offset());
+      double hessianSlope = slopePrecision;
+      double hessianMixed = 0;
+      double hessianOffset = OFFSET_PRECISION;
+      for (int i = 0; i < logits.length; i++) {
+        double p = PlattScaling.sigmoid(slope * logits[i] + offset);
+        double gradLogit = p - heldOut.get(i / width).label()[from + i % width];
+        gradSlope += gradLogit * logits[i];
+        gradOffset += gradLogit;
+        hessianSlope += p * (1 - p) * logits[i] * logits[i];
+        hessianMixed += p * (1 - p) * logits[i];
+        hessianOffset += p * (1 - p);
       }
-      double determinant = slopes * offsets - mixed * mixed;
-      double slopeStep = (offsets * bySlope - mixed * byOffset) / determinant;
-      double offsetStep = (slopes * byOffset - mixed * bySlope) / determinant;
+      double determinant = hessianSlope * hessianOffset - hessianMixed * hessianMixed;
+      double slopeStep = (hessianOffset * gradSlope - hessianMixed * gradOffset) / determinant;
+      double offsetStep = (hessianSlope * gradOffset - hessianMixed * gradSlope) / determinant;
       // Full steps overshoot for answers that are much too sure.
-      double length = Math.max(2 * slopeStep / slope, Math.hypot(slopeStep, offsetStep));
-      slope -= slopeStep / Math.max(1, length);
-      offset -= offsetStep / Math.max(1, length);
+      double stepLength = Math.max(2 * slopeStep / slope, Math.hypot(slopeStep, offsetStep));
+      slope -= slopeStep / Math.max(1, stepLength);
+      offset -= offsetStep / Math.max(1, stepLength);
     }
     return new PlattScaling((float) slope, (float) offset, prior.threshold());
   }

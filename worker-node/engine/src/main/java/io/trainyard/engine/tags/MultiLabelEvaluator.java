@@ -14,62 +14,62 @@ import java.util.List;
 final class MultiLabelEvaluator implements Evaluator {
   private static final int BINS = 50;
 
-  private final int tags;
-  private final double[] answered = new double[BINS];
-  private final double[] right = new double[BINS];
-  private final double[] promised = new double[BINS];
-  private double allRight;
-  private double allPromised;
-  private double loss;
+  private final int tagCount;
+  private final double[] predictionsByBin = new double[BINS];
+  private final double[] positivesByBin = new double[BINS];
+  private final double[] probabilitySumByBin = new double[BINS];
+  private double positives;
+  private double probabilitySum;
+  private double lossSum;
   private long items;
 
-  MultiLabelEvaluator(int tags) {
-    this.tags = tags;
+  MultiLabelEvaluator(int tagCount) {
+    this.tagCount = tagCount;
   }
 
   @Override
-  public void add(Batch batch, float[] answers) {
-    count(batch, answers);
-    for (int i = 0; i < batch.items() * tags; i++) {
-      loss += MultiLabelTarget.loss(batch.labels()[i], answers[i]);
+  public void add(Batch batch, float[] probabilities) {
+    count(batch, probabilities);
+    for (int i = 0; i < batch.items() * tagCount; i++) {
+      lossSum += MultiLabelTarget.loss(batch.labels()[i], probabilities[i]);
     }
   }
 
   /** Adds answers without their loss. */
-  void count(Batch batch, float[] answers) {
-    for (int i = 0; i < batch.items() * tags; i++) {
-      int bin = Math.min(BINS - 1, (int) (answers[i] * BINS));
-      answered[bin]++;
-      right[bin] += batch.labels()[i];
-      allRight += batch.labels()[i];
-      promised[bin] += answers[i];
-      allPromised += answers[i];
+  void count(Batch batch, float[] probabilities) {
+    for (int i = 0; i < batch.items() * tagCount; i++) {
+      int bin = Math.min(BINS - 1, (int) (probabilities[i] * BINS));
+      predictionsByBin[bin]++;
+      positivesByBin[bin] += batch.labels()[i];
+      positives += batch.labels()[i];
+      probabilitySumByBin[bin] += probabilities[i];
+      probabilitySum += probabilities[i];
     }
     items += batch.items();
   }
 
   @Override
   public EvaluationResult result() {
-    double given = 0;
-    double found = 0;
-    double expected = 0;
-    double bestPromise = 0;
+    double predicted = 0;
+    double truePositives = 0;
+    double expectedTruePositives = 0;
+    double bestExpectedF1 = 0;
     double f1 = 0;
     for (int bin = BINS - 1; bin > 0; bin--) {
-      given += answered[bin];
-      found += right[bin];
-      expected += promised[bin];
-      double promise = f1(expected, given, allPromised);
-      if (promise > bestPromise) {
-        bestPromise = promise;
-        f1 = f1(found, given, allRight);
+      predicted += predictionsByBin[bin];
+      truePositives += positivesByBin[bin];
+      expectedTruePositives += probabilitySumByBin[bin];
+      double expectedF1 = f1(expectedTruePositives, predicted, probabilitySum);
+      if (expectedF1 > bestExpectedF1) {
+        bestExpectedF1 = expectedF1;
+        f1 = f1(truePositives, predicted, positives);
       }
     }
     return new EvaluationResult(
-        items, ScoreMetric.F1.of(f1), loss / Math.max(1, items), List.of(), null, null);
+        items, ScoreMetric.F1.of(f1), lossSum / Math.max(1, items), List.of(), null, null);
   }
 
-  static double f1(double found, double given, double actual) {
-    return found == 0 ? 0 : 2 * found / (given + actual);
+  static double f1(double truePositives, double predicted, double actual) {
+    return truePositives == 0 ? 0 : 2 * truePositives / (predicted + actual);
   }
 }

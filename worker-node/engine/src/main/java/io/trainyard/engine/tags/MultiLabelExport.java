@@ -16,32 +16,32 @@ import java.util.stream.Stream;
 public record MultiLabelExport(List<String> labels, Calibration calibration) implements LabelExport {
 
   @Override
-  public void addOutputs(OnnxGraph graph, String answers) {
-    String probabilities = calibration.tags() == null ? answers : calibrated(graph, answers);
-    String given =
-        graph.apply("GreaterOrEqual", probabilities, each(graph, PlattScaling::threshold));
-    String ones = graph.cast(given, TensorType.INT64);
-    String numbers = graph.integers(LongStream.rangeClosed(1, labels.size()).toArray());
+  public void addOutputs(OnnxGraph graph, String outputs) {
+    String probabilities = calibration.tags() == null ? outputs : calibrated(graph, outputs);
+    String predicted =
+        graph.apply("GreaterOrEqual", probabilities, constantPerTag(graph, PlattScaling::threshold));
+    String mask = graph.cast(predicted, TensorType.INT64);
+    String nameIndices = graph.integers(LongStream.rangeClosed(1, labels.size()).toArray());
     String names = graph.texts(Stream.concat(Stream.of(""), labels.stream()).toList());
-    String tags = graph.apply("Gather", names, graph.apply("Mul", ones, numbers));
+    String tags = graph.apply("Gather", names, graph.apply("Mul", mask, nameIndices));
     graph.output("tags", tags, TensorType.STRING, List.of(labels.size()));
     graph.output("probabilities", probabilities, TensorType.FLOAT, List.of(labels.size()));
   }
 
-  private String calibrated(OnnxGraph graph, String answers) {
-    String least = graph.scalar(PlattScaling.MIN_PROBABILITY);
-    String most = graph.scalar(1 - PlattScaling.MIN_PROBABILITY);
-    String has = graph.apply("Clip", answers, least, most);
-    String lacks = graph.apply("Sub", graph.scalar(1), has);
-    String odds = graph.apply("Log", graph.apply("Div", has, lacks));
-    String sloped = graph.apply("Mul", odds, each(graph, PlattScaling::slope));
-    return graph.apply("Sigmoid", graph.apply("Add", sloped, each(graph, PlattScaling::offset)));
+  private String calibrated(OnnxGraph graph, String outputs) {
+    String min = graph.scalar(PlattScaling.MIN_PROBABILITY);
+    String max = graph.scalar(1 - PlattScaling.MIN_PROBABILITY);
+    String positive = graph.apply("Clip", outputs, min, max);
+    String negative = graph.apply("Sub", graph.scalar(1), positive);
+    String logits = graph.apply("Log", graph.apply("Div", positive, negative));
+    String scaled = graph.apply("Mul", logits, constantPerTag(graph, PlattScaling::slope));
+    return graph.apply("Sigmoid", graph.apply("Add", scaled, constantPerTag(graph, PlattScaling::offset)));
   }
 
-  private String each(OnnxGraph graph, Function<PlattScaling, Float> part) {
+  private String constantPerTag(OnnxGraph graph, Function<PlattScaling, Float> parameter) {
     float[] values = new float[labels.size()];
     for (int tag = 0; tag < values.length; tag++) {
-      values[tag] = part.apply(calibration.plattScaling(tag));
+      values[tag] = parameter.apply(calibration.plattScaling(tag));
     }
     return graph.row(values);
   }
@@ -60,10 +60,10 @@ public record MultiLabelExport(List<String> labels, Calibration calibration) imp
         .withList("thresholds", texts(PlattScaling::threshold));
   }
 
-  private Stream<String> texts(Function<PlattScaling, Float> part) {
+  private Stream<String> texts(Function<PlattScaling, Float> parameter) {
     return IntStream.range(0, labels.size())
         .mapToObj(calibration::plattScaling)
-        .map(part)
+        .map(parameter)
         .map(String::valueOf);
   }
 

@@ -25,22 +25,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Judges the answers of a model of tags. */
-record MultiLabelScorer(List<String> names, Calibration calibration) implements Scorer {
+record MultiLabelScorer(List<String> tagNames, Calibration calibration) implements Scorer {
 
   /** A label is doubtful if the model is so sure of a tag that the item lacks. */
-  private static final double DOUBTFUL = 0.97;
+  private static final double MIN_DOUBTFUL_PROBABILITY = 0.97;
 
   /** A tag of fewer items is missed by chance, or is a slip that the preview has named. */
   private static final int MIN_ITEMS_OF_MISSED_TAG = 5;
 
   @SuppressWarnings("ArrayRecordComponent") // Answers are never compared.
-  record TagPrediction(ItemPosition position, BitSet actual, BitSet given, float[] probabilities)
+  record TagPrediction(ItemPosition position, BitSet actual, BitSet predicted, float[] probabilities)
       implements ScoredPrediction {
 
     /** What the F1 of this item lacks. */
     @Override
     public double error() {
-      return errorOf(actual, given);
+      return errorOf(actual, predicted);
     }
 
     @Override
@@ -50,26 +50,26 @@ record MultiLabelScorer(List<String> names, Calibration calibration) implements 
 
     @Override
     public List<Double> predictedValues() {
-      return given.stream().asDoubleStream().boxed().toList();
+      return predicted.stream().asDoubleStream().boxed().toList();
     }
 
-    int found() {
-      return shared(actual, given);
+    int truePositives() {
+      return intersectionSize(actual, predicted);
     }
 
     int size() {
-      return actual.cardinality() + given.cardinality();
+      return actual.cardinality() + predicted.cardinality();
     }
 
     /** How far all probabilities are from the label. */
-    double distance() {
+    double brierScore() {
       return IntStream.range(0, probabilities.length)
           .mapToDouble(tag -> Math.pow(probabilities[tag] - (actual.get(tag) ? 1 : 0), 2))
           .sum();
     }
 
-    double confidenceInUnlabelled() {
-      return given.stream()
+    double maxFalsePositiveProbability() {
+      return predicted.stream()
           .filter(tag -> !actual.get(tag))
           .mapToDouble(tag -> probabilities[tag])
           .max()
@@ -80,36 +80,36 @@ record MultiLabelScorer(List<String> names, Calibration calibration) implements 
   @Override
   public TagPrediction score(ItemPosition position, double[] label, float[] outputs) {
     float[] probabilities = calibration.apply(outputs);
-    BitSet given = new BitSet();
+    BitSet predicted = new BitSet();
     for (int tag = 0; tag < outputs.length; tag++) {
-      given.set(tag, probabilities[tag] >= calibration.plattScaling(tag).threshold());
+      predicted.set(tag, probabilities[tag] >= calibration.plattScaling(tag).threshold());
     }
-    return new TagPrediction(position, setOf(label), given, probabilities);
+    return new TagPrediction(position, setOf(label), predicted, probabilities);
   }
 
   @Override
-  public double labelDistance(double[] label, double[] other) {
-    return errorOf(setOf(label), setOf(other));
+  public double labelDistance(double[] label, double[] second) {
+    return errorOf(setOf(label), setOf(second));
   }
 
   /** The tags of an item depend on each other, so the variance is that of a ratio over items. */
   @Override
-  public Estimate estimate(List<ScoredPrediction> answers, double independentItems) {
-    double found = sum(answers, TagPrediction::found);
-    double given = sum(answers, answer -> answer.given().cardinality());
-    double actual = sum(answers, answer -> answer.actual().cardinality());
-    double f1 = MultiLabelEvaluator.f1(found, given, actual);
-    double squares = sum(answers, answer -> Math.pow(2 * answer.found() - f1 * answer.size(), 2));
+  public Estimate estimate(List<ScoredPrediction> predictions, double effectiveSampleSize) {
+    double truePositives = sum(predictions, TagPrediction::truePositives);
+    double predicted = sum(predictions, prediction -> prediction.predicted().cardinality());
+    double actual = sum(predictions, prediction -> prediction.actual().cardinality());
+    double f1 = MultiLabelEvaluator.f1(truePositives, predicted, actual);
+    double sumOfSquares = sum(predictions, prediction -> Math.pow(2 * prediction.truePositives() - f1 * prediction.size(), 2));
     double trials =
-        squares == 0
-            ? Math.min(answers.size(), actual)
-            : Math.min(given + actual, f1 * (1 - f1) * Math.pow(given + actual, 2) / squares);
+        sumOfSquares == 0
+            ? Math.min(predictions.size(), actual)
+            : Math.min(predicted + actual, f1 * (1 - f1) * Math.pow(predicted + actual, 2) / sumOfSquares);
     return Estimate.ofAccuracy(
             f1,
-            NaiveBaseline.f1(classMetrics(answers), answers.size()),
-            answers.size(),
-            Math.max(1, trials * independentItems / answers.size()))
-        .withTags(new TagRates(found / Math.max(1, given), found / Math.max(1, actual)));
+            NaiveBaseline.f1(classMetrics(predictions), predictions.size()),
+            predictions.size(),
+            Math.max(1, trials * effectiveSampleSize / predictions.size()))
+        .withTags(new TagRates(truePositives / Math.max(1, predicted), truePositives / Math.max(1, actual)));
   }
 
   @Override
@@ -118,126 +118,126 @@ record MultiLabelScorer(List<String> names, Calibration calibration) implements 
   }
 
   @Override
-  public Gain ensembleGain(ItemPosition position, double[] label, List<float[]> members) {
+  public Gain ensembleGain(ItemPosition position, double[] label, List<float[]> memberOutputs) {
     double error =
-        members.stream()
+        memberOutputs.stream()
             .mapToDouble(member -> score(position, label, member).error())
             .average()
             .orElseThrow();
-    return new Gain(error - score(position, label, Vectors.mean(members)).error(), 1);
+    return new Gain(error - score(position, label, Vectors.mean(memberOutputs)).error(), 1);
   }
 
   /** A tag of nearly all items lifts the baseline, however well the others are told. */
   @Override
-  public boolean beatsChance(List<ScoredPrediction> answers) {
-    return classMetrics(answers).stream().anyMatch(tag -> isClearlyTold(tag, answers.size()));
+  public boolean beatsChance(List<ScoredPrediction> predictions) {
+    return classMetrics(predictions).stream().anyMatch(tag -> tagBeatsChance(tag, predictions.size()));
   }
 
   /** Four deviations, because one of many tags is lucky. */
-  private static boolean isClearlyTold(ClassFigures tag, double items) {
-    double share = tag.items() / items;
-    double variance = tag.predicted() * share * (1 - share) * (1 - tag.predicted() / items);
-    return tag.correct() - tag.predicted() * share > 4 * Math.sqrt(variance) + 2;
+  private static boolean tagBeatsChance(ClassFigures tag, double items) {
+    double prevalence = tag.items() / items;
+    double variance = tag.predicted() * prevalence * (1 - prevalence) * (1 - tag.predicted() / items);
+    return tag.correct() - tag.predicted() * prevalence > 4 * Math.sqrt(variance) + 2;
   }
 
   @Override
-  public Stream<ScoredPrediction> worstMistakes(List<ScoredPrediction> answers) {
-    return largestFirst(own(answers).filter(answer -> answer.error() > 0), TagPrediction::distance);
+  public Stream<ScoredPrediction> worstMistakes(List<ScoredPrediction> predictions) {
+    return largestFirst(asTagPredictions(predictions).filter(prediction -> prediction.error() > 0), TagPrediction::brierScore);
   }
 
   /** People forget tags far more often than they add wrong ones. */
   @Override
-  public Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> answers, List<ScoredPrediction> heldOut) {
+  public Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> predictions, List<ScoredPrediction> heldOut) {
     return largestFirst(
-        own(answers).filter(answer -> answer.confidenceInUnlabelled() >= DOUBTFUL),
-        TagPrediction::confidenceInUnlabelled);
+        asTagPredictions(predictions).filter(prediction -> prediction.maxFalsePositiveProbability() >= MIN_DOUBTFUL_PROBABILITY),
+        TagPrediction::maxFalsePositiveProbability);
   }
 
   @Override
-  public AssessedItem describe(ScoredPrediction answer, List<AssessedItem.Place> similar) {
-    TagPrediction one = (TagPrediction) answer;
+  public AssessedItem describe(ScoredPrediction prediction, List<AssessedItem.Place> similar) {
+    TagPrediction first = (TagPrediction) prediction;
     return new AssessedItem(
-        one.position().place(), textOf(one.actual()), textOf(one.given()), null, similar);
+        first.position().place(), textOf(first.actual()), textOf(first.predicted()), null, similar);
   }
 
   @Override
-  public Optional<Finding> overfitting(Remedy remedy, double learnedError, double heldOutError) {
-    return heldOutError - learnedError < MIN_OVERFITTING_GAP
+  public Optional<Finding> overfitting(Remedy remedy, double trainingError, double heldOutError) {
+    return heldOutError - trainingError < MIN_OVERFITTING_GAP
         ? Optional.empty()
         : Optional.of(
             FindingCode.OVERFITTING_TAGS.with(
                 remedy,
-                (int) Math.round(100 * (1 - learnedError)),
+                (int) Math.round(100 * (1 - trainingError)),
                 (int) Math.round(100 * (1 - heldOutError))));
   }
 
   /** The most frequent of the tags that are never found. */
   @Override
-  public Optional<Finding> rareLabelMissed(List<ScoredPrediction> answers, Estimate estimate) {
-    return classMetrics(answers).stream()
+  public Optional<Finding> rareLabelMissed(List<ScoredPrediction> predictions, Estimate estimate) {
+    return classMetrics(predictions).stream()
         .filter(tag -> tag.correct() == 0 && tag.items() >= MIN_ITEMS_OF_MISSED_TAG)
         .max(Comparator.comparingLong(ClassFigures::items))
         .map(tag -> FindingCode.TAG_MISSED.with(Remedy.addData(), tag.name(), (int) tag.items()));
   }
 
   @Override
-  public List<ClassFigures> classMetrics(List<ScoredPrediction> answers) {
-    long[] items = new long[names.size()];
-    long[] correct = new long[names.size()];
-    long[] given = new long[names.size()];
-    double[] confidence = new double[names.size()];
-    for (TagPrediction answer : own(answers).toList()) {
-      answer.actual().stream().forEach(tag -> items[tag]++);
-      for (int tag : answer.given().stream().toArray()) {
-        given[tag]++;
-        correct[tag] += answer.actual().get(tag) ? 1 : 0;
-        confidence[tag] += answer.probabilities()[tag];
+  public List<ClassFigures> classMetrics(List<ScoredPrediction> predictions) {
+    long[] items = new long[tagNames.size()];
+    long[] correct = new long[tagNames.size()];
+    long[] predicted = new long[tagNames.size()];
+    double[] confidence = new double[tagNames.size()];
+    for (TagPrediction prediction : asTagPredictions(predictions).toList()) {
+      prediction.actual().stream().forEach(tag -> items[tag]++);
+      for (int tag : prediction.predicted().stream().toArray()) {
+        predicted[tag]++;
+        correct[tag] += prediction.actual().get(tag) ? 1 : 0;
+        confidence[tag] += prediction.probabilities()[tag];
       }
     }
-    return IntStream.range(0, names.size())
+    return IntStream.range(0, tagNames.size())
         .mapToObj(
             i ->
-                ClassFigures.of(new ClassAccuracy(names.get(i), items[i], correct[i], given[i]))
+                ClassFigures.of(new ClassAccuracy(tagNames.get(i), items[i], correct[i], predicted[i]))
                     .ofTag(
                         Double.parseDouble(Float.toString(calibration.plattScaling(i).threshold())),
-                        given[i] == 0 ? null : confidence[i] / given[i]))
+                        predicted[i] == 0 ? null : confidence[i] / predicted[i]))
         .toList();
   }
 
   private String textOf(BitSet tags) {
-    return tags.stream().mapToObj(names::get).collect(Collectors.joining(TagLabel.JOINER));
+    return tags.stream().mapToObj(tagNames::get).collect(Collectors.joining(TagLabel.JOINER));
   }
 
   private static BitSet setOf(double[] label) {
     BitSet tags = new BitSet();
-    MultiLabelTarget.own(label).forEach(tags::set);
+    MultiLabelTarget.tagsOf(label).forEach(tags::set);
     return tags;
   }
 
-  private static int shared(BitSet one, BitSet other) {
-    return (int) one.stream().filter(other::get).count();
+  private static int intersectionSize(BitSet first, BitSet second) {
+    return (int) first.stream().filter(second::get).count();
   }
 
-  private static double errorOf(BitSet one, BitSet other) {
-    return one.equals(other)
+  private static double errorOf(BitSet first, BitSet second) {
+    return first.equals(second)
         ? 0
-        : 1 - MultiLabelEvaluator.f1(shared(one, other), one.cardinality(), other.cardinality());
+        : 1 - MultiLabelEvaluator.f1(intersectionSize(first, second), first.cardinality(), second.cardinality());
   }
 
   private static Stream<ScoredPrediction> largestFirst(
-      Stream<TagPrediction> answers, ToDoubleFunction<TagPrediction> size) {
-    record Sized(TagPrediction answer, double size) {}
-    return answers
-        .map(answer -> new Sized(answer, size.applyAsDouble(answer)))
+      Stream<TagPrediction> predictions, ToDoubleFunction<TagPrediction> size) {
+    record Sized(TagPrediction prediction, double size) {}
+    return predictions
+        .map(prediction -> new Sized(prediction, size.applyAsDouble(prediction)))
         .sorted(Comparator.comparingDouble(Sized::size).reversed())
-        .map(Sized::answer);
+        .map(Sized::prediction);
   }
 
-  private static double sum(List<ScoredPrediction> answers, ToDoubleFunction<TagPrediction> value) {
-    return own(answers).mapToDouble(value).sum();
+  private static double sum(List<ScoredPrediction> predictions, ToDoubleFunction<TagPrediction> value) {
+    return asTagPredictions(predictions).mapToDouble(value).sum();
   }
 
-  private static Stream<TagPrediction> own(List<ScoredPrediction> answers) {
-    return answers.stream().map(TagPrediction.class::cast);
+  private static Stream<TagPrediction> asTagPredictions(List<ScoredPrediction> predictions) {
+    return predictions.stream().map(TagPrediction.class::cast);
   }
 }

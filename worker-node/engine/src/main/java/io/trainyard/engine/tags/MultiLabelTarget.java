@@ -41,17 +41,17 @@ public record MultiLabelTarget(int outputSize) implements Target {
 
   /** The tags that a calibrated answer gives. */
   public static PredictedTags prediction(
-      float[] probabilities, List<String> names, Calibration calibration) {
-    List<String> given = new ArrayList<>();
-    double ofAll = 1;
+      float[] probabilities, List<String> tagNames, Calibration calibration) {
+    List<String> predicted = new ArrayList<>();
+    double jointProbability = 1;
     for (int tag = 0; tag < probabilities.length; tag++) {
       boolean has = probabilities[tag] >= calibration.plattScaling(tag).threshold();
-      ofAll *= has ? probabilities[tag] : 1 - probabilities[tag];
+      jointProbability *= has ? probabilities[tag] : 1 - probabilities[tag];
       if (has) {
-        given.add(names.get(tag));
+        predicted.add(tagNames.get(tag));
       }
     }
-    return new PredictedTags(given, ofAll);
+    return new PredictedTags(predicted, jointProbability);
   }
 
   @Override
@@ -73,27 +73,27 @@ public record MultiLabelTarget(int outputSize) implements Target {
   }
 
   @Override
-  public void encodeTargets(Batch batch, float[] answers) {
+  public void encodeTargets(Batch batch, float[] outputs) {
     for (int i = 0; i < batch.items() * outputSize; i++) {
-      answers[i] = (float) batch.labels()[i];
+      outputs[i] = (float) batch.labels()[i];
     }
   }
 
   @Override
-  public void activate(float[] sums, int from) {
-    for (int i = from; i < from + outputSize; i++) {
-      sums[i] = (float) PlattScaling.sigmoid(sums[i]);
+  public void activate(float[] logits, int offset) {
+    for (int i = offset; i < offset + outputSize; i++) {
+      logits[i] = (float) PlattScaling.sigmoid(logits[i]);
     }
   }
 
   @Override
-  public double lossAndGradient(Batch batch, int item, float weight, float[] answer) {
+  public double lossAndGradient(Batch batch, int item, float weight, float[] probabilities) {
     double loss = 0;
     for (int tag = 0; tag < outputSize; tag++) {
       double has = batch.labels()[item * outputSize + tag];
-      loss += loss(has, answer[tag]);
-      float error = answer[tag] - (float) has;
-      answer[tag] = Math.abs(error) < MIN_ERROR ? 0 : weight * error;
+      loss += loss(has, probabilities[tag]);
+      float error = probabilities[tag] - (float) has;
+      probabilities[tag] = Math.abs(error) < MIN_ERROR ? 0 : weight * error;
     }
     return weight * loss;
   }
@@ -103,9 +103,9 @@ public record MultiLabelTarget(int outputSize) implements Target {
   }
 
   @Override
-  public Score score(Batch batch, float[] answers) {
+  public Score score(Batch batch, float[] outputs) {
     MultiLabelEvaluator evaluator = new MultiLabelEvaluator(outputSize);
-    evaluator.count(batch, answers);
+    evaluator.count(batch, outputs);
     return evaluator.result().score();
   }
 
@@ -124,15 +124,15 @@ public record MultiLabelTarget(int outputSize) implements Target {
   public int[] strata(int items, IntFunction<double[]> labelOf) {
     int[] counts = new int[outputSize];
     for (int item = 0; item < items; item++) {
-      own(labelOf.apply(item)).forEach(tag -> counts[tag]++);
+      tagsOf(labelOf.apply(item)).forEach(tag -> counts[tag]++);
     }
     Comparator<Integer> rarest = Comparator.comparingInt(tag -> counts[tag]);
     return IntStream.range(0, items)
-        .map(item -> own(labelOf.apply(item)).boxed().min(rarest).orElse(outputSize))
+        .map(item -> tagsOf(labelOf.apply(item)).boxed().min(rarest).orElse(outputSize))
         .toArray();
   }
 
-  static IntStream own(double[] label) {
+  static IntStream tagsOf(double[] label) {
     return IntStream.range(0, label.length).filter(tag -> label[tag] > 0);
   }
 
@@ -144,36 +144,36 @@ public record MultiLabelTarget(int outputSize) implements Target {
   /** The test items of one network give the estimate, so they choose thresholds only if alone. */
   @Override
   public Calibration calibrate(List<HeldOutPrediction> heldOut) {
-    List<HeldOutPrediction> others =
-        heldOut.stream().filter(answer -> answer.split() != Split.TEST).toList();
-    return new Calibration(null, null, MultiLabelCalibrator.fit(others.isEmpty() ? heldOut : others));
+    List<HeldOutPrediction> notTested =
+        heldOut.stream().filter(probabilities -> probabilities.split() != Split.TEST).toList();
+    return new Calibration(null, null, MultiLabelCalibrator.fit(notTested.isEmpty() ? heldOut : notTested));
   }
 
   @Override
-  public Calibration calibrateEnsemble(List<HeldOutPrediction> single, EnsemblePredictions ensemble) {
-    return new Calibration(null, null, MultiLabelCalibrator.fit(single));
+  public Calibration calibrateEnsemble(List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble) {
+    return new Calibration(null, null, MultiLabelCalibrator.fit(outOfFold));
   }
 
   @Override
-  public Scorer scorer(List<String> names, Calibration calibration) {
-    return new MultiLabelScorer(names, calibration);
+  public Scorer scorer(List<String> tagNames, Calibration calibration) {
+    return new MultiLabelScorer(tagNames, calibration);
   }
 
   /** With the model's own thresholds. */
   @Override
   public EvaluationResult calibratedTestResult(
-      EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration fitted) {
-    Scorer judge = scorer(Collections.nCopies(outputSize, ""), fitted);
-    List<ScoredPrediction> answers =
+      EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration calibration) {
+    Scorer scorer = scorer(Collections.nCopies(outputSize, ""), calibration);
+    List<ScoredPrediction> outputs =
         heldOut.stream()
-            .filter(answer -> answer.split() == Split.TEST)
-            .map(answer -> judge.score(answer.position(), answer.label(), answer.outputs()))
+            .filter(probabilities -> probabilities.split() == Split.TEST)
+            .map(probabilities -> scorer.score(probabilities.position(), probabilities.label(), probabilities.outputs()))
             .toList();
-    return answers.isEmpty()
+    return outputs.isEmpty()
         ? test
         : new EvaluationResult(
             test.items(),
-            judge.estimate(answers, answers.size()).score(),
+            scorer.estimate(outputs, outputs.size()).score(),
             test.loss(),
             test.confusion(),
             null,

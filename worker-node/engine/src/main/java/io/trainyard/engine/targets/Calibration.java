@@ -26,22 +26,22 @@ public record Calibration(
   }
 
   /** Turns the mean answer of the networks into that of the model. */
-  public float[] apply(float[] answer) {
+  public float[] apply(float[] outputs) {
     if (shift != null) {
-      return new float[] {answer[0] + shift.floatValue()};
+      return new float[] {outputs[0] + shift.floatValue()};
     }
     if (tags == null) {
-      return temperature == null ? answer : TemperatureScaling.apply(answer, temperature);
+      return temperature == null ? outputs : TemperatureScaling.apply(outputs, temperature);
     }
-    float[] probabilities = new float[answer.length];
-    for (int tag = 0; tag < answer.length; tag++) {
-      probabilities[tag] = tags.get(tag).calibrated(answer[tag]);
+    float[] probabilities = new float[outputs.length];
+    for (int tag = 0; tag < outputs.length; tag++) {
+      probabilities[tag] = tags.get(tag).calibrated(outputs[tag]);
     }
     return probabilities;
   }
 
-  public List<HeldOutPrediction> apply(List<HeldOutPrediction> answers) {
-    return answers.stream().map(item -> item.withOutputs(apply(item.outputs()), List.of())).toList();
+  public List<HeldOutPrediction> apply(List<HeldOutPrediction> predictions) {
+    return predictions.stream().map(item -> item.withOutputs(apply(item.outputs()), List.of())).toList();
   }
 
   public PlattScaling plattScaling(int tag) {

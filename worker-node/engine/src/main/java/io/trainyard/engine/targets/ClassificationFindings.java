@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Findings about single classes. */
-record ClassificationFindings(List<ClassFigures> classes, List<ScoredPrediction.ClassPrediction> answers) {
+record ClassificationFindings(List<ClassFigures> classes, List<ScoredPrediction.ClassPrediction> predictions) {
 
   private static final int MIN_RARE_ITEMS = 5;
   private static final int MIN_CONFUSIONS = 8;
@@ -25,27 +25,27 @@ record ClassificationFindings(List<ClassFigures> classes, List<ScoredPrediction.
    * against its noise.
    */
   boolean beatsChance() {
-    double items = answers.size();
-    double byChance = 0;
+    double items = predictions.size();
+    double chanceAccuracy = 0;
     double overlap = 0;
     for (ClassFigures figures : classes) {
-      double both = figures.items() / items * figures.predicted() / items;
-      byChance += both;
-      overlap += both * (figures.items() + figures.predicted()) / items;
+      double chanceAgreement = figures.items() / items * figures.predicted() / items;
+      chanceAccuracy += chanceAgreement;
+      overlap += chanceAgreement * (figures.items() + figures.predicted()) / items;
     }
-    double right = classes.stream().mapToLong(ClassFigures::correct).sum() / items;
-    double noise = Math.sqrt(Math.max(0, byChance + byChance * byChance - overlap) / items);
-    return right - byChance > 3 * noise + 1 / items;
+    double accuracy = classes.stream().mapToLong(ClassFigures::correct).sum() / items;
+    double standardError = Math.sqrt(Math.max(0, chanceAccuracy + chanceAccuracy * chanceAccuracy - overlap) / items);
+    return accuracy - chanceAccuracy > 3 * standardError + 1 / items;
   }
 
   /** Whether a class has at most a third of the usual items: of two, at most 22 %. */
-  boolean isRare(ClassFigures one) {
-    double squares = classes.stream().mapToDouble(any -> (double) any.items() * any.items()).sum();
-    return one.items() >= MIN_RARE_ITEMS && 3.0 * one.items() * answers.size() <= squares;
+  boolean isRare(ClassFigures figures) {
+    double sumOfSquares = classes.stream().mapToDouble(other -> (double) other.items() * other.items()).sum();
+    return figures.items() >= MIN_RARE_ITEMS && 3.0 * figures.items() * predictions.size() <= sumOfSquares;
   }
 
-  static boolean isMissed(ClassFigures one) {
-    return 2 * one.correct() < one.items();
+  static boolean isMissed(ClassFigures figures) {
+    return 2 * figures.correct() < figures.items();
   }
 
   /** The largest rare class that is mostly missed, with the remedy that costs the least. */
@@ -53,7 +53,7 @@ record ClassificationFindings(List<ClassFigures> classes, List<ScoredPrediction.
     Double threshold = estimate.rare() == null ? null : estimate.rare().threshold();
     return classes.stream()
         .filter(figures -> isRare(figures) && isMissed(figures))
-        .filter(figures -> threshold != null || isClearlyBelow(figures, estimate))
+        .filter(figures -> threshold != null || hasSignificantlyLowRecall(figures, estimate))
         .max(Comparator.comparingLong(figures -> figures.items() - figures.correct()))
         .map(
             figures ->
@@ -71,47 +71,47 @@ record ClassificationFindings(List<ClassFigures> classes, List<ScoredPrediction.
                         Remedy.threshold(threshold), values[0], values[1], values[2], threshold));
   }
 
-  private static boolean isClearlyBelow(ClassFigures one, Estimate overall) {
-    double recall = (double) one.correct() / one.items();
-    return Interval.ofShare(recall, (double) one.items()).high() < overall.value();
+  private static boolean hasSignificantlyLowRecall(ClassFigures figures, Estimate overall) {
+    double recall = (double) figures.correct() / figures.items();
+    return Interval.ofShare(recall, (double) figures.items()).high() < overall.value();
   }
 
   /** A pair that mixes up a fifth of its items, and has far more than its share of the mistakes. */
   Optional<Finding> classesConfused() {
-    int count = classes.size();
-    Map<Integer, Integer> pairs = new TreeMap<>();
-    answers.stream()
-        .filter(answer -> answer.error() > 0)
+    int classCount = classes.size();
+    Map<Integer, Integer> confusionsByPair = new TreeMap<>();
+    predictions.stream()
+        .filter(prediction -> prediction.error() > 0)
         .forEach(
-            answer ->
-                pairs.merge(
-                    Math.min(answer.actual(), answer.predicted()) * count
-                        + Math.max(answer.actual(), answer.predicted()),
+            prediction ->
+                confusionsByPair.merge(
+                    Math.min(prediction.actual(), prediction.predicted()) * classCount
+                        + Math.max(prediction.actual(), prediction.predicted()),
                     1,
                     Integer::sum));
-    int mistakes = pairs.values().stream().mapToInt(Integer::intValue).sum();
-    double leastShare = Math.max(0.25, 2.0 / (count * (count - 1) / 2.0));
-    return pairs.entrySet().stream()
-        .filter(pair -> pair.getValue() >= Math.max(MIN_CONFUSIONS, leastShare * mistakes))
+    int mistakes = confusionsByPair.values().stream().mapToInt(Integer::intValue).sum();
+    double minFraction = Math.max(0.25, 2.0 / (classCount * (classCount - 1) / 2.0));
+    return confusionsByPair.entrySet().stream()
+        .filter(pair -> pair.getValue() >= Math.max(MIN_CONFUSIONS, minFraction * mistakes))
         .max(Map.Entry.comparingByValue())
         .flatMap(
             pair ->
-                confused(
-                    classes.get(pair.getKey() / count),
-                    classes.get(pair.getKey() % count),
+                confusionFinding(
+                    classes.get(pair.getKey() / classCount),
+                    classes.get(pair.getKey() % classCount),
                     pair.getValue(),
                     mistakes));
   }
 
-  private static Optional<Finding> confused(
-      ClassFigures one, ClassFigures other, int confusions, int mistakes) {
-    boolean underAFifth = 5L * confusions < one.items() + other.items();
+  private static Optional<Finding> confusionFinding(
+      ClassFigures figures, ClassFigures other, int confusions, int mistakes) {
+    boolean underAFifth = 5L * confusions < figures.items() + other.items();
     return underAFifth
         ? Optional.empty()
         : Optional.of(
             FindingCode.CLASSES_CONFUSED.with(
                 Remedy.inspect(),
-                Words.printable(one.name()),
+                Words.printable(figures.name()),
                 Words.printable(other.name()),
                 confusions,
                 mistakes));

@@ -32,22 +32,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Judges the answers of a classifier.
  *
- * @param calibrated turns the outputs of the networks into the probabilities of the model
+ * @param calibration turns the outputs of the networks into the probabilities of the model
  */
-record ClassificationScorer(List<String> names, UnaryOperator<float[]> calibrated) implements Scorer {
+record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> calibration) implements Scorer {
   /** A label is only doubtful if another class is so many times as probable. */
-  private static final double DOUBTFUL_ODDS = 2;
+  private static final double MIN_DOUBTFUL_ODDS = 2;
 
   private static final Comparator<ClassPrediction> MOST_CONFIDENT_FIRST =
-      Comparator.comparingDouble((ClassPrediction answer) -> answer.ofActual() - answer.ofPredicted())
+      Comparator.comparingDouble((ClassPrediction prediction) -> prediction.ofActual() - prediction.ofPredicted())
           .thenComparing(ScoredPrediction::position, ItemPosition.IN_ORDER);
 
   @Override
   public ClassPrediction score(ItemPosition position, double[] label, float[] outputs) {
-    float[] probabilities = calibrated.apply(outputs);
-    int best = Vectors.argMax(outputs);
+    float[] probabilities = calibration.apply(outputs);
+    int predictedClass = Vectors.argMax(outputs);
     int actual = (int) label[0];
-    return new ClassPrediction(position, actual, best, probabilities[best], probabilities[actual]);
+    return new ClassPrediction(position, actual, predictedClass, probabilities[predictedClass], probabilities[actual]);
   }
 
   @Override
@@ -56,11 +56,11 @@ record ClassificationScorer(List<String> names, UnaryOperator<float[]> calibrate
   }
 
   @Override
-  public Estimate estimate(List<ScoredPrediction> answers, double independentItems) {
-    List<ClassFigures> classes = classMetrics(answers);
-    double right = classes.stream().mapToLong(ClassFigures::correct).sum();
-    double baseline = NaiveBaseline.accuracy(classes, answers.size());
-    return Estimate.ofAccuracy(right / answers.size(), baseline, answers.size(), independentItems);
+  public Estimate estimate(List<ScoredPrediction> predictions, double effectiveSampleSize) {
+    List<ClassFigures> classes = classMetrics(predictions);
+    double correct = classes.stream().mapToLong(ClassFigures::correct).sum();
+    double baseline = NaiveBaseline.accuracy(classes, predictions.size());
+    return Estimate.ofAccuracy(correct / predictions.size(), baseline, predictions.size(), effectiveSampleSize);
   }
 
   @Override
@@ -72,20 +72,20 @@ record ClassificationScorer(List<String> names, UnaryOperator<float[]> calibrate
    * Counting right answers would be mostly noise; calibrated probabilities give their expectation.
    */
   @Override
-  public Gain ensembleGain(ItemPosition position, double[] label, List<float[]> members) {
-    float[] mean = Vectors.mean(members);
-    float[] chances = calibrated.apply(mean);
-    double ofMembers =
-        members.stream()
-            .mapToDouble(member -> chances[Vectors.argMax(member)])
+  public Gain ensembleGain(ItemPosition position, double[] label, List<float[]> memberOutputs) {
+    float[] mean = Vectors.mean(memberOutputs);
+    float[] probabilities = calibration.apply(mean);
+    double memberAccuracy =
+        memberOutputs.stream()
+            .mapToDouble(member -> probabilities[Vectors.argMax(member)])
             .average()
             .orElseThrow();
-    return new Gain(chances[Vectors.argMax(mean)] - ofMembers, 1);
+    return new Gain(probabilities[Vectors.argMax(mean)] - memberAccuracy, 1);
   }
 
   @Override
-  public boolean beatsChance(List<ScoredPrediction> answers) {
-    return findings(answers).beatsChance();
+  public boolean beatsChance(List<ScoredPrediction> predictions) {
+    return findings(predictions).beatsChance();
   }
 
   /**
@@ -93,122 +93,122 @@ record ClassificationScorer(List<String> names, UnaryOperator<float[]> calibrate
    * mistake.
    */
   @Override
-  public Stream<ScoredPrediction> worstMistakes(List<ScoredPrediction> answers) {
+  public Stream<ScoredPrediction> worstMistakes(List<ScoredPrediction> predictions) {
     Map<List<Integer>, Integer> seen = new HashMap<>();
     Map<Integer, List<ScoredPrediction>> turns = new TreeMap<>();
-    for (ClassPrediction wrong : wrong(answers).toList()) {
-      int turn = seen.merge(List.of(wrong.actual(), wrong.predicted()), 1, Integer::sum);
-      turns.computeIfAbsent(turn, key -> new ArrayList<>()).add(wrong);
+    for (ClassPrediction mistake : mistakes(predictions).toList()) {
+      int turn = seen.merge(List.of(mistake.actual(), mistake.predicted()), 1, Integer::sum);
+      turns.computeIfAbsent(turn, key -> new ArrayList<>()).add(mistake);
     }
     return turns.values().stream().flatMap(List::stream);
   }
 
   @Override
-  public Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> answers, List<ScoredPrediction> heldOut) {
-    double guessed = estimate(heldOut, heldOut.size()).baseline();
-    double sure = DoubtfulLabelThreshold.confidentFrom(own(heldOut), 1 - guessed);
-    return wrong(answers)
-        .filter(answer -> answer.ofPredicted() >= Math.max(sure, DOUBTFUL_ODDS * answer.ofActual()))
+  public Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> predictions, List<ScoredPrediction> heldOut) {
+    double baselineAccuracy = estimate(heldOut, heldOut.size()).baseline();
+    double minConfidence = DoubtfulLabelThreshold.minConfidence(asClassPredictions(heldOut), 1 - baselineAccuracy);
+    return mistakes(predictions)
+        .filter(prediction -> prediction.ofPredicted() >= Math.max(minConfidence, MIN_DOUBTFUL_ODDS * prediction.ofActual()))
         .map(ScoredPrediction.class::cast);
   }
 
   @Override
-  public AssessedItem describe(ScoredPrediction answer, List<AssessedItem.Place> similar) {
-    ClassPrediction one = (ClassPrediction) answer;
+  public AssessedItem describe(ScoredPrediction prediction, List<AssessedItem.Place> similar) {
+    ClassPrediction classPrediction = (ClassPrediction) prediction;
     return new AssessedItem(
-        one.position().place(),
-        names.get(one.actual()),
-        names.get(one.predicted()),
-        (double) one.ofPredicted(),
+        classPrediction.position().place(),
+        classNames.get(classPrediction.actual()),
+        classNames.get(classPrediction.predicted()),
+        (double) classPrediction.ofPredicted(),
         similar);
   }
 
   @Override
-  public Optional<Finding> overfitting(Remedy remedy, double learnedError, double heldOutError) {
-    return heldOutError - learnedError < MIN_OVERFITTING_GAP
+  public Optional<Finding> overfitting(Remedy remedy, double trainingError, double heldOutError) {
+    return heldOutError - trainingError < MIN_OVERFITTING_GAP
         ? Optional.empty()
         : Optional.of(
             FindingCode.OVERFITTING.with(
-                remedy, percentRight(learnedError), percentRight(heldOutError)));
+                remedy, accuracyPercent(trainingError), accuracyPercent(heldOutError)));
   }
 
   @Override
-  public Optional<Finding> rareLabelMissed(List<ScoredPrediction> answers, Estimate estimate) {
-    return findings(answers).rareClassMissed(estimate);
+  public Optional<Finding> rareLabelMissed(List<ScoredPrediction> predictions, Estimate estimate) {
+    return findings(predictions).rareClassMissed(estimate);
   }
 
   @Override
   public @Nullable RareClass rareClass(
-      List<ScoredPrediction> answers, ToIntFunction<ItemPosition> groupOf) {
-    return new RareClassAnalysis(findings(answers), groupOf).find();
+      List<ScoredPrediction> predictions, ToIntFunction<ItemPosition> groupOf) {
+    return new RareClassAnalysis(findings(predictions), groupOf).find();
   }
 
   @Override
-  public Optional<Finding> labelsConfused(List<ScoredPrediction> answers) {
-    return findings(answers).classesConfused();
+  public Optional<Finding> labelsConfused(List<ScoredPrediction> predictions) {
+    return findings(predictions).classesConfused();
   }
 
   @Override
-  public List<ClassFigures> classMetrics(List<ScoredPrediction> answers) {
-    long[] items = new long[names.size()];
-    long[] correct = new long[names.size()];
-    long[] predicted = new long[names.size()];
-    for (ClassPrediction answer : own(answers)) {
-      items[answer.actual()]++;
-      predicted[answer.predicted()]++;
-      correct[answer.actual()] += answer.error() == 0 ? 1 : 0;
+  public List<ClassFigures> classMetrics(List<ScoredPrediction> predictions) {
+    long[] items = new long[classNames.size()];
+    long[] correct = new long[classNames.size()];
+    long[] predicted = new long[classNames.size()];
+    for (ClassPrediction prediction : asClassPredictions(predictions)) {
+      items[prediction.actual()]++;
+      predicted[prediction.predicted()]++;
+      correct[prediction.actual()] += prediction.error() == 0 ? 1 : 0;
     }
-    return IntStream.range(0, names.size())
-        .mapToObj(i -> new ClassAccuracy(names.get(i), items[i], correct[i], predicted[i]))
+    return IntStream.range(0, classNames.size())
+        .mapToObj(i -> new ClassAccuracy(classNames.get(i), items[i], correct[i], predicted[i]))
         .map(ClassFigures::of)
         .toList();
   }
 
   @Override
-  public List<ConfusionCell> confusionMatrix(List<ScoredPrediction> answers) {
-    if (names.size() > ConfusionCell.MAX_CLASSES) {
+  public List<ConfusionCell> confusionMatrix(List<ScoredPrediction> predictions) {
+    if (classNames.size() > ConfusionCell.MAX_CLASSES) {
       return List.of();
     }
     Map<Integer, List<ClassPrediction>> cells =
-        own(answers).stream()
+        asClassPredictions(predictions).stream()
             .sorted(MOST_CONFIDENT_FIRST)
             .collect(
                 groupingBy(
-                    answer -> answer.actual() * names.size() + answer.predicted(),
+                    prediction -> prediction.actual() * classNames.size() + prediction.predicted(),
                     TreeMap::new,
                     toList()));
     return cells.values().stream().map(ClassificationScorer::cell).toList();
   }
 
-  private static ConfusionCell cell(List<ClassPrediction> answers) {
+  private static ConfusionCell cell(List<ClassPrediction> predictions) {
     return new ConfusionCell(
-        answers.get(0).actual(),
-        answers.get(0).predicted(),
-        answers.size(),
-        answers.stream()
+        predictions.get(0).actual(),
+        predictions.get(0).predicted(),
+        predictions.size(),
+        predictions.stream()
             .limit(Assessment.DEFAULT_ITEMS)
-            .map(answer -> answer.position().place())
+            .map(prediction -> prediction.position().place())
             .toList());
   }
 
   @Override
-  public @Nullable ThresholdCurve thresholdCurve(List<ScoredPrediction> answers) {
-    return RocAnalysis.curve(own(answers), names);
+  public @Nullable ThresholdCurve thresholdCurve(List<ScoredPrediction> predictions) {
+    return RocAnalysis.curve(asClassPredictions(predictions), classNames);
   }
 
-  private ClassificationFindings findings(List<ScoredPrediction> answers) {
-    return new ClassificationFindings(classMetrics(answers), own(answers));
+  private ClassificationFindings findings(List<ScoredPrediction> predictions) {
+    return new ClassificationFindings(classMetrics(predictions), asClassPredictions(predictions));
   }
 
-  private static Stream<ClassPrediction> wrong(List<ScoredPrediction> answers) {
-    return own(answers).stream().filter(answer -> answer.error() > 0).sorted(MOST_CONFIDENT_FIRST);
+  private static Stream<ClassPrediction> mistakes(List<ScoredPrediction> predictions) {
+    return asClassPredictions(predictions).stream().filter(prediction -> prediction.error() > 0).sorted(MOST_CONFIDENT_FIRST);
   }
 
-  private static List<ClassPrediction> own(List<ScoredPrediction> answers) {
-    return answers.stream().map(ClassPrediction.class::cast).toList();
+  private static List<ClassPrediction> asClassPredictions(List<ScoredPrediction> predictions) {
+    return predictions.stream().map(ClassPrediction.class::cast).toList();
   }
 
-  private static int percentRight(double error) {
+  private static int accuracyPercent(double error) {
     return (int) Math.round(100 * (1 - error));
   }
 }

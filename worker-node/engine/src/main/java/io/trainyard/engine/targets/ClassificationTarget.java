@@ -58,10 +58,10 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
   }
 
   @Override
-  public void encodeTargets(Batch batch, float[] answers) {
-    Arrays.fill(answers, 0, batch.items() * classCount, labelSmoothing / classCount);
+  public void encodeTargets(Batch batch, float[] outputs) {
+    Arrays.fill(outputs, 0, batch.items() * classCount, labelSmoothing / classCount);
     for (int item = 0; item < batch.items(); item++) {
-      answers[item * classCount + batch.classOf(item)] += 1 - labelSmoothing;
+      outputs[item * classCount + batch.classOf(item)] += 1 - labelSmoothing;
     }
   }
 
@@ -72,42 +72,42 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
 
   /** StrictMath gives the same bits on every computer. */
   @Override
-  public void activate(float[] sums, int from) {
-    float largest = sums[from + mostProbable(sums, from)];
+  public void activate(float[] logits, int offset) {
+    float largest = logits[offset + mostProbable(logits, offset)];
     float total = 0;
-    for (int i = from; i < from + classCount; i++) {
-      float below = sums[i] - largest;
+    for (int i = offset; i < offset + classCount; i++) {
+      float below = logits[i] - largest;
       // The call is slow, and with two classes, this saves every other one.
-      sums[i] = below == 0 ? 1 : (float) StrictMath.exp(below);
-      total += sums[i];
+      logits[i] = below == 0 ? 1 : (float) StrictMath.exp(below);
+      total += logits[i];
     }
-    for (int i = from; i < from + classCount; i++) {
-      sums[i] /= total;
+    for (int i = offset; i < offset + classCount; i++) {
+      logits[i] /= total;
     }
   }
 
   @Override
-  public double lossAndGradient(Batch batch, int item, float weight, float[] answer) {
+  public double lossAndGradient(Batch batch, int item, float weight, float[] probabilities) {
     int actual = batch.classOf(item);
-    double loss = weight * (1 - labelSmoothing) * loss(answer[actual]);
+    double loss = weight * (1 - labelSmoothing) * loss(probabilities[actual]);
     for (int i = 0; labelSmoothing > 0 && i < classCount; i++) {
-      loss += weight * labelSmoothing / classCount * loss(answer[i]);
-      answer[i] -= labelSmoothing / classCount;
+      loss += weight * labelSmoothing / classCount * loss(probabilities[i]);
+      probabilities[i] -= labelSmoothing / classCount;
     }
-    answer[actual] -= 1 - labelSmoothing;
+    probabilities[actual] -= 1 - labelSmoothing;
     for (int i = 0; i < classCount; i++) {
-      answer[i] = Math.abs(answer[i]) < MIN_ERROR ? 0 : weight * answer[i];
+      probabilities[i] = Math.abs(probabilities[i]) < MIN_ERROR ? 0 : weight * probabilities[i];
     }
     return loss;
   }
 
   @Override
-  public Score score(Batch batch, float[] answers) {
-    int right = 0;
+  public Score score(Batch batch, float[] outputs) {
+    int correct = 0;
     for (int item = 0; item < batch.items(); item++) {
-      right += mostProbable(answers, item * classCount) == batch.classOf(item) ? 1 : 0;
+      correct += mostProbable(outputs, item * classCount) == batch.classOf(item) ? 1 : 0;
     }
-    return metric().of((double) right / batch.items());
+    return metric().of((double) correct / batch.items());
   }
 
   @Override
@@ -136,14 +136,14 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
   }
 
   @Override
-  public Calibration calibrateEnsemble(List<HeldOutPrediction> single, EnsemblePredictions ensemble) {
+  public Calibration calibrateEnsemble(List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble) {
     return new Calibration(
-        TemperatureFitter.fitEnsemble(TemperatureFitter.fit(single), ensemble), null, null);
+        TemperatureFitter.fitEnsemble(TemperatureFitter.fit(outOfFold), ensemble), null, null);
   }
 
   @Override
-  public Scorer scorer(List<String> names, Calibration calibration) {
-    return new ClassificationScorer(names, calibration::apply);
+  public Scorer scorer(List<String> classNames, Calibration calibration) {
+    return new ClassificationScorer(classNames, calibration::apply);
   }
 
   /** The loss of an item whose actual class has this probability. */
@@ -151,7 +151,7 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
     return -StrictMath.log(Math.max(probability, MIN_PROBABILITY));
   }
 
-  int mostProbable(float[] answers, int from) {
-    return Vectors.argMax(answers, from, classCount);
+  int mostProbable(float[] outputs, int offset) {
+    return Vectors.argMax(outputs, offset, classCount);
   }
 }

@@ -19,21 +19,21 @@ public final class Dl4jTweedieLoss extends LossL2 {
 
   @Override
   protected INDArray scoreArray(
-      INDArray labels, INDArray sums, IActivation identity, INDArray mask) {
-    return each(sums, labels, deviance::loss);
+      INDArray labels, INDArray outputs, IActivation identity, INDArray mask) {
+    return mapItems(outputs, labels, deviance::loss);
   }
 
   @Override
   public INDArray computeGradient(
-      INDArray labels, INDArray sums, IActivation identity, INDArray mask) {
-    return each(sums, labels, deviance::gradient);
+      INDArray labels, INDArray outputs, IActivation identity, INDArray mask) {
+    return mapItems(outputs, labels, deviance::gradient);
   }
 
-  private static INDArray each(INDArray sums, INDArray labels, DoubleBinaryOperator function) {
-    float[] values = new float[sums.rows()];
+  private static INDArray mapItems(INDArray outputs, INDArray labels, DoubleBinaryOperator function) {
+    float[] values = new float[outputs.rows()];
     for (int item = 0; item < values.length; item++) {
       values[item] =
-          (float) function.applyAsDouble(sums.getDouble(item, 0), labels.getDouble(item, 0));
+          (float) function.applyAsDouble(outputs.getDouble(item, 0), labels.getDouble(item, 0));
     }
     return Nd4j.createFromArray(values).reshape(values.length, 1);
   }

@@ -10,12 +10,12 @@ import java.util.List;
  */
 final class DoubtfulLabelThreshold {
   /** Classes are well separated if the model leaves at most this share of the error of guessing. */
-  private static final double SEPARATED = 1 / 3.0;
+  private static final double MAX_RELATIVE_ERROR = 1 / 3.0;
 
   /** They are, too, if their overlap alone leaves this share, and most labels agree. */
-  private static final double HARDLY_OVERLAPPING = 0.1;
+  private static final double MAX_RELATIVE_OVERLAP = 0.1;
 
-  private static final double MAX_WRONG_LABELS = 1 / 6.0;
+  private static final double MAX_LABEL_NOISE = 1 / 6.0;
 
   /** The mistakes of overlap spread over about so many times as many answers. */
   private static final int UNSURE_PER_MISTAKE = 3;
@@ -26,20 +26,20 @@ final class DoubtfulLabelThreshold {
    * The probability from which an answer speaks against its label. Infinite if the outcome is
    * uncertain: then even sure answers are often wrong about right labels.
    */
-  static double confidentFrom(List<ClassPrediction> heldOut, double errorOfGuessing) {
-    List<ClassPrediction> unsureFirst =
+  static double minConfidence(List<ClassPrediction> heldOut, double baselineError) {
+    List<ClassPrediction> byConfidence =
         heldOut.stream().sorted(Comparator.comparingDouble(ClassPrediction::ofPredicted)).toList();
     int count = heldOut.size();
-    double error = errorOf(heldOut);
-    double overlap = Math.max(0, error - errorOf(unsureFirst.subList(count / 2, count)));
+    double error = errorRate(heldOut);
+    double overlapError = Math.max(0, error - errorRate(byConfidence.subList(count / 2, count)));
     boolean separated =
-        error <= SEPARATED * errorOfGuessing
-            || (error <= MAX_WRONG_LABELS && overlap <= HARDLY_OVERLAPPING * errorOfGuessing);
-    int unsure = (int) (count * Math.min(0.5, UNSURE_PER_MISTAKE * overlap));
-    return separated ? unsureFirst.get(unsure).ofPredicted() : Double.POSITIVE_INFINITY;
+        error <= MAX_RELATIVE_ERROR * baselineError
+            || (error <= MAX_LABEL_NOISE && overlapError <= MAX_RELATIVE_OVERLAP * baselineError);
+    int unsureCount = (int) (count * Math.min(0.5, UNSURE_PER_MISTAKE * overlapError));
+    return separated ? byConfidence.get(unsureCount).ofPredicted() : Double.POSITIVE_INFINITY;
   }
 
-  private static double errorOf(List<ClassPrediction> answers) {
-    return answers.stream().mapToDouble(ClassPrediction::error).average().orElseThrow();
+  private static double errorRate(List<ClassPrediction> predictions) {
+    return predictions.stream().mapToDouble(ClassPrediction::error).average().orElseThrow();
   }
 }

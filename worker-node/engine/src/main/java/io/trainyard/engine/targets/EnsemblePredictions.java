@@ -22,10 +22,10 @@ public record EnsemblePredictions(List<List<float[]>> items) {
   /** For a number: how far a network is from the mean of all, on average. */
   double spread() {
     double sum = 0;
-    for (List<float[]> answers : items) {
-      float mean = Vectors.mean(answers)[0];
+    for (List<float[]> memberOutputs : items) {
+      float mean = Vectors.mean(memberOutputs)[0];
       sum +=
-          answers.stream().mapToDouble(member -> Math.abs(member[0] - mean)).sum() / answers.size();
+          memberOutputs.stream().mapToDouble(member -> Math.abs(member[0] - mean)).sum() / memberOutputs.size();
     }
     return sum / items.size();
   }

@@ -7,9 +7,9 @@ public interface Evaluator {
   /**
    * Adds the answers for a batch.
    *
-   * @param answers {@link Target#outputSize} numbers for each item, item by item
+   * @param outputs {@link Target#outputSize} numbers for each item, item by item
    */
-  void add(Batch batch, float[] answers);
+  void add(Batch batch, float[] outputs);
 
   EvaluationResult result();
 }

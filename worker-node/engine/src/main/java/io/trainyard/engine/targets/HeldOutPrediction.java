@@ -29,13 +29,13 @@ public record HeldOutPrediction(
   }
 
   /** Of the answers of all folds for one item. */
-  public static HeldOutPrediction mean(List<HeldOutPrediction> ofFolds) {
-    HeldOutPrediction first = ofFolds.get(0);
+  public static HeldOutPrediction mean(List<HeldOutPrediction> foldPredictions) {
+    HeldOutPrediction first = foldPredictions.get(0);
     return first.withOutputs(
-        Vectors.mean(ofFolds.stream().map(HeldOutPrediction::outputs).toList()),
+        Vectors.mean(foldPredictions.stream().map(HeldOutPrediction::outputs).toList()),
         IntStream.range(0, first.memberOutputs.size())
             .mapToObj(
-                i -> Vectors.mean(ofFolds.stream().map(answer -> answer.memberOutputs.get(i)).toList()))
+                i -> Vectors.mean(foldPredictions.stream().map(prediction -> prediction.memberOutputs.get(i)).toList()))
             .toList());
   }
 
@@ -43,7 +43,7 @@ public record HeldOutPrediction(
     return new ItemPosition(split, index);
   }
 
-  public HeldOutPrediction withOutputs(float[] mean, List<float[]> parts) {
-    return new HeldOutPrediction(split, index, label, mean, fold, parts);
+  public HeldOutPrediction withOutputs(float[] newOutputs, List<float[]> newMemberOutputs) {
+    return new HeldOutPrediction(split, index, label, newOutputs, fold, newMemberOutputs);
   }
 }

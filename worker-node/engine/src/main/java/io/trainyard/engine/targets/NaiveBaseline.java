@@ -22,10 +22,10 @@ public final class NaiveBaseline {
     long[] counts = tags.stream().mapToLong(ClassFigures::items).sorted().toArray();
     double actual = (double) tags.stream().mapToLong(ClassFigures::items).sum();
     double best = 0;
-    double found = 0;
-    for (int given = 1; given <= counts.length; given++) {
-      found += (double) counts[counts.length - given];
-      best = Math.max(best, 2 * found / ((double) given * items + actual));
+    double truePositives = 0;
+    for (int predictedTags = 1; predictedTags <= counts.length; predictedTags++) {
+      truePositives += (double) counts[counts.length - predictedTags];
+      best = Math.max(best, 2 * truePositives / ((double) predictedTags * items + actual));
     }
     return best;
   }

@@ -20,17 +20,17 @@ public record PlattScaling(float slope, float offset, float threshold) {
     }
   }
 
-  public float calibrated(float answer) {
-    return (float) sigmoid(slope * logit(answer) + offset);
+  public float calibrated(float probability) {
+    return (float) sigmoid(slope * logit(probability) + offset);
   }
 
-  public static double logit(float answer) {
-    double limited = Math.max(MIN_PROBABILITY, Math.min(1 - MIN_PROBABILITY, answer));
-    return StrictMath.log(limited / (1 - limited));
+  public static double logit(float probability) {
+    double clipped = Math.max(MIN_PROBABILITY, Math.min(1 - MIN_PROBABILITY, probability));
+    return StrictMath.log(clipped / (1 - clipped));
   }
 
   /** StrictMath gives the same bits on every computer. */
-  public static double sigmoid(double logOdds) {
-    return 1 / (1 + StrictMath.exp(-logOdds));
+  public static double sigmoid(double logit) {
+    return 1 / (1 + StrictMath.exp(-logit));
   }
 }

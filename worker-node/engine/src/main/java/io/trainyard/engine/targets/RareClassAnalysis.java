@@ -13,48 +13,48 @@ import org.jspecify.annotations.Nullable;
  *
  * @param groupOf the same number for items that are not independent
  */
-record RareClassAnalysis(ClassificationFindings all, ToIntFunction<ItemPosition> groupOf) {
+record RareClassAnalysis(ClassificationFindings findings, ToIntFunction<ItemPosition> groupOf) {
   /** With fewer items, tenths would be made up. */
   private static final int MIN_ITEMS = 10;
 
   /** In standard errors of the ROC area of guessing. */
-  private static final double CLEARLY = 3;
+  private static final double MIN_Z_SCORE = 3;
 
   /** Null without such a class, or if the answers do not clearly tell it from the others. */
   @Nullable RareClass find() {
     int[] rare =
-        IntStream.range(0, all.classes().size())
-            .filter(i -> all.isRare(all.classes().get(i)))
+        IntStream.range(0, findings.classes().size())
+            .filter(i -> findings.isRare(findings.classes().get(i)))
             .toArray();
-    if (rare.length != 1 || all.classes().get(rare[0]).items() < MIN_ITEMS) {
+    if (rare.length != 1 || findings.classes().get(rare[0]).items() < MIN_ITEMS) {
       return null;
     }
-    ClassFigures own = all.classes().get(rare[0]);
-    RareClass asItIs = RareClass.of(own);
-    if (all.classes().size() > 2) {
-      return all.beatsChance() ? asItIs : null;
+    ClassFigures rareClass = findings.classes().get(rare[0]);
+    RareClass withoutThreshold = RareClass.of(rareClass);
+    if (findings.classes().size() > 2) {
+      return findings.beatsChance() ? withoutThreshold : null;
     }
-    RocAnalysis thresholds = new RocAnalysis(all.answers());
-    if (!ranksWell(thresholds.rocAuc())) {
+    RocAnalysis roc = new RocAnalysis(findings.predictions());
+    if (!ranksBetterThanChance(roc.rocAuc())) {
       return null;
     }
-    ThresholdCurve.Point proposed = thresholds.at(thresholds.proposedThreshold());
-    return ClassificationFindings.isMissed(own) && proposed.recall() > asItIs.recall()
-        ? new RareClass(own.name(), proposed.recall(), proposed.precision(), proposed.threshold())
-        : asItIs;
+    ThresholdCurve.Point proposed = roc.at(roc.proposedThreshold());
+    return ClassificationFindings.isMissed(rareClass) && proposed.recall() > withoutThreshold.recall()
+        ? new RareClass(rareClass.name(), proposed.recall(), proposed.precision(), proposed.threshold())
+        : withoutThreshold;
   }
 
   /** The Mann-Whitney test, in which each group counts once. */
-  private boolean ranksWell(double rocArea) {
-    double first = groups(0);
-    double second = groups(1);
-    return rocArea - 0.5 > CLEARLY * Math.sqrt((first + second + 1) / (12 * first * second));
+  private boolean ranksBetterThanChance(double rocAuc) {
+    double firstGroups = groupCount(0);
+    double secondGroups = groupCount(1);
+    return rocAuc - 0.5 > MIN_Z_SCORE * Math.sqrt((firstGroups + secondGroups + 1) / (12 * firstGroups * secondGroups));
   }
 
-  private double groups(int label) {
+  private double groupCount(int label) {
     return (double)
-        all.answers().stream()
-            .filter(answer -> answer.actual() == label)
+        findings.predictions().stream()
+            .filter(prediction -> prediction.actual() == label)
             .map(ClassPrediction::position)
             .mapToInt(groupOf)
             .distinct()

@@ -13,41 +13,41 @@ final class RegressionEvaluator implements Evaluator {
   /** The 95th percentile of Student's t for one to eight degrees of freedom. */
   private static final double[] STUDENT = {6.31, 2.92, 2.35, 2.13, 2.02, 1.94, 1.89, 1.86};
 
-  private final RegressionTarget numbers;
+  private final RegressionTarget target;
   private final DoubleStream.Builder residuals = DoubleStream.builder();
   private final List<NumberErrors.Point> points = new ArrayList<>();
   private long items;
-  private double loss;
-  private double absolute;
-  private double squares;
-  private double baseline;
-  private double mean;
-  private double variation;
+  private double lossSum;
+  private double absoluteErrorSum;
+  private double squaredErrorSum;
+  private double baselineErrorSum;
+  private double labelMean;
+  private double labelSumOfSquares;
 
-  RegressionEvaluator(RegressionTarget numbers) {
-    this.numbers = numbers;
+  RegressionEvaluator(RegressionTarget target) {
+    this.target = target;
   }
 
   @Override
-  public void add(Batch batch, float[] answers) {
+  public void add(Batch batch, float[] outputs) {
     for (int item = 0; item < batch.items(); item++) {
-      double actual = numbers.actual(batch, item);
-      RegressionLoss scale = numbers.loss();
-      double answer = scale.clipOutput(answers[item]);
-      loss += scale.loss(answer, scale.encode(actual));
-      residuals.add(scale.residual(answer, actual));
-      add(actual, scale.scaling().valueOf(answer));
+      double actual = target.actual(batch, item);
+      RegressionLoss lossFunction = target.loss();
+      double output = lossFunction.clipOutput(outputs[item]);
+      lossSum += lossFunction.loss(output, lossFunction.encode(actual));
+      residuals.add(lossFunction.residual(output, actual));
+      add(actual, lossFunction.scaling().valueOf(output));
     }
   }
 
   private void add(double actual, double predicted) {
     items++;
-    absolute += Math.abs(predicted - actual);
-    squares += (predicted - actual) * (predicted - actual);
-    baseline += Math.abs(numbers.label().median() - actual);
-    double fromMean = actual - mean;
-    mean += fromMean / items;
-    variation += fromMean * (actual - mean);
+    absoluteErrorSum += Math.abs(predicted - actual);
+    squaredErrorSum += (predicted - actual) * (predicted - actual);
+    baselineErrorSum += Math.abs(target.label().median() - actual);
+    double deviation = actual - labelMean;
+    labelMean += deviation / items;
+    labelSumOfSquares += deviation * (actual - labelMean);
     // Stored splits are interleaved, so their first items come from all parts.
     if (points.size() < NumberErrors.MAX_POINTS) {
       points.add(new NumberErrors.Point(actual, predicted));
@@ -61,15 +61,15 @@ final class RegressionEvaluator implements Evaluator {
     NumberErrors errors =
         new NumberErrors(
             items,
-            absolute / count,
-            Math.sqrt(squares / count),
-            variation > 0 ? 1 - squares / variation : null,
-            baseline / count,
+            absoluteErrorSum / count,
+            Math.sqrt(squaredErrorSum / count),
+            labelSumOfSquares > 0 ? 1 - squaredErrorSum / labelSumOfSquares : null,
+            baselineErrorSum / count,
             points);
     return new EvaluationResult(
         items,
         ScoreMetric.ERROR.of(errors.error()),
-        loss / count,
+        lossSum / count,
         List.of(),
         errors,
         margin(residuals.build().sorted().toArray()));

@@ -21,10 +21,10 @@ public sealed interface RegressionLoss permits SquaredErrorLoss, TweedieDeviance
   /** A true value as {@link #loss} and {@link #gradient} take it. */
   double encode(double value);
 
-  double loss(double answer, double encoded);
+  double loss(double output, double target);
 
   /** Of the loss, by the answer. */
-  double gradient(double answer, double encoded);
+  double gradient(double output, double target);
 
   /** The shift with which these answers add up to their labels, as those are learned. */
   double biasCorrection(List<HeldOutPrediction> heldOut);
@@ -33,7 +33,7 @@ public sealed interface RegressionLoss permits SquaredErrorLoss, TweedieDeviance
   double baselineLoss();
 
   /** The smallest margin whose range holds a true value. */
-  double residual(double answer, double value);
+  double residual(double output, double value);
 
   /** The low end for a negative margin, the high end for a positive one. */
   IntervalBound intervalBound(double margin);
@@ -44,7 +44,7 @@ public sealed interface RegressionLoss permits SquaredErrorLoss, TweedieDeviance
   double distance(double predicted, double value);
 
   /** The nearest answer that a model can give. */
-  default double clipOutput(double answer) {
-    return Math.max(scaling().least(), Math.min(scaling().most(), answer));
+  default double clipOutput(double output) {
+    return Math.max(scaling().least(), Math.min(scaling().most(), output));
   }
 }

@@ -27,10 +27,10 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
    * A label is doubtful if its residual is so many times the one that a tenth exceed: five
    * deviations of normal errors. The median would be near 0 for a label that mostly is.
    */
-  private static final double DOUBTFUL_RESIDUAL = 3;
+  private static final double DOUBTFUL_RESIDUAL_FACTOR = 3;
 
   /** The model can tell a label if it leaves at most this share of the residual of guessing. */
-  private static final double EXPLAINED = 0.5;
+  private static final double MAX_RELATIVE_RESIDUAL = 0.5;
 
   @Override
   public NumberPrediction score(ItemPosition position, double[] label, float[] outputs) {
@@ -43,24 +43,24 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
     return Math.abs(other[0] - label[0]);
   }
 
-  /** The mean absolute error, RMSE and R². The baseline always answers with the {@link #guess}. */
+  /** The mean absolute error, RMSE and R². The baseline always answers with the {@link #baselinePrediction}. */
   @Override
-  public Estimate estimate(List<ScoredPrediction> answers, double independentItems) {
-    List<NumberPrediction> all = own(answers);
+  public Estimate estimate(List<ScoredPrediction> predictions, double effectiveSampleSize) {
+    List<NumberPrediction> all = asNumberPredictions(predictions);
     double mean = average(all, NumberPrediction::actual);
-    double variance = average(all, answer -> (answer.actual() - mean) * (answer.actual() - mean));
-    double squared = average(all, answer -> answer.error() * answer.error());
-    double guess = guess(answers);
-    boolean varies = all.stream().anyMatch(answer -> answer.actual() != all.get(0).actual());
+    double variance = average(all, prediction -> (prediction.actual() - mean) * (prediction.actual() - mean));
+    double meanSquaredError = average(all, prediction -> prediction.error() * prediction.error());
+    double baseline = baselinePrediction(predictions);
+    boolean varies = all.stream().anyMatch(prediction -> prediction.actual() != all.get(0).actual());
     NumberErrors errors =
         new NumberErrors(
             all.size(),
             average(all, NumberPrediction::error),
-            Math.sqrt(squared),
-            varies && variance > 0 ? 1 - squared / variance : null,
-            average(all, item -> NaiveBaseline.error(guess, item.actual())),
+            Math.sqrt(meanSquaredError),
+            varies && variance > 0 ? 1 - meanSquaredError / variance : null,
+            average(all, item -> NaiveBaseline.error(baseline, item.actual())),
             List.of());
-    return Estimate.ofErrors(errors, independentItems);
+    return Estimate.ofErrors(errors, effectiveSampleSize);
   }
 
   @Override
@@ -69,96 +69,96 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
   }
 
   @Override
-  public Gain ensembleGain(ItemPosition position, double[] label, List<float[]> members) {
-    double error = average(members, outputs -> score(position, label, outputs).error());
-    return new Gain(error - score(position, label, Vectors.mean(members)).error(), error);
+  public Gain ensembleGain(ItemPosition position, double[] label, List<float[]> memberOutputs) {
+    double error = average(memberOutputs, outputs -> score(position, label, outputs).error());
+    return new Gain(error - score(position, label, Vectors.mean(memberOutputs)).error(), error);
   }
 
-  /** A paired test against the {@link #guess}. */
+  /** A paired test against the {@link #baselinePrediction}. */
   @Override
-  public boolean beatsChance(List<ScoredPrediction> answers) {
-    double guess = guess(answers);
+  public boolean beatsChance(List<ScoredPrediction> predictions) {
+    double baseline = baselinePrediction(predictions);
     ToDoubleFunction<NumberPrediction> gain =
         target.deviance().isPresent()
             ? item ->
-                Math.pow(target.loss().distance(guess, item.actual()), 2)
+                Math.pow(target.loss().distance(baseline, item.actual()), 2)
                     - Math.pow(item.residual(), 2)
-            : item -> NaiveBaseline.error(guess, item.actual()) - item.error();
-    return SampleMean.of(own(answers).stream().mapToDouble(gain)).isSignificantlyPositive();
+            : item -> NaiveBaseline.error(baseline, item.actual()) - item.error();
+    return SampleMean.of(asNumberPredictions(predictions).stream().mapToDouble(gain)).isSignificantlyPositive();
   }
 
   @Override
-  public Stream<ScoredPrediction> worstMistakes(List<ScoredPrediction> answers) {
-    return largestFirst(answers, NumberPrediction::error).map(ScoredPrediction.class::cast);
+  public Stream<ScoredPrediction> worstMistakes(List<ScoredPrediction> predictions) {
+    return largestFirst(predictions, NumberPrediction::error).map(ScoredPrediction.class::cast);
   }
 
   @Override
-  public Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> answers, List<ScoredPrediction> heldOut) {
-    double usual = exceededByOneIn(10, heldOut, NumberPrediction::residual);
-    double guess = guess(heldOut);
-    boolean explained =
-        usual
-            <= EXPLAINED
-                * exceededByOneIn(
-                    10, heldOut, item -> target.loss().distance(guess, item.actual()));
+  public Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> predictions, List<ScoredPrediction> heldOut) {
+    double usualResidual = upperQuantile(10, heldOut, NumberPrediction::residual);
+    double baseline = baselinePrediction(heldOut);
+    boolean predictable =
+        usualResidual
+            <= MAX_RELATIVE_RESIDUAL
+                * upperQuantile(
+                    10, heldOut, item -> target.loss().distance(baseline, item.actual()));
     // An uncertain outcome can have a long tail, so only a number far beyond that tail counts.
     double limit =
-        DOUBTFUL_RESIDUAL * (explained ? usual : exceededByOneIn(100, heldOut, NumberPrediction::residual));
-    return largestFirst(answers, NumberPrediction::residual)
-        .filter(answer -> answer.residual() > limit)
+        DOUBTFUL_RESIDUAL_FACTOR * (predictable ? usualResidual : upperQuantile(100, heldOut, NumberPrediction::residual));
+    return largestFirst(predictions, NumberPrediction::residual)
+        .filter(prediction -> prediction.residual() > limit)
         .map(ScoredPrediction.class::cast);
   }
 
-  private static double exceededByOneIn(
-      int many, List<ScoredPrediction> answers, ToDoubleFunction<NumberPrediction> size) {
-    double[] sizes = own(answers).stream().mapToDouble(size).sorted().toArray();
-    return sizes[Math.max(0, sizes.length - 1 - Math.max(1, sizes.length / many))];
+  private static double upperQuantile(
+      int oneIn, List<ScoredPrediction> predictions, ToDoubleFunction<NumberPrediction> magnitude) {
+    double[] magnitudes = asNumberPredictions(predictions).stream().mapToDouble(magnitude).sorted().toArray();
+    return magnitudes[Math.max(0, magnitudes.length - 1 - Math.max(1, magnitudes.length / oneIn))];
   }
 
   @Override
-  public AssessedItem describe(ScoredPrediction answer, List<AssessedItem.Place> similar) {
-    NumberPrediction one = (NumberPrediction) answer;
-    String predicted = Words.answer(one.predicted(), one.actual());
+  public AssessedItem describe(ScoredPrediction prediction, List<AssessedItem.Place> similar) {
+    NumberPrediction numberPrediction = (NumberPrediction) prediction;
+    String predicted = Words.answer(numberPrediction.predicted(), numberPrediction.actual());
     return new AssessedItem(
-        one.position().place(), target.label().textOf(one.actual()), predicted, null, similar);
+        numberPrediction.position().place(), target.label().textOf(numberPrediction.actual()), predicted, null, similar);
   }
 
   @Override
-  public Optional<Finding> overfitting(Remedy remedy, double learnedError, double heldOutError) {
+  public Optional<Finding> overfitting(Remedy remedy, double trainingError, double heldOutError) {
     return Optional.of(
         FindingCode.OVERFITTING_NUMBERS.with(
-            remedy, twoDigits(learnedError), twoDigits(heldOutError)));
+            remedy, twoDigits(trainingError), twoDigits(heldOutError)));
   }
 
   /** Evenly drawn. */
   @Override
-  public List<NumberErrors.Point> scatterPoints(List<ScoredPrediction> answers) {
-    List<NumberPrediction> all = own(answers);
+  public List<NumberErrors.Point> scatterPoints(List<ScoredPrediction> predictions) {
+    List<NumberPrediction> all = asNumberPredictions(predictions);
     int count = Math.min(MAX_POINTS, all.size());
     return IntStream.range(0, count)
         .mapToObj(i -> all.get((int) ((long) i * all.size() / count)))
-        .map(answer -> new NumberErrors.Point(answer.actual(), answer.predicted()))
+        .map(prediction -> new NumberErrors.Point(prediction.actual(), prediction.predicted()))
         .toList();
   }
 
   /** The median of the training, or the mean as the only guess that also adds up. */
-  private double guess(List<ScoredPrediction> answers) {
+  private double baselinePrediction(List<ScoredPrediction> predictions) {
     return target.deviance().isPresent()
-        ? average(own(answers), NumberPrediction::actual)
+        ? average(asNumberPredictions(predictions), NumberPrediction::actual)
         : target.label().median();
   }
 
   private static Stream<NumberPrediction> largestFirst(
-      List<ScoredPrediction> answers, ToDoubleFunction<NumberPrediction> size) {
-    return own(answers).stream()
+      List<ScoredPrediction> predictions, ToDoubleFunction<NumberPrediction> magnitude) {
+    return asNumberPredictions(predictions).stream()
         .sorted(
-            Comparator.comparingDouble(size)
+            Comparator.comparingDouble(magnitude)
                 .reversed()
                 .thenComparing(ScoredPrediction::position, ItemPosition.IN_ORDER));
   }
 
-  private static List<NumberPrediction> own(List<ScoredPrediction> answers) {
-    return answers.stream().map(NumberPrediction.class::cast).toList();
+  private static List<NumberPrediction> asNumberPredictions(List<ScoredPrediction> predictions) {
+    return predictions.stream().map(NumberPrediction.class::cast).toList();
   }
 
   private static <T> double average(List<T> all, ToDoubleFunction<T> value) {

@@ -28,17 +28,17 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   public static final double BASELINE_MARGIN = 1.645;
 
   /** Nine in ten normally distributed errors are within so many times their mean size. */
-  private static final double MARGIN_OF_SPREAD = 2.06;
+  private static final double MARGIN_PER_MEAN_ERROR = 2.06;
 
-  private static final double SMALLEST_SHARE = 0.9;
+  private static final double MIN_ENSEMBLE_MARGIN_FRACTION = 0.9;
 
   public RegressionTarget(NumberLabel label) {
     this(label, new SquaredErrorLoss(label.targets()), false);
   }
 
   /** Takes a value of the hyperparameter answer. */
-  public static RegressionTarget of(NumberLabel label, String answer) {
-    boolean expected = answer.equals(Sums.EXPECTED);
+  public static RegressionTarget of(NumberLabel label, String output) {
+    boolean expected = output.equals(Sums.EXPECTED);
     return expected && TweedieDeviance.suits(label)
         ? new RegressionTarget(label, TweedieDeviance.of(label), true)
         : new RegressionTarget(label, new SquaredErrorLoss(label.targets()), expected);
@@ -82,32 +82,32 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   }
 
   @Override
-  public void encodeTargets(Batch batch, float[] answers) {
+  public void encodeTargets(Batch batch, float[] outputs) {
     for (int item = 0; item < batch.items(); item++) {
-      answers[item] = target(batch, item);
+      outputs[item] = encodedLabel(batch, item);
     }
   }
 
   @Override
-  public void activate(float[] sums, int from) {
+  public void activate(float[] outputs, int offset) {
     // The sum is the answer.
   }
 
   @Override
-  public double lossAndGradient(Batch batch, int item, float weight, float[] answer) {
-    float encoded = target(batch, item);
-    double lost = loss.loss(answer[0], encoded);
-    answer[0] = (float) (weight * loss.gradient(answer[0], encoded));
-    return weight * lost;
+  public double lossAndGradient(Batch batch, int item, float weight, float[] output) {
+    float target = encodedLabel(batch, item);
+    double itemLoss = loss.loss(output[0], target);
+    output[0] = (float) (weight * loss.gradient(output[0], target));
+    return weight * itemLoss;
   }
 
   @Override
-  public Score score(Batch batch, float[] answers) {
-    double sum = 0;
+  public Score score(Batch batch, float[] outputs) {
+    double absoluteErrorSum = 0;
     for (int item = 0; item < batch.items(); item++) {
-      sum += Math.abs(loss.scaling().valueOf(answers[item]) - actual(batch, item));
+      absoluteErrorSum += Math.abs(loss.scaling().valueOf(outputs[item]) - actual(batch, item));
     }
-    return metric().of(sum / batch.items());
+    return metric().of(absoluteErrorSum / batch.items());
   }
 
   @Override
@@ -143,10 +143,10 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
 
   @Override
   public EvaluationResult calibratedTestResult(
-      EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration fitted) {
+      EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration calibration) {
     List<HeldOutPrediction> tested =
         heldOut.stream().filter(item -> item.split() == Split.TEST).toList();
-    return fitted.shift() == null || tested.isEmpty() ? test : evaluate(fitted.apply(tested));
+    return calibration.shift() == null || tested.isEmpty() ? test : evaluate(calibration.apply(tested));
   }
 
   /**
@@ -154,19 +154,19 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
    * only for averages, so the margin shrinks by a tenth at most.
    */
   @Override
-  public Calibration calibrateEnsemble(List<HeldOutPrediction> single, EnsemblePredictions ensemble) {
+  public Calibration calibrateEnsemble(List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble) {
     if (biasCorrected) {
-      return calibrate(single);
+      return calibrate(outOfFold);
     }
-    double ofOne = Objects.requireNonNull(evaluate(single).margin());
-    double spread = MARGIN_OF_SPREAD * ensemble.spread();
-    double squared = ofOne * ofOne - spread * spread;
-    double least = SMALLEST_SHARE * ofOne;
-    return new Calibration(null, squared > Math.pow(least, 2) ? Math.sqrt(squared) : least, null);
+    double singleMargin = Objects.requireNonNull(evaluate(outOfFold).margin());
+    double spread = MARGIN_PER_MEAN_ERROR * ensemble.spread();
+    double squaredMargin = singleMargin * singleMargin - spread * spread;
+    double minMargin = MIN_ENSEMBLE_MARGIN_FRACTION * singleMargin;
+    return new Calibration(null, squaredMargin > Math.pow(minMargin, 2) ? Math.sqrt(squaredMargin) : minMargin, null);
   }
 
   @Override
-  public Scorer scorer(List<String> names, Calibration calibration) {
+  public Scorer scorer(List<String> classNames, Calibration calibration) {
     return new RegressionScorer(this, calibration);
   }
 
@@ -175,21 +175,21 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
    *
    * @param margin see {@link EvaluationResult#margin()}
    */
-  public PredictedNumber prediction(float answer, double margin) {
+  public PredictedNumber prediction(float output, double margin) {
     return new PredictedNumber(
-        valueAt(answer, 0), valueAt(answer, -margin), valueAt(answer, margin));
+        valueAt(output, 0), valueAt(output, -margin), valueAt(output, margin));
   }
 
-  private double valueAt(float answer, double margin) {
-    RegressionLoss.IntervalBound end = loss.intervalBound(margin);
-    return end.factor() * loss.scaling().valueOf(loss.clipOutput(answer) + end.shift());
+  private double valueAt(float output, double margin) {
+    RegressionLoss.IntervalBound bound = loss.intervalBound(margin);
+    return bound.factor() * loss.scaling().valueOf(loss.clipOutput(output) + bound.shift());
   }
 
   double actual(Batch batch, int item) {
     return batch.labels()[item];
   }
 
-  private float target(Batch batch, int item) {
+  private float encodedLabel(Batch batch, int item) {
     return (float) loss.encode(actual(batch, item));
   }
 }

@@ -19,55 +19,55 @@ final class RocAnalysis {
   private static final int STEPS = 100;
 
   /** Java would write a smaller one with an exponent. */
-  private static final double MIN_PROPOSED = 0.001;
+  private static final double MIN_PROPOSED_THRESHOLD = 0.001;
 
   /** Ascending, for the items of the first class and for those of the second. */
-  private final double[] ofFirst;
+  private final double[] firstClassScores;
 
-  private final double[] ofSecond;
+  private final double[] secondClassScores;
   private final boolean secondIsPositive;
 
-  RocAnalysis(List<ScoredPrediction.ClassPrediction> answers) {
-    this.ofFirst =
-        answers.stream()
-            .filter(answer -> answer.actual() == 0)
-            .mapToDouble(answer -> 1.0 - answer.ofActual())
+  RocAnalysis(List<ScoredPrediction.ClassPrediction> predictions) {
+    this.firstClassScores =
+        predictions.stream()
+            .filter(prediction -> prediction.actual() == 0)
+            .mapToDouble(prediction -> 1.0 - prediction.ofActual())
             .sorted()
             .toArray();
-    this.ofSecond =
-        answers.stream()
-            .filter(answer -> answer.actual() == 1)
+    this.secondClassScores =
+        predictions.stream()
+            .filter(prediction -> prediction.actual() == 1)
             .mapToDouble(ScoredPrediction.ClassPrediction::ofActual)
             .sorted()
             .toArray();
-    this.secondIsPositive = ofSecond.length <= ofFirst.length;
+    this.secondIsPositive = secondClassScores.length <= firstClassScores.length;
   }
 
   /** Null unless the model has two classes, and the answers have items of both. */
-  static @Nullable ThresholdCurve curve(List<ScoredPrediction.ClassPrediction> answers, List<String> names) {
-    RocAnalysis all = new RocAnalysis(answers);
-    if (names.size() != 2 || all.ofFirst.length == 0 || all.ofSecond.length == 0) {
+  static @Nullable ThresholdCurve curve(List<ScoredPrediction.ClassPrediction> predictions, List<String> classNames) {
+    RocAnalysis roc = new RocAnalysis(predictions);
+    if (classNames.size() != 2 || roc.firstClassScores.length == 0 || roc.secondClassScores.length == 0) {
       return null;
     }
     return new ThresholdCurve(
-        names.get(all.secondIsPositive ? 1 : 0),
-        names.get(1),
-        all.rocAuc(),
-        all.averagePrecision(),
-        all.thresholds().mapToObj(all::at).toList());
+        classNames.get(roc.secondIsPositive ? 1 : 0),
+        classNames.get(1),
+        roc.rocAuc(),
+        roc.averagePrecision(),
+        roc.thresholds().mapToObj(roc::at).toList());
   }
 
   /** Even steps suit a slider; quantiles draw the curve where the probabilities crowd. */
   private DoubleStream thresholds() {
     DoubleStream even = IntStream.rangeClosed(0, STEPS).mapToDouble(step -> (double) step / STEPS);
-    DoubleStream crowded =
-        Stream.of(ofFirst, ofSecond)
+    DoubleStream quantiles =
+        Stream.of(firstClassScores, secondClassScores)
             .flatMapToDouble(
                 sorted ->
                     IntStream.range(0, STEPS / 2)
                         .mapToDouble(step -> sorted[step * sorted.length / (STEPS / 2)]));
-    return Stream.of(even, crowded.map(RocAnalysis::rounded), DoubleStream.of(proposedThreshold()))
-        .flatMapToDouble(some -> some)
+    return Stream.of(even, quantiles.map(RocAnalysis::rounded), DoubleStream.of(proposedThreshold()))
+        .flatMapToDouble(thresholds -> thresholds)
         .sorted()
         .distinct();
   }
@@ -78,10 +78,10 @@ final class RocAnalysis {
    */
   double proposedThreshold() {
     double mean =
-        DoubleStream.concat(Arrays.stream(ofFirst), Arrays.stream(ofSecond))
+        DoubleStream.concat(Arrays.stream(firstClassScores), Arrays.stream(secondClassScores))
             .average()
             .orElseThrow();
-    return rounded(Math.max(MIN_PROPOSED, Math.min(1 - MIN_PROPOSED, mean)));
+    return rounded(Math.max(MIN_PROPOSED_THRESHOLD, Math.min(1 - MIN_PROPOSED_THRESHOLD, mean)));
   }
 
   /** Two digits of the distance from 0 or 1, so that a user can type it: 0.045, or 0.955. */
@@ -92,36 +92,36 @@ final class RocAnalysis {
   }
 
   ThresholdCurve.Point at(double threshold) {
-    double rightFirst = below(ofFirst, threshold);
-    double rightSecond = ofSecond.length - below(ofSecond, threshold);
-    double found = secondIsPositive ? rightSecond : rightFirst;
-    double falseAlarms =
-        secondIsPositive ? ofFirst.length - rightFirst : ofSecond.length - rightSecond;
+    double correctFirst = countBelow(firstClassScores, threshold);
+    double correctSecond = secondClassScores.length - countBelow(secondClassScores, threshold);
+    double truePositives = secondIsPositive ? correctSecond : correctFirst;
+    double falsePositives =
+        secondIsPositive ? firstClassScores.length - correctFirst : secondClassScores.length - correctSecond;
     return new ThresholdCurve.Point(
         threshold,
-        found + falseAlarms == 0 ? 1 : found / (found + falseAlarms),
-        found / Math.min(ofFirst.length, ofSecond.length),
-        falseAlarms / Math.max(ofFirst.length, ofSecond.length),
-        (rightFirst + rightSecond) / (ofFirst.length + ofSecond.length));
+        truePositives + falsePositives == 0 ? 1 : truePositives / (truePositives + falsePositives),
+        truePositives / Math.min(firstClassScores.length, secondClassScores.length),
+        falsePositives / Math.max(firstClassScores.length, secondClassScores.length),
+        (correctFirst + correctSecond) / (firstClassScores.length + secondClassScores.length));
   }
 
   /** The share of all pairs that are in the right order; a tie counts half. */
   double rocAuc() {
-    return Arrays.stream(ofSecond)
-            .map(score -> (below(ofFirst, score) + below(ofFirst, Math.nextUp(score))) / 2.0)
+    return Arrays.stream(secondClassScores)
+            .map(score -> (countBelow(firstClassScores, score) + countBelow(firstClassScores, Math.nextUp(score))) / 2.0)
             .sum()
-        / ofFirst.length
-        / ofSecond.length;
+        / firstClassScores.length
+        / secondClassScores.length;
   }
 
   /** The mean precision at the threshold that just finds each positive item. */
   private double averagePrecision() {
     DoubleStream thresholds =
-        secondIsPositive ? Arrays.stream(ofSecond) : Arrays.stream(ofFirst).map(Math::nextUp);
+        secondIsPositive ? Arrays.stream(secondClassScores) : Arrays.stream(firstClassScores).map(Math::nextUp);
     return thresholds.map(threshold -> at(threshold).precision()).average().orElseThrow();
   }
 
-  private static int below(double[] sorted, double limit) {
+  private static int countBelow(double[] sorted, double limit) {
     int low = 0;
     int high = sorted.length;
     while (low < high) {

@@ -10,13 +10,13 @@ public record SampleMean(double value, double standardError) {
   public static SampleMean of(DoubleStream stream) {
     double[] values = stream.toArray();
     double mean = Arrays.stream(values).average().orElse(0);
-    double squares = Arrays.stream(values).map(value -> (value - mean) * (value - mean)).sum();
+    double sumOfSquares = Arrays.stream(values).map(value -> (value - mean) * (value - mean)).sum();
     return new SampleMean(
-        mean, Math.sqrt(squares / Math.max(1, values.length - 1) / Math.max(1, values.length)));
+        mean, Math.sqrt(sumOfSquares / Math.max(1, values.length - 1) / Math.max(1, values.length)));
   }
 
-  public static SampleMean errorOf(List<ScoredPrediction> answers) {
-    return of(answers.stream().mapToDouble(ScoredPrediction::error));
+  public static SampleMean errorOf(List<ScoredPrediction> predictions) {
+    return of(predictions.stream().mapToDouble(ScoredPrediction::error));
   }
 
   /** Whether chance alone would hardly put the mean so far above 0. */

@@ -41,64 +41,64 @@ public interface Scorer {
   double labelDistance(double[] label, double[] other);
 
   /** With the baseline, and the interval of so many independent items. Needs an answer. */
-  Estimate estimate(List<ScoredPrediction> answers, double independentItems);
+  Estimate estimate(List<ScoredPrediction> predictions, double effectiveSampleSize);
 
   /** The square of the error that a bad item has, among items with this mean error. */
   double squaredErrorOfMistake(double meanError);
 
   /** Takes the outputs of each network for one item. */
-  Gain ensembleGain(ItemPosition position, double[] label, List<float[]> members);
+  Gain ensembleGain(ItemPosition position, double[] label, List<float[]> memberOutputs);
 
   /** Whether the answers clearly tell more than guessing, whatever the estimate says. */
-  boolean beatsChance(List<ScoredPrediction> answers);
+  boolean beatsChance(List<ScoredPrediction> predictions);
 
   /** The mistakes in the order in which users see them. */
-  Stream<ScoredPrediction> worstMistakes(List<ScoredPrediction> answers);
+  Stream<ScoredPrediction> worstMistakes(List<ScoredPrediction> predictions);
 
   /**
    * The answers that contradict their labels firmly, the firmest first.
    *
    * @param heldOut those of them that show which mistakes are usual; at least one
    */
-  Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> answers, List<ScoredPrediction> heldOut);
+  Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> predictions, List<ScoredPrediction> heldOut);
 
   /** The answer in the words and digits that users see. */
-  AssessedItem describe(ScoredPrediction answer, List<AssessedItem.Place> similar);
+  AssessedItem describe(ScoredPrediction prediction, List<AssessedItem.Place> similar);
 
   /** The finding for a model that does much better on learned items, if that is worth telling. */
-  Optional<Finding> overfitting(Remedy remedy, double learnedError, double heldOutError);
+  Optional<Finding> overfitting(Remedy remedy, double trainingError, double heldOutError);
 
   /** A finding about a label that is too rare to be learned. */
-  default Optional<Finding> rareLabelMissed(List<ScoredPrediction> answers, Estimate estimate) {
+  default Optional<Finding> rareLabelMissed(List<ScoredPrediction> predictions, Estimate estimate) {
     return Optional.empty();
   }
 
   /** For the verdict; the items of one group are not independent. */
   default @Nullable RareClass rareClass(
-      List<ScoredPrediction> answers, ToIntFunction<ItemPosition> groupOf) {
+      List<ScoredPrediction> predictions, ToIntFunction<ItemPosition> groupOf) {
     return null;
   }
 
   /** A finding about labels that the model cannot tell apart. */
-  default Optional<Finding> labelsConfused(List<ScoredPrediction> answers) {
+  default Optional<Finding> labelsConfused(List<ScoredPrediction> predictions) {
     return Optional.empty();
   }
 
   /** Precision and recall of each class. */
-  default List<ClassFigures> classMetrics(List<ScoredPrediction> answers) {
+  default List<ClassFigures> classMetrics(List<ScoredPrediction> predictions) {
     return List.of();
   }
 
-  default List<ConfusionCell> confusionMatrix(List<ScoredPrediction> answers) {
+  default List<ConfusionCell> confusionMatrix(List<ScoredPrediction> predictions) {
     return List.of();
   }
 
-  default @Nullable ThresholdCurve thresholdCurve(List<ScoredPrediction> answers) {
+  default @Nullable ThresholdCurve thresholdCurve(List<ScoredPrediction> predictions) {
     return null;
   }
 
   /** True and predicted numbers of some items. */
-  default List<NumberErrors.Point> scatterPoints(List<ScoredPrediction> answers) {
+  default List<NumberErrors.Point> scatterPoints(List<ScoredPrediction> predictions) {
     return List.of();
   }
 }

@@ -11,13 +11,13 @@ record SquaredErrorLoss(NumberLabel.Targets scaling) implements RegressionLoss {
   }
 
   @Override
-  public double loss(double answer, double encoded) {
-    return (answer - encoded) * (answer - encoded);
+  public double loss(double output, double target) {
+    return (output - target) * (output - target);
   }
 
   @Override
-  public double gradient(double answer, double encoded) {
-    return 2 * (answer - encoded);
+  public double gradient(double output, double target) {
+    return 2 * (output - target);
   }
 
   /** Only for targets that are no logarithms. */
@@ -35,8 +35,8 @@ record SquaredErrorLoss(NumberLabel.Targets scaling) implements RegressionLoss {
   }
 
   @Override
-  public double residual(double answer, double value) {
-    return Math.abs(answer - scaling.answerFor(value));
+  public double residual(double output, double value) {
+    return Math.abs(output - scaling.answerFor(value));
   }
 
   @Override

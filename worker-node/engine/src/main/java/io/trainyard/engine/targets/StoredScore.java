@@ -38,8 +38,8 @@ public @interface StoredScore {
   final class Reader extends StdConverter<JsonNode, Score> {
     @Override
     public Score convert(JsonNode stored) {
-      ScoreMetric named = stored.has(ScoreMetric.F1.word()) ? ScoreMetric.F1 : ScoreMetric.ERROR;
-      ScoreMetric metric = stored.isObject() ? named : ScoreMetric.ACCURACY;
+      ScoreMetric namedMetric = stored.has(ScoreMetric.F1.word()) ? ScoreMetric.F1 : ScoreMetric.ERROR;
+      ScoreMetric metric = stored.isObject() ? namedMetric : ScoreMetric.ACCURACY;
       JsonNode number = stored.isObject() ? stored.path(metric.word()) : stored;
       double value = number.isNumber() ? number.doubleValue() : Double.NaN;
       if (!(value >= 0 && value <= (metric.isShare() ? 1 : Double.MAX_VALUE))) {

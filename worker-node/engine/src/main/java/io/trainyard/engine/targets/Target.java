@@ -36,25 +36,25 @@ public interface Target {
   /**
    * Encodes the labels of a batch.
    *
-   * @param answers receives the perfect answers or what the {@link #deviance} takes, item by item
+   * @param outputs receives the perfect answers or what the {@link #deviance} takes, item by item
    */
-  void encodeTargets(Batch batch, float[] answers);
+  void encodeTargets(Batch batch, float[] outputs);
 
   /**
    * Does what the activation of the last layer does: turns an item's sums into its answer, in
    * place.
    */
-  void activate(float[] sums, int from);
+  void activate(float[] logits, int offset);
 
   /**
    * Returns the loss of an item, and turns its answer into the error of the last layer's sums.
    *
    * @param weight multiplies both
    */
-  double lossAndGradient(Batch batch, int item, float weight, float[] answer);
+  double lossAndGradient(Batch batch, int item, float weight, float[] outputs);
 
   /** The score of one batch. */
-  Score score(Batch batch, float[] answers);
+  Score score(Batch batch, float[] outputs);
 
   Evaluator newEvaluator();
 
@@ -71,14 +71,14 @@ public interface Target {
   Calibration calibrate(List<HeldOutPrediction> heldOut);
 
   /** Calibrates the mean of several networks by the answers of single ones. */
-  Calibration calibrateEnsemble(List<HeldOutPrediction> single, EnsemblePredictions ensemble);
+  Calibration calibrateEnsemble(List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble);
 
   /** The judge of the answers of a model with this calibration. */
-  Scorer scorer(List<String> names, Calibration calibration);
+  Scorer scorer(List<String> classNames, Calibration calibration);
 
   /** The result of the finished model on the test split, if its calibration can change that. */
   default EvaluationResult calibratedTestResult(
-      EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration fitted) {
+      EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration calibration) {
     return test;
   }
 
@@ -87,17 +87,17 @@ public interface Target {
     Batch item = new Batch(1, new int[0]);
     item.add(new float[0]);
     item.labels()[0] = label;
-    float[] answer = new float[outputSize()];
-    encodeTargets(item, answer);
-    return answer;
+    float[] outputs = new float[outputSize()];
+    encodeTargets(item, outputs);
+    return outputs;
   }
 
   /** Evaluates answers that were kept with their labels. */
-  default EvaluationResult evaluate(List<HeldOutPrediction> answers) {
+  default EvaluationResult evaluate(List<HeldOutPrediction> outputs) {
     Evaluator evaluator = newEvaluator();
     Batch label = new Batch(1, new int[0]);
     label.add(new float[0]);
-    for (HeldOutPrediction item : answers) {
+    for (HeldOutPrediction item : outputs) {
       label.setOnlyLabel(item.label());
       evaluator.add(label, item.outputs());
     }

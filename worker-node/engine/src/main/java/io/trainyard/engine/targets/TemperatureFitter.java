@@ -10,9 +10,9 @@ import java.util.List;
  */
 final class TemperatureFitter {
 
-  private static final int MAX_NUMBERS = 50_000;
-  private static final int MIN_ANSWERS = 200;
-  private static final int HALVINGS = 12;
+  private static final int MAX_PROBABILITIES = 50_000;
+  private static final int MIN_SAMPLE_SIZE = 200;
+  private static final int BISECTION_STEPS = 12;
 
   private TemperatureFitter() {}
 
@@ -21,29 +21,29 @@ final class TemperatureFitter {
    * answers without a mistake do not show that there will be none.
    */
   static double fit(List<HeldOutPrediction> heldOut) {
-    long right =
+    long correct =
         heldOut.stream()
-            .filter(answer -> Vectors.argMax(answer.outputs()) == answer.label()[0])
+            .filter(prediction -> Vectors.argMax(prediction.outputs()) == prediction.label()[0])
             .count();
-    return reaching(
-        (right + 1.0) / (heldOut.size() + 2), heldOut.stream().map(HeldOutPrediction::outputs).toList());
+    return temperatureFor(
+        (correct + 1.0) / (heldOut.size() + 2), heldOut.stream().map(HeldOutPrediction::outputs).toList());
   }
 
   /**
    * The mean of several networks is less sure than each of them, but not less right. This returns
    * the temperature that makes it as sure as they are with theirs.
    */
-  static double fitEnsemble(double ofOne, EnsemblePredictions answers) {
-    return reaching(confidence(answers.single(), ofOne), answers.means());
+  static double fitEnsemble(double singleTemperature, EnsemblePredictions predictions) {
+    return temperatureFor(meanConfidence(predictions.single(), singleTemperature), predictions.means());
   }
 
   /** Confidence falls as the temperature rises. */
-  private static double reaching(double wanted, List<float[]> answers) {
+  private static double temperatureFor(double meanConfidence, List<float[]> predictions) {
     double low = TemperatureScaling.MIN_TEMPERATURE;
     double high = TemperatureScaling.MAX_TEMPERATURE;
-    for (int i = 0; i < HALVINGS; i++) {
+    for (int i = 0; i < BISECTION_STEPS; i++) {
       double middle = Math.sqrt(low * high);
-      if (confidence(answers, middle) >= wanted) {
+      if (meanConfidence(predictions, middle) >= meanConfidence) {
         low = middle;
       } else {
         high = middle;
@@ -53,14 +53,14 @@ final class TemperatureFitter {
   }
 
   /** The mean probability of the best class, of evenly drawn answers if there are very many. */
-  private static double confidence(List<float[]> answers, double temperature) {
+  private static double meanConfidence(List<float[]> predictions, double temperature) {
     int count =
-        Math.min(answers.size(), Math.max(MIN_ANSWERS, MAX_NUMBERS / answers.get(0).length));
+        Math.min(predictions.size(), Math.max(MIN_SAMPLE_SIZE, MAX_PROBABILITIES / predictions.get(0).length));
     double sum = 0;
     for (long i = 0; i < count; i++) {
-      float[] answer =
-          TemperatureScaling.apply(answers.get((int) (i * answers.size() / count)), temperature);
-      sum += answer[Vectors.argMax(answer)];
+      float[] prediction =
+          TemperatureScaling.apply(predictions.get((int) (i * predictions.size() / count)), temperature);
+      sum += prediction[Vectors.argMax(prediction)];
     }
     return sum / count;
   }

@@ -17,11 +17,11 @@ public final class TemperatureScaling {
 
   /** Returns new probabilities, which are surer if the temperature is below 1. */
   public static float[] apply(float[] probabilities, double temperature) {
-    float[] sums = new float[probabilities.length];
-    for (int i = 0; i < sums.length; i++) {
-      sums[i] = (float) (StrictMath.log(Math.max(probabilities[i], MIN_PROBABILITY)) / temperature);
+    float[] logits = new float[probabilities.length];
+    for (int i = 0; i < logits.length; i++) {
+      logits[i] = (float) (StrictMath.log(Math.max(probabilities[i], MIN_PROBABILITY)) / temperature);
     }
-    new ClassificationTarget(sums.length).activate(sums, 0);
-    return sums;
+    new ClassificationTarget(logits.length).activate(logits, 0);
+    return logits;
   }
 }

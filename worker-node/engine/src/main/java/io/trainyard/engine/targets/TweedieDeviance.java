@@ -12,7 +12,7 @@ import java.util.List;
  */
 public record TweedieDeviance(double unit, NumberLabel.Targets scaling) implements RegressionLoss {
   /** Answers beyond it only occur in a diverging training, and would overflow. */
-  static final double LARGEST_ANSWER = 30;
+  static final double MAX_OUTPUT = 30;
 
   /**
    * New rows can exceed the highest usual value; an import warns of values beyond this many times
@@ -24,10 +24,10 @@ public record TweedieDeviance(double unit, NumberLabel.Targets scaling) implemen
     // Datasets do not store their mean. This is exact where most are zero, and close for log-normal
     // values.
     double unit = StrictMath.hypot(label.median(), label.levels().spread());
-    NumberLabel.Targets usual = label.targets();
-    double lowest = usual.lowest() > 0 ? usual.lowest() : Math.min(unit, usual.highest()) / 100;
+    NumberLabel.Targets standard = label.targets();
+    double lowest = standard.lowest() > 0 ? standard.lowest() : Math.min(unit, standard.highest()) / 100;
     return new TweedieDeviance(
-        unit, new NumberLabel.Targets(lowest, usual.highest(), 0.0, StrictMath.log(unit), 1));
+        unit, new NumberLabel.Targets(lowest, standard.highest(), 0.0, StrictMath.log(unit), 1));
   }
 
   /**
@@ -50,21 +50,21 @@ public record TweedieDeviance(double unit, NumberLabel.Targets scaling) implemen
   }
 
   @Override
-  public double loss(double answer, double encoded) {
-    double root = sqrtMean(answer);
-    double off = Math.sqrt(encoded) - root;
-    return 4 * off * off / root;
+  public double loss(double output, double target) {
+    double sqrtMean = sqrtMean(output);
+    double difference = Math.sqrt(target) - sqrtMean;
+    return 4 * difference * difference / sqrtMean;
   }
 
   @Override
-  public double gradient(double answer, double encoded) {
-    double root = sqrtMean(answer);
-    return 2 * (root - encoded / root);
+  public double gradient(double output, double target) {
+    double sqrtMean = sqrtMean(output);
+    return 2 * (sqrtMean - target / sqrtMean);
   }
 
   /** The square root of the expected value in units. */
-  public static double sqrtMean(double answer) {
-    return StrictMath.exp(Math.max(-LARGEST_ANSWER, Math.min(LARGEST_ANSWER, answer)) / 2);
+  public static double sqrtMean(double output) {
+    return StrictMath.exp(Math.max(-MAX_OUTPUT, Math.min(MAX_OUTPUT, output)) / 2);
   }
 
   /** Guessing loses up to 8, and a batch with one of very few amounts twice that. */
@@ -75,8 +75,8 @@ public record TweedieDeviance(double unit, NumberLabel.Targets scaling) implemen
 
   /** Relative, so that all zeros have the same residual, and a range has room for all or none. */
   @Override
-  public double residual(double answer, double value) {
-    return Math.abs(value / scaling.valueOf(answer) - 1);
+  public double residual(double output, double value) {
+    return Math.abs(value / scaling.valueOf(output) - 1);
   }
 
   @Override

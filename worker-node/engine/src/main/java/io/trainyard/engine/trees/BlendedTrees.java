@@ -24,23 +24,23 @@ public record BlendedTrees(Map<TreeKind, TreeEnsemble> byKind) {
   }
 
   /** Turns the network's answers for a batch into the weighted mean with the trees, in place. */
-  public float[] blendInto(float[] answers, Batch batch) {
+  public float[] blendInto(float[] outputs, Batch batch) {
     if (byKind.isEmpty()) {
-      return answers;
+      return outputs;
     }
-    float ofNetwork = networkWeight();
-    for (int i = 0; i < answers.length; i++) {
-      answers[i] *= ofNetwork;
+    float networkWeight = networkWeight();
+    for (int i = 0; i < outputs.length; i++) {
+      outputs[i] *= networkWeight;
     }
-    int inputs = batch.features().length / batch.capacity();
+    int inputSize = batch.features().length / batch.capacity();
     for (TreeEnsemble trees : byKind.values()) {
       for (int item = 0; trees.weight() > 0 && item < batch.items(); item++) {
-        float[] answer = trees.predict(batch.features(), item * inputs);
-        for (int i = 0; i < answer.length; i++) {
-          answers[item * answer.length + i] += trees.weight() * answer[i];
+        float[] treeOutputs = trees.predict(batch.features(), item * inputSize);
+        for (int i = 0; i < treeOutputs.length; i++) {
+          outputs[item * treeOutputs.length + i] += trees.weight() * treeOutputs[i];
         }
       }
     }
-    return answers;
+    return outputs;
   }
 }

@@ -22,5 +22,5 @@ sealed interface EnsembleMethod permits GradientBoosting, RandomForest {
   default void add(TreeNode root, BinnedColumn[] columns) {}
 
   /** The value of the second of two classes in a leaf. */
-  float secondClassValue(float ofFirstClass);
+  float secondClassValue(float firstClassValue);
 }

@@ -20,58 +20,58 @@ import java.util.stream.IntStream;
  */
 final class FeatureMatrix {
   private static final int MAX_ROWS = 500_000;
-  private static final int MAX_MEANS_OF_CATEGORY = 8;
-  private static final int BATCH_NUMBERS = 100_000;
+  private static final int MAX_ENCODINGS_PER_CATEGORY = 8;
+  private static final int FLOATS_PER_BATCH = 100_000;
 
-  private final int inputs;
-  private final int outputs;
-  private final int[] plain;
+  private final int inputSize;
+  private final int outputSize;
+  private final int[] plainInputs;
   private final int width;
   private final int rows;
   private final float[] cells;
   private final float[] targets;
   private final List<TargetEncoding> encodings = new ArrayList<>();
-  private int filled;
+  private int filledRows;
 
-  private FeatureMatrix(int inputs, int outputs, OneHotDetector survey, long items, int folds) {
-    this.inputs = inputs;
-    this.outputs = outputs;
-    this.plain = survey.plainInputs();
-    this.width = plain.length + survey.categories().size() * meansOfCategory();
+  private FeatureMatrix(int inputSize, int outputSize, OneHotDetector detector, long items, int folds) {
+    this.inputSize = inputSize;
+    this.outputSize = outputSize;
+    this.plainInputs = detector.plainInputs();
+    this.width = plainInputs.length + detector.categories().size() * encodingsPerCategory();
     this.rows =
         (int)
             Math.min(
-                items, Math.max(1, TreeHyperparameters.maxCells(outputs, folds) / (width + outputs)));
+                items, Math.max(1, TreeHyperparameters.maxCells(outputSize, folds) / (width + outputSize)));
     this.cells = new float[rows * width];
-    this.targets = new float[rows * outputs];
+    this.targets = new float[rows * outputSize];
   }
 
   /** Empty if stopped. */
   static Optional<FeatureMatrix> of(
-      SplitData split, int inputs, Target target, int folds, BooleanSupplier stopped)
+      SplitData split, int inputSize, Target target, int folds, BooleanSupplier stopped)
       throws IOException {
-    OneHotDetector survey = new OneHotDetector(inputs);
+    OneHotDetector detector = new OneHotDetector(inputSize);
     long items = Math.min(MAX_ROWS, split.items());
-    if (!read(split, inputs, items, survey::add, stopped)) {
+    if (!read(split, inputSize, items, detector::add, stopped)) {
       return Optional.empty();
     }
-    FeatureMatrix matrix = new FeatureMatrix(inputs, target.outputSize(), survey, items, folds);
-    if (!read(split, inputs, matrix.rows, matrix.filler(target), stopped)) {
+    FeatureMatrix matrix = new FeatureMatrix(inputSize, target.outputSize(), detector, items, folds);
+    if (!read(split, inputSize, matrix.rows, matrix.filler(target), stopped)) {
       return Optional.empty();
     }
-    survey.categories().forEach(category -> matrix.addMeans(category, survey));
+    detector.categories().forEach(category -> matrix.addTargetEncodings(category, detector));
     return Optional.of(matrix);
   }
 
   private static boolean read(
-      SplitData split, int inputs, long count, ObjIntConsumer<Batch> each, BooleanSupplier stopped)
+      SplitData split, int inputSize, long count, ObjIntConsumer<Batch> receiver, BooleanSupplier stopped)
       throws IOException {
     Batch batch =
-        new Batch(Math.max(1, BATCH_NUMBERS / inputs), IntStream.range(0, inputs).toArray());
+        new Batch(Math.max(1, FLOATS_PER_BATCH / inputSize), IntStream.range(0, inputSize).toArray());
     try (ItemStream stream = split.inOrder()) {
       for (long done = 0; done < count && stream.next(batch); done += batch.items()) {
         for (int item = 0; item < Math.min(batch.items(), count - done); item++) {
-          each.accept(batch, item);
+          receiver.accept(batch, item);
         }
         if (stopped.getAsBoolean()) {
           return false;
@@ -83,43 +83,43 @@ final class FeatureMatrix {
 
   private ObjIntConsumer<Batch> filler(Target target) {
     return (batch, item) -> {
-      for (int column = 0; column < plain.length; column++) {
-        cells[filled * width + column] = batch.features()[item * inputs + plain[column]];
+      for (int column = 0; column < plainInputs.length; column++) {
+        cells[filledRows * width + column] = batch.features()[item * inputSize + plainInputs[column]];
       }
-      float[] answer = target.targetsFor(batch.labels()[item]);
-      System.arraycopy(answer, 0, targets, filled++ * outputs, outputs);
+      float[] rowTargets = target.targetsFor(batch.labels()[item]);
+      System.arraycopy(rowTargets, 0, targets, filledRows++ * outputSize, outputSize);
     };
   }
 
   /** The share of one of two classes says all; many classes share the bits of their numbers. */
-  private int meansOfCategory() {
-    if (outputs > MAX_MEANS_OF_CATEGORY) {
-      return Integer.SIZE - Integer.numberOfLeadingZeros(outputs - 1);
+  private int encodingsPerCategory() {
+    if (outputSize > MAX_ENCODINGS_PER_CATEGORY) {
+      return Integer.SIZE - Integer.numberOfLeadingZeros(outputSize - 1);
     }
-    return outputs == 2 ? 1 : outputs;
+    return outputSize == 2 ? 1 : outputSize;
   }
 
   /** What one mean of a category averages, for each row. */
-  private double[] averaged(int mean) {
+  private double[] encodingTargets(int encoding) {
     double[] values = new double[rows];
     for (int i = 0; i < targets.length; i++) {
-      int output = i % outputs;
-      boolean counts = outputs > MAX_MEANS_OF_CATEGORY ? (output >> mean & 1) == 1 : output == mean;
-      values[i / outputs] += counts ? targets[i] : 0;
+      int output = i % outputSize;
+      boolean counts = outputSize > MAX_ENCODINGS_PER_CATEGORY ? (output >> encoding & 1) == 1 : output == encoding;
+      values[i / outputSize] += counts ? targets[i] : 0;
     }
     return values;
   }
 
-  private void addMeans(OneHotDetector.Category category, OneHotDetector survey) {
-    int[] values = survey.valuesOf(category, rows);
-    for (int number = 0; number < meansOfCategory(); number++) {
-      TargetEncoding mean =
+  private void addTargetEncodings(OneHotDetector.Category category, OneHotDetector detector) {
+    int[] values = detector.valuesOf(category, rows);
+    for (int index = 0; index < encodingsPerCategory(); index++) {
+      TargetEncoding encoding =
           new TargetEncoding(
-              category.first(), category.end() - category.first(), values, averaged(number));
+              category.first(), category.end() - category.first(), values, encodingTargets(index));
       for (int row = 0; row < rows; row++) {
-        cells[row * width + plain.length + encodings.size()] = mean.ofRow(row);
+        cells[row * width + plainInputs.length + encodings.size()] = encoding.ofRow(row);
       }
-      encodings.add(mean);
+      encodings.add(encoding);
     }
   }
 
@@ -162,11 +162,11 @@ final class FeatureMatrix {
   }
 
   int classOf(int row) {
-    return Vectors.argMax(targets, row * outputs, outputs);
+    return Vectors.argMax(targets, row * outputSize, outputSize);
   }
 
   int[] classCounts() {
-    int[] counts = new int[outputs];
+    int[] counts = new int[outputSize];
     for (int row = 0; row < rows; row++) {
       counts[classOf(row)]++;
     }
@@ -179,6 +179,6 @@ final class FeatureMatrix {
 
   /** The input of {@link TreeEnsemble} that a column is. */
   int inputOf(int column) {
-    return column < plain.length ? plain[column] : inputs + column - plain.length;
+    return column < plainInputs.length ? plainInputs[column] : inputSize + column - plainInputs.length;
   }
 }

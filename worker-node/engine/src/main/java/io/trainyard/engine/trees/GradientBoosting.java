@@ -10,31 +10,31 @@ import java.util.function.IntPredicate;
  */
 final class GradientBoosting implements EnsembleMethod {
   private final Target target;
-  private final float[] wanted;
-  private final int outputs;
-  private final float[] start;
+  private final float[] targets;
+  private final int outputSize;
+  private final float[] initialScores;
   private final boolean balanced;
   private final boolean tweedie;
-  private final float[] sums;
+  private final float[] rawScores;
 
-  GradientBoosting(FeatureMatrix rows, Target target, boolean balanced) {
+  GradientBoosting(FeatureMatrix matrix, Target target, boolean balanced) {
     this.target = target;
-    this.wanted = rows.targets();
-    this.outputs = target.outputSize();
-    this.start = hasSoftmax() ? logShares(rows) : new float[outputs];
+    this.targets = matrix.targets();
+    this.outputSize = target.outputSize();
+    this.initialScores = hasSoftmax() ? logPriors(matrix) : new float[outputSize];
     this.balanced = balanced;
     this.tweedie = target.deviance().isPresent();
-    this.sums = new float[wanted.length];
-    for (int i = 0; i < sums.length; i++) {
-      sums[i] = start[i % outputs];
+    this.rawScores = new float[targets.length];
+    for (int i = 0; i < rawScores.length; i++) {
+      rawScores[i] = initialScores[i % outputSize];
     }
   }
 
-  private static float[] logShares(FeatureMatrix rows) {
-    int[] counts = rows.classCounts();
+  private static float[] logPriors(FeatureMatrix matrix) {
+    int[] counts = matrix.classCounts();
     float[] logs = new float[counts.length];
     for (int i = 0; i < logs.length; i++) {
-      logs[i] = (float) StrictMath.log((counts[i] + 0.5) / rows.rows());
+      logs[i] = (float) StrictMath.log((counts[i] + 0.5) / matrix.rows());
     }
     return logs;
   }
@@ -45,7 +45,7 @@ final class GradientBoosting implements EnsembleMethod {
    */
   @Override
   public float[] initialScores() {
-    return balanced ? new float[outputs] : start.clone();
+    return balanced ? new float[outputSize] : initialScores.clone();
   }
 
   @Override
@@ -55,43 +55,43 @@ final class GradientBoosting implements EnsembleMethod {
 
   @Override
   public IntPredicate prepareTree(GradientsAndHessians gradients) {
-    float[] answer = new float[outputs];
-    for (int row = 0; row < sums.length / outputs; row++) {
-      setGradients(row, answer, gradients);
+    float[] outputs = new float[outputSize];
+    for (int row = 0; row < rawScores.length / outputSize; row++) {
+      setGradients(row, outputs, gradients);
     }
     return row -> true;
   }
 
   /** The hessian of the softmax is doubled, because all its inputs move at once. */
-  private void setGradients(int row, float[] answer, GradientsAndHessians gradients) {
+  private void setGradients(int row, float[] outputs, GradientsAndHessians gradients) {
     if (tweedie) {
-      double root = TweedieDeviance.sqrtMean(sums[row]);
+      double root = TweedieDeviance.sqrtMean(rawScores[row]);
       gradients.set(
-          row, 0, (float) (root - wanted[row] / root), (float) (root + wanted[row] / root) / 2);
+          row, 0, (float) (root - targets[row] / root), (float) (root + targets[row] / root) / 2);
       return;
     }
-    System.arraycopy(sums, row * outputs, answer, 0, outputs);
+    System.arraycopy(rawScores, row * outputSize, outputs, 0, outputSize);
     if (hasSoftmax()) {
-      target.activate(answer, 0);
+      target.activate(outputs, 0);
     }
     for (int i = 0; i < gradients.outputs(); i++) {
-      float hessian = hasSoftmax() ? 2 * answer[i] * (1 - answer[i]) : 1;
-      gradients.set(row, i, answer[i] - wanted[row * outputs + i], hessian);
+      float hessian = hasSoftmax() ? 2 * outputs[i] * (1 - outputs[i]) : 1;
+      gradients.set(row, i, outputs[i] - targets[row * outputSize + i], hessian);
     }
   }
 
   @Override
   public void add(TreeNode root, BinnedColumn[] columns) {
-    for (int row = 0; row < sums.length / outputs; row++) {
+    for (int row = 0; row < rawScores.length / outputSize; row++) {
       float[] values = root.leafOf(row, columns).values;
-      for (int i = 0; i < outputs; i++) {
-        sums[row * outputs + i] += values[i];
+      for (int i = 0; i < outputSize; i++) {
+        rawScores[row * outputSize + i] += values[i];
       }
     }
   }
 
   @Override
-  public float secondClassValue(float ofFirstClass) {
-    return -ofFirstClass;
+  public float secondClassValue(float firstClassValue) {
+    return -firstClassValue;
   }
 }

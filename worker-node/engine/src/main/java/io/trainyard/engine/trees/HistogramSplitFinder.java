@@ -18,7 +18,7 @@ final class HistogramSplitFinder {
   private final TreeHyperparameters.Growth growth;
   private final int stride;
   private final double[] histogram;
-  private final double[] lower;
+  private final double[] leftSums;
   private double bestScore;
 
   HistogramSplitFinder(BinnedColumn[] columns, GradientsAndHessians gradients, TreeHyperparameters.Growth growth) {
@@ -27,7 +27,7 @@ final class HistogramSplitFinder {
     this.growth = growth;
     this.stride = gradients.stride();
     this.histogram = new double[growth.maxBins() * stride];
-    this.lower = new double[stride];
+    this.leftSums = new double[stride];
   }
 
   /** Null if no split of the first {@code count} candidate columns gains anything. */
@@ -47,43 +47,43 @@ final class HistogramSplitFinder {
   }
 
   /** Returns -1 if no split beats the best one. Leaves the histogram empty. */
-  private int betterBin(int bins, double[] all) {
-    Arrays.fill(lower, 0);
+  private int betterBin(int bins, double[] nodeSums) {
+    Arrays.fill(leftSums, 0);
     int better = -1;
     for (int bin = 0, previous = -1; bin < bins; bin++) {
       if (histogram[bin * stride + 1] != 0) {
-        if (previous >= 0 && isBest(all)) {
+        if (previous >= 0 && isBest(nodeSums)) {
           // In the middle of the bins that have no row of this node.
           better = (previous + bin - 1) / 2;
         }
-        moveToLower(bin * stride);
+        moveBinToLeft(bin * stride);
         previous = bin;
       }
     }
     return better;
   }
 
-  private void moveToLower(int at) {
+  private void moveBinToLeft(int offset) {
     for (int i = 0; i < stride; i += 2) {
-      lower[i] += histogram[at + i];
-      lower[i + 1] += histogram[at + i + 1];
-      histogram[at + i] = 0;
-      histogram[at + i + 1] = 0;
+      leftSums[i] += histogram[offset + i];
+      leftSums[i + 1] += histogram[offset + i + 1];
+      histogram[offset + i] = 0;
+      histogram[offset + i + 1] = 0;
     }
   }
 
-  private boolean isBest(double[] all) {
+  private boolean isBest(double[] nodeSums) {
     double score = 0;
-    double lowerWeight = 0;
-    double higherWeight = 0;
+    double leftHessianSum = 0;
+    double rightHessianSum = 0;
     for (int i = 0; i < stride; i += 2) {
-      double higher = all[i + 1] - lower[i + 1];
-      score += score(lower[i], lower[i + 1]) + score(all[i] - lower[i], higher);
-      lowerWeight += lower[i + 1];
-      higherWeight += higher;
+      double rightHessian = nodeSums[i + 1] - leftSums[i + 1];
+      score += score(leftSums[i], leftSums[i + 1]) + score(nodeSums[i] - leftSums[i], rightHessian);
+      leftHessianSum += leftSums[i + 1];
+      rightHessianSum += rightHessian;
     }
-    double least = growth.minSumHessian() * stride / 2;
-    boolean best = score > bestScore && lowerWeight >= least && higherWeight >= least;
+    double minHessianSum = growth.minSumHessian() * stride / 2;
+    boolean best = score > bestScore && leftHessianSum >= minHessianSum && rightHessianSum >= minHessianSum;
     bestScore = best ? score : bestScore;
     return best;
   }

@@ -17,27 +17,27 @@ final class OneHotDetector {
   private static final int MIN_VALUES = 5;
 
   /** A value of a category stays an input of its own if one row in so many has it. */
-  private static final int FREQUENT = 20;
+  private static final int FREQUENT_ONE_IN = 20;
 
-  private final List<BitSet> ones;
-  private final BitSet others = new BitSet();
+  private final List<BitSet> rowsWithOne;
+  private final BitSet nonBinary = new BitSet();
   private int rows;
 
   /** The inputs from {@code first} to before {@code end}. */
   record Category(int first, int end) {}
 
-  OneHotDetector(int inputs) {
-    this.ones = Stream.generate(BitSet::new).limit(inputs).toList();
+  OneHotDetector(int inputSize) {
+    this.rowsWithOne = Stream.generate(BitSet::new).limit(inputSize).toList();
   }
 
   void add(Batch batch, int item) {
-    float[] numbers = batch.features();
-    for (int input = 0; input < ones.size(); input++) {
-      float number = numbers[item * ones.size() + input];
-      if (number == 1) {
-        ones.get(input).set(rows);
-      } else if (number != 0) {
-        others.set(input);
+    float[] features = batch.features();
+    for (int input = 0; input < rowsWithOne.size(); input++) {
+      float feature = features[item * rowsWithOne.size() + input];
+      if (feature == 1) {
+        rowsWithOne.get(input).set(rows);
+      } else if (feature != 0) {
+        nonBinary.set(input);
       }
     }
     rows++;
@@ -45,7 +45,7 @@ final class OneHotDetector {
 
   List<Category> categories() {
     List<Category> found = new ArrayList<>();
-    for (int first = 0; first < ones.size(); ) {
+    for (int first = 0; first < rowsWithOne.size(); ) {
       int end = endOfCategory(first);
       if (end - first >= MIN_VALUES) {
         found.add(new Category(first, end));
@@ -58,8 +58,8 @@ final class OneHotDetector {
   private int endOfCategory(int first) {
     BitSet taken = new BitSet();
     int end = first;
-    while (end < ones.size() && !others.get(end) && !taken.intersects(ones.get(end))) {
-      taken.or(ones.get(end++));
+    while (end < rowsWithOne.size() && !nonBinary.get(end) && !taken.intersects(rowsWithOne.get(end))) {
+      taken.or(rowsWithOne.get(end++));
     }
     return end;
   }
@@ -69,9 +69,9 @@ final class OneHotDetector {
     BitSet rare = new BitSet();
     categories().stream()
         .flatMapToInt(category -> IntStream.range(category.first(), category.end()))
-        .filter(input -> ones.get(input).cardinality() * FREQUENT < rows)
+        .filter(input -> rowsWithOne.get(input).cardinality() * FREQUENT_ONE_IN < rows)
         .forEach(rare::set);
-    return IntStream.range(0, ones.size()).filter(input -> !rare.get(input)).toArray();
+    return IntStream.range(0, rowsWithOne.size()).filter(input -> !rare.get(input)).toArray();
   }
 
   /** The value of each of the first rows, from 0; -1 if it has none. */
@@ -80,7 +80,7 @@ final class OneHotDetector {
     Arrays.fill(values, -1);
     for (int input = category.first(); input < category.end(); input++) {
       int value = input - category.first();
-      ones.get(input).stream().filter(row -> row < firstRows).forEach(row -> values[row] = value);
+      rowsWithOne.get(input).stream().filter(row -> row < firstRows).forEach(row -> values[row] = value);
     }
     return values;
   }

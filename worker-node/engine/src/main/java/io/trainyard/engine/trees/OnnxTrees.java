@@ -14,92 +14,92 @@ public final class OnnxTrees {
   private final TreeEnsemble trees;
 
   /** For each node of all trees: where it begins, its tree, and its number in that tree. */
-  private final int[] starts;
+  private final int[] nodeOffsets;
 
-  private final int[] treeOf;
-  private final int[] numberOf;
+  private final int[] treeIds;
+  private final int[] nodeIds;
 
   private OnnxTrees(TreeEnsemble trees) {
     this.trees = trees;
-    this.starts = IntStream.range(0, trees.treeCount()).flatMap(trees::nodes).toArray();
-    this.treeOf = new int[starts.length];
-    this.numberOf = new int[starts.length];
+    this.nodeOffsets = IntStream.range(0, trees.treeCount()).flatMap(trees::nodes).toArray();
+    this.treeIds = new int[nodeOffsets.length];
+    this.nodeIds = new int[nodeOffsets.length];
     for (int tree = 0, node = 0; tree < trees.treeCount(); tree++) {
       long count = trees.nodes(tree).count();
       for (int number = 0; number < count; number++, node++) {
-        treeOf[node] = tree;
-        numberOf[node] = number;
+        treeIds[node] = tree;
+        nodeIds[node] = number;
       }
     }
   }
 
   /** Returns the weighted mean of a network's answers and those of the trees for flat items. */
-  public static String blend(OnnxGraph graph, BlendedTrees added, String items, String answers) {
-    if (added.byKind().isEmpty()) {
-      return answers;
+  public static String blend(OnnxGraph graph, BlendedTrees blended, String items, String outputs) {
+    if (blended.byKind().isEmpty()) {
+      return outputs;
     }
-    List<String> parts = new ArrayList<>(List.of(times(graph, answers, added.networkWeight())));
-    added.byKind().values().stream()
+    List<String> parts = new ArrayList<>(List.of(times(graph, outputs, blended.networkWeight())));
+    blended.byKind().values().stream()
         .filter(trees -> trees.weight() > 0)
         .map(trees -> times(graph, new OnnxTrees(trees).add(graph, items), trees.weight()))
         .forEach(parts::add);
     return graph.add("Sum", parts);
   }
 
-  private static String times(OnnxGraph graph, String answers, float weight) {
-    return graph.apply("Mul", answers, graph.scalar(weight));
+  private static String times(OnnxGraph graph, String outputs, float weight) {
+    return graph.apply("Mul", outputs, graph.scalar(weight));
   }
 
   private String add(OnnxGraph graph, String items) {
-    int outputs = trees.outputs();
-    int[] leaves = IntStream.range(0, starts.length).filter(this::isLeaf).toArray();
-    int targets = leaves.length * outputs;
-    String sums =
+    int outputSize = trees.outputSize();
+    int[] leaves = IntStream.range(0, nodeOffsets.length).filter(this::isLeaf).toArray();
+    int targets = leaves.length * outputSize;
+    String rawScores =
         graph.add(
             "TreeEnsembleRegressor",
-            List.of(withMeans(graph, items)),
-            OnnxAttribute.of("n_targets", outputs),
-            OnnxAttribute.of("nodes_treeids", ofNodes(node -> treeOf[node])),
-            OnnxAttribute.of("nodes_nodeids", ofNodes(node -> numberOf[node])),
+            List.of(withTargetEncodings(graph, items)),
+            OnnxAttribute.of("n_targets", outputSize),
+            OnnxAttribute.of("nodes_treeids", ofNodes(node -> treeIds[node])),
+            OnnxAttribute.of("nodes_nodeids", ofNodes(node -> nodeIds[node])),
             OnnxAttribute.of("nodes_modes", modes()),
             OnnxAttribute.of("nodes_featureids", ofBranches(node -> (long) number(node, 0))),
             OnnxAttribute.ofFloats(
-                "nodes_values", starts.length, node -> isLeaf(node) ? 0 : number(node, 1)),
-            OnnxAttribute.of("nodes_truenodeids", ofBranches(node -> numberOf[node + 1])),
-            OnnxAttribute.of("nodes_falsenodeids", ofBranches(node -> numberOf[higher(node)])),
-            OnnxAttribute.of("target_treeids", each(targets, i -> treeOf[leaves[i / outputs]])),
-            OnnxAttribute.of("target_nodeids", each(targets, i -> numberOf[leaves[i / outputs]])),
-            OnnxAttribute.of("target_ids", each(targets, i -> i % outputs)),
+                "nodes_values", nodeOffsets.length, node -> isLeaf(node) ? 0 : number(node, 1)),
+            OnnxAttribute.of("nodes_truenodeids", ofBranches(node -> nodeIds[node + 1])),
+            OnnxAttribute.of("nodes_falsenodeids", ofBranches(node -> nodeIds[rightChild(node)])),
+            OnnxAttribute.of("target_treeids", longs(targets, i -> treeIds[leaves[i / outputSize]])),
+            OnnxAttribute.of("target_nodeids", longs(targets, i -> nodeIds[leaves[i / outputSize]])),
+            OnnxAttribute.of("target_ids", longs(targets, i -> i % outputSize)),
             OnnxAttribute.ofFloats(
-                "target_weights", targets, i -> number(leaves[i / outputs], 1 + i % outputs)));
-    return trees.hasSoftmax() ? graph.apply("Softmax", sums) : sums;
+                "target_weights", targets, i -> number(leaves[i / outputSize], 1 + i % outputSize)));
+    return trees.hasSoftmax() ? graph.apply("Softmax", rawScores) : rawScores;
   }
 
-  private String withMeans(OnnxGraph graph, String items) {
+  private String withTargetEncodings(OnnxGraph graph, String items) {
     List<String> parts = new ArrayList<>(List.of(items));
-    trees.means().forEach(at -> parts.add(mean(graph, items, at)));
+    trees.encodingOffsets().forEach(offset -> parts.add(targetEncoding(graph, items, offset)));
     return parts.size() == 1 ? items : graph.concat(1, parts);
   }
 
-  private String mean(OnnxGraph graph, String items, int at) {
-    long first = (long) trees.number(at);
-    float[] factors = new float[(int) trees.number(at + 1)];
-    for (int i = 0; i < factors.length; i++) {
-      factors[i] = trees.number(at + 2 + i);
+  private String targetEncoding(OnnxGraph graph, String items, int offset) {
+    long first = (long) trees.floatAt(offset);
+    float[] encodedValues = new float[(int) trees.floatAt(offset + 1)];
+    for (int i = 0; i < encodedValues.length; i++) {
+      encodedValues[i] = trees.floatAt(offset + 2 + i);
     }
-    String end = graph.integers(first + factors.length);
+    String end = graph.integers(first + encodedValues.length);
     String values = graph.apply("Slice", items, graph.integers(first), end, graph.integers(1));
-    return graph.apply("MatMul", values, graph.floats(List.of(factors.length, 1), factors));
+    return graph.apply("MatMul", values, graph.floats(List.of(encodedValues.length, 1), encodedValues));
   }
 
   private List<String> modes() {
-    return IntStream.range(0, starts.length)
+    return IntStream.range(0, nodeOffsets.length)
         .mapToObj(node -> isLeaf(node) ? "LEAF" : "BRANCH_LT")
         .toList();
   }
 
-  private int higher(int node) {
-    return Arrays.binarySearch(starts, starts[node] + (int) number(node, 2));
+  private int rightChild(int node) {
+    return Arrays.binarySearch(nodeOffsets, nodeOffsets[node] + (int) number(node, 2));
   }
 
   private boolean isLeaf(int node) {
@@ -107,7 +107,7 @@ public final class OnnxTrees {
   }
 
   private float number(int node, int offset) {
-    return trees.number(starts[node] + offset);
+    return trees.floatAt(nodeOffsets[node] + offset);
   }
 
   private long[] ofBranches(IntToLongFunction value) {
@@ -115,10 +115,10 @@ public final class OnnxTrees {
   }
 
   private long[] ofNodes(IntToLongFunction value) {
-    return each(starts.length, value);
+    return longs(nodeOffsets.length, value);
   }
 
-  private static long[] each(int count, IntToLongFunction value) {
+  private static long[] longs(int count, IntToLongFunction value) {
     return LongStream.range(0, count).map(i -> value.applyAsLong((int) i)).toArray();
   }
 }

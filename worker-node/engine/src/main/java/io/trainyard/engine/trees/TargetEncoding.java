@@ -13,32 +13,32 @@ final class TargetEncoding {
   private static final float MAX_SMOOTHING = 3;
 
   private static final float MIN_SMOOTHING = 0.1f;
-  private static final int PARTS = 5;
+  private static final int FOLDS = 5;
 
-  private final int first;
-  private final int[] valueOf;
+  private final int firstInput;
+  private final int[] valueOfRow;
   private final double[][] sums;
   private final int[][] counts;
   private final double smoothing;
 
   /**
-   * @param first the input of the first value
-   * @param valueOf of each row; -1 if it has none
-   * @param wanted the right output of each row
+   * @param firstInput the input of the first value
+   * @param valueOfRow of each row; -1 if it has none
+   * @param targets the right output of each row
    */
-  TargetEncoding(int first, int values, int[] valueOf, double[] wanted) {
-    this.first = first;
-    this.valueOf = valueOf;
-    this.sums = new double[values][PARTS];
-    this.counts = new int[values][PARTS];
-    double mean = Arrays.stream(wanted).average().orElseThrow();
-    for (int row = 0; row < valueOf.length; row++) {
-      if (valueOf[row] >= 0) {
-        sums[valueOf[row]][partOf(row)] += wanted[row] - mean;
-        counts[valueOf[row]][partOf(row)]++;
+  TargetEncoding(int firstInput, int valueCount, int[] valueOfRow, double[] targets) {
+    this.firstInput = firstInput;
+    this.valueOfRow = valueOfRow;
+    this.sums = new double[valueCount][FOLDS];
+    this.counts = new int[valueCount][FOLDS];
+    double mean = Arrays.stream(targets).average().orElseThrow();
+    for (int row = 0; row < valueOfRow.length; row++) {
+      if (valueOfRow[row] >= 0) {
+        sums[valueOfRow[row]][foldOf(row)] += targets[row] - mean;
+        counts[valueOfRow[row]][foldOf(row)]++;
       }
     }
-    this.smoothing = smoothing(Arrays.stream(wanted).map(value -> value - mean).toArray());
+    this.smoothing = smoothing(Arrays.stream(targets).map(value -> value - mean).toArray());
   }
 
   /**
@@ -46,49 +46,49 @@ final class TargetEncoding {
    * label, two of its rows tell more than the mean of all.
    */
   private double smoothing(double[] deviations) {
-    double all =
+    double totalVariance =
         Arrays.stream(deviations).map(deviation -> deviation * deviation).average().orElseThrow();
-    double unexplained =
-        IntStream.range(0, valueOf.length)
+    double withinVariance =
+        IntStream.range(0, valueOfRow.length)
             .mapToDouble(
                 row ->
                     deviations[row]
-                        - (valueOf[row] < 0 ? 0 : mean(valueOf[row], partOf(row), MIN_SMOOTHING)))
-            .map(error -> error * error)
+                        - (valueOfRow[row] < 0 ? 0 : mean(valueOfRow[row], foldOf(row), MIN_SMOOTHING)))
+            .map(residual -> residual * residual)
             .average()
             .orElseThrow();
-    return unexplained >= all
+    return withinVariance >= totalVariance
         ? MAX_SMOOTHING
-        : Math.max(MIN_SMOOTHING, Math.min(MAX_SMOOTHING, unexplained / (all - unexplained)));
+        : Math.max(MIN_SMOOTHING, Math.min(MAX_SMOOTHING, withinVariance / (totalVariance - withinVariance)));
   }
 
   /** Without the row's own part of the rows, or its label would be among its inputs. */
   float ofRow(int row) {
-    return valueOf[row] < 0 ? 0 : mean(valueOf[row], partOf(row), smoothing);
+    return valueOfRow[row] < 0 ? 0 : mean(valueOfRow[row], foldOf(row), smoothing);
   }
 
   /** The numbers for new rows, as {@link TreeEnsemble} has them. */
-  float[] numbers() {
-    float[] numbers = new float[2 + sums.length];
-    numbers[0] = first;
-    numbers[1] = sums.length;
+  float[] toFloats() {
+    float[] floats = new float[2 + sums.length];
+    floats[0] = firstInput;
+    floats[1] = sums.length;
     for (int value = 0; value < sums.length; value++) {
-      numbers[2 + value] = mean(value, -1, smoothing);
+      floats[2 + value] = mean(value, -1, smoothing);
     }
-    return numbers;
+    return floats;
   }
 
-  private float mean(int value, int withoutPart, double prior) {
+  private float mean(int value, int excludedFold, double prior) {
     double sum = 0;
     int count = 0;
-    for (int part = 0; part < PARTS; part++) {
-      sum += part == withoutPart ? 0 : sums[value][part];
-      count += part == withoutPart ? 0 : counts[value][part];
+    for (int fold = 0; fold < FOLDS; fold++) {
+      sum += fold == excludedFold ? 0 : sums[value][fold];
+      count += fold == excludedFold ? 0 : counts[value][fold];
     }
     return (float) (sum / (count + prior));
   }
 
-  private static int partOf(int row) {
-    return (int) Long.remainderUnsigned(SeedMixer.mix(PARTS, row), PARTS);
+  private static int foldOf(int row) {
+    return (int) Long.remainderUnsigned(SeedMixer.mix(FOLDS, row), FOLDS);
   }
 }

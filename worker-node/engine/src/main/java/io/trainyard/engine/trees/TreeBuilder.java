@@ -14,61 +14,61 @@ final class TreeBuilder {
   private final BinnedColumn[] columns;
   private final GradientsAndHessians gradients;
   private final TreeHyperparameters.Growth growth;
-  private final HistogramSplitFinder search;
+  private final HistogramSplitFinder splitFinder;
   private final SplittableRandom random;
   private final int[] candidates;
 
   /** The rows of each node are side by side, and ascending. */
-  private final int[] sample;
+  private final int[] rowIndices;
 
-  private final int[] higherRows;
+  private final int[] rightRows;
 
   TreeBuilder(
       BinnedColumn[] columns,
-      int rows,
+      int rowCount,
       GradientsAndHessians gradients,
       TreeHyperparameters.Growth growth,
       SplittableRandom random) {
     this.columns = columns;
     this.gradients = gradients;
     this.growth = growth;
-    this.search = new HistogramSplitFinder(columns, gradients, growth);
+    this.splitFinder = new HistogramSplitFinder(columns, gradients, growth);
     this.random = random;
     this.candidates = IntStream.range(0, columns.length).toArray();
-    this.sample = new int[rows];
-    this.higherRows = new int[rows];
+    this.rowIndices = new int[rowCount];
+    this.rightRows = new int[rowCount];
   }
 
   /** Returns the root of a tree for a random share of the usable rows. */
   TreeNode build(IntPredicate usable) {
-    TreeNode root = node(0, drawRows(usable), 0);
+    TreeNode root = node(0, sampleRows(usable), 0);
     Queue<TreeNode> open = new ArrayDeque<>(List.of(root));
     for (int leaves = 1; leaves < growth.maxLeaves() && !open.isEmpty(); ) {
       TreeNode node = open.remove();
       boolean mayGrow = node.depth < growth.maxDepth() && node.to - node.from > 1;
-      Split split = mayGrow ? search.best(node, sample, candidates, drawColumns()) : null;
+      Split split = mayGrow ? splitFinder.best(node, rowIndices, candidates, sampleColumns()) : null;
       if (split != null) {
         Branch branch = divide(node, split);
         node.branch = branch;
-        open.add(branch.lower());
-        open.add(branch.higher());
+        open.add(branch.left());
+        open.add(branch.right());
         leaves++;
       }
     }
     return root;
   }
 
-  private int drawRows(IntPredicate usable) {
+  private int sampleRows(IntPredicate usable) {
     int count = 0;
-    for (int row = 0; row < sample.length; row++) {
-      sample[count] = row;
+    for (int row = 0; row < rowIndices.length; row++) {
+      rowIndices[count] = row;
       count += usable.test(row) && random.nextDouble() < growth.baggingFraction() ? 1 : 0;
     }
     return count;
   }
 
   /** Moves random columns to the front of the candidates, and returns how many. */
-  private int drawColumns() {
+  private int sampleColumns() {
     int count = Math.min(candidates.length, growth.featuresPerSplit());
     for (int i = 0; i < count; i++) {
       int other = i + random.nextInt(candidates.length - i);
@@ -88,20 +88,20 @@ final class TreeBuilder {
   /** Without a condition, which the processor could not predict. */
   private int partition(int from, int to, BinnedColumn column, int bin) {
     int middle = from;
-    int higher = 0;
+    int rightCount = 0;
     for (int i = from; i < to; i++) {
-      int row = sample[i];
-      int above = (bin - column.binOf(row)) >>> 31;
-      sample[middle] = row;
-      higherRows[higher] = row;
-      middle += 1 - above;
-      higher += above;
+      int row = rowIndices[i];
+      int goesRight = (bin - column.binOf(row)) >>> 31;
+      rowIndices[middle] = row;
+      rightRows[rightCount] = row;
+      middle += 1 - goesRight;
+      rightCount += goesRight;
     }
-    System.arraycopy(higherRows, 0, sample, middle, higher);
+    System.arraycopy(rightRows, 0, rowIndices, middle, rightCount);
     return middle;
   }
 
   private TreeNode node(int from, int to, int depth) {
-    return new TreeNode(from, to, depth, gradients.sum(sample, from, to));
+    return new TreeNode(from, to, depth, gradients.sum(rowIndices, from, to));
   }
 }

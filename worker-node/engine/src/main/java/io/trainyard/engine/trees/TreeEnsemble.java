@@ -26,27 +26,27 @@ public final class TreeEnsemble {
   public static final int LEAF = -1;
   public static final int BRANCH_LENGTH = 3;
   static final int HEAD_LENGTH = 3;
-  private static final int SIDE_BY_SIDE = 32;
+  private static final int INTERLEAVED_TREES = 32;
 
-  private final float[] numbers;
-  private final int inputs;
-  private final int outputs;
-  private final int[] means;
+  private final float[] data;
+  private final int inputSize;
+  private final int outputSize;
+  private final int[] encodingOffsets;
   private final int[] roots;
 
   /** Takes the array, which must have passed {@link TreeEnsembleValidator} if it is not trusted. */
-  TreeEnsemble(float[] numbers, int inputs, int outputs) {
-    this.numbers = numbers;
-    this.inputs = inputs;
-    this.outputs = outputs;
-    this.means = new int[(int) numbers[2]];
-    int at = HEAD_LENGTH;
-    for (int i = 0; i < means.length; i++) {
-      means[i] = at;
-      at += 2 + (int) numbers[at + 1];
+  TreeEnsemble(float[] data, int inputSize, int outputSize) {
+    this.data = data;
+    this.inputSize = inputSize;
+    this.outputSize = outputSize;
+    this.encodingOffsets = new int[(int) data[2]];
+    int offset = HEAD_LENGTH;
+    for (int i = 0; i < encodingOffsets.length; i++) {
+      encodingOffsets[i] = offset;
+      offset += 2 + (int) data[offset + 1];
     }
     this.roots =
-        IntStream.iterate(at + 1, root -> root < numbers.length, root -> end(root) + 1).toArray();
+        IntStream.iterate(offset + 1, root -> root < data.length, root -> end(root) + 1).toArray();
   }
 
   /**
@@ -54,22 +54,22 @@ public final class TreeEnsemble {
    *
    * @throws IllegalArgumentException if these are no trees with such inputs and outputs
    */
-  public static TreeEnsemble read(byte[] bytes, int inputs, int outputs) {
-    float[] numbers = new float[bytes.length / Float.BYTES];
-    ByteBuffer.wrap(bytes).asFloatBuffer().get(numbers);
-    new TreeEnsembleValidator(numbers, inputs, outputs).run();
-    return new TreeEnsemble(numbers, inputs, outputs);
+  public static TreeEnsemble read(byte[] bytes, int inputSize, int outputSize) {
+    float[] data = new float[bytes.length / Float.BYTES];
+    ByteBuffer.wrap(bytes).asFloatBuffer().get(data);
+    new TreeEnsembleValidator(data, inputSize, outputSize).run();
+    return new TreeEnsemble(data, inputSize, outputSize);
   }
 
   /** Big-endian floats. */
   public byte[] bytes() {
-    ByteBuffer bytes = ByteBuffer.allocate(numbers.length * Float.BYTES);
-    bytes.asFloatBuffer().put(numbers);
+    ByteBuffer bytes = ByteBuffer.allocate(data.length * Float.BYTES);
+    bytes.asFloatBuffer().put(data);
     return bytes.array();
   }
 
   public float weight() {
-    return numbers[0];
+    return data[0];
   }
 
   public int treeCount() {
@@ -78,61 +78,61 @@ public final class TreeEnsemble {
 
   /** The first trees, with their weight in a model. */
   public TreeEnsemble firstTrees(int count, float weight) {
-    float[] kept = Arrays.copyOf(numbers, end(roots[count - 1]));
-    kept[0] = weight;
-    return new TreeEnsemble(kept, inputs, outputs);
+    float[] prefix = Arrays.copyOf(data, end(roots[count - 1]));
+    prefix[0] = weight;
+    return new TreeEnsemble(prefix, inputSize, outputSize);
   }
 
   /** The answer for an item, whose numbers begin at a position of the array. */
-  public float[] predict(float[] items, int from) {
-    float[] item = withMeans(items, from);
-    float[] sums = new float[outputs];
-    for (int tree = 0; tree < treeCount(); tree += SIDE_BY_SIDE) {
+  public float[] predict(float[] items, int itemOffset) {
+    float[] item = withTargetEncodings(items, itemOffset);
+    float[] rawScores = new float[outputSize];
+    for (int tree = 0; tree < treeCount(); tree += INTERLEAVED_TREES) {
       addLeaves(
-          Arrays.copyOfRange(roots, tree, Math.min(treeCount(), tree + SIDE_BY_SIDE)), item, sums);
+          Arrays.copyOfRange(roots, tree, Math.min(treeCount(), tree + INTERLEAVED_TREES)), item, rawScores);
     }
-    return answerOf(sums);
+    return activate(rawScores);
   }
 
   /**
    * For each of several items, the answers of the first trees, for each of these ascending counts.
    * It is twice as fast as one item after the other, because a tree stays in the processor's cache.
    */
-  public List<float[][]> stagedPredict(float[] items, int[] starts, int[] counts) {
+  public List<float[][]> stagedPredict(float[] items, int[] itemOffsets, int[] treeCounts) {
     float[][] rows =
-        IntStream.of(starts).mapToObj(from -> withMeans(items, from)).toArray(float[][]::new);
-    float[][] sums = new float[rows.length][outputs];
-    List<float[][]> answers =
-        Stream.generate(() -> new float[counts.length][]).limit(rows.length).toList();
+        IntStream.of(itemOffsets).mapToObj(itemOffset -> withTargetEncodings(items, itemOffset)).toArray(float[][]::new);
+    float[][] rawScores = new float[rows.length][outputSize];
+    List<float[][]> predictions =
+        Stream.generate(() -> new float[treeCounts.length][]).limit(rows.length).toList();
     int[] nodes = new int[rows.length];
-    for (int stage = 0, tree = 0; stage < counts.length; stage++) {
-      for (; tree < counts[stage]; tree++) {
+    for (int stage = 0, tree = 0; stage < treeCounts.length; stage++) {
+      for (; tree < treeCounts[stage]; tree++) {
         Arrays.fill(nodes, roots[tree]);
-        addLeaves(nodes, rows, sums);
+        addLeaves(nodes, rows, rawScores);
       }
       for (int i = 0; i < rows.length; i++) {
-        answers.get(i)[stage] = answerOf(sums[i]);
+        predictions.get(i)[stage] = activate(rawScores[i]);
       }
     }
-    return answers;
+    return predictions;
   }
 
-  private float[] answerOf(float[] sums) {
-    float[] answer = sums.clone();
+  private float[] activate(float[] rawScores) {
+    float[] outputs = rawScores.clone();
     if (hasSoftmax()) {
-      new ClassificationTarget(outputs).activate(answer, 0);
+      new ClassificationTarget(outputSize).activate(outputs, 0);
     }
-    return answer;
+    return outputs;
   }
 
-  private float[] withMeans(float[] items, int from) {
-    float[] item = new float[inputs + means.length];
-    System.arraycopy(items, from, item, 0, inputs);
-    for (int i = 0; i < means.length; i++) {
-      int first = (int) numbers[means[i]];
-      int count = (int) numbers[means[i] + 1];
+  private float[] withTargetEncodings(float[] items, int itemOffset) {
+    float[] item = new float[inputSize + encodingOffsets.length];
+    System.arraycopy(items, itemOffset, item, 0, inputSize);
+    for (int i = 0; i < encodingOffsets.length; i++) {
+      int first = (int) data[encodingOffsets[i]];
+      int count = (int) data[encodingOffsets[i] + 1];
       for (int value = 0; value < count; value++) {
-        item[inputs + i] += item[first + value] * numbers[means[i] + 2 + value];
+        item[inputSize + i] += item[first + value] * data[encodingOffsets[i] + 2 + value];
       }
     }
     return item;
@@ -141,7 +141,7 @@ public final class TreeEnsemble {
   /**
    * Descends several trees in turns and without jumps, so that the processor overlaps their steps.
    */
-  private void addLeaves(int[] nodes, float[] item, float[] sums) {
+  private void addLeaves(int[] nodes, float[] item, float[] rawScores) {
     for (int moved = 1; moved != 0; ) {
       moved = 0;
       for (int i = 0; i < nodes.length; i++) {
@@ -149,12 +149,12 @@ public final class TreeEnsemble {
       }
     }
     for (int leaf : nodes) {
-      addLeaf(leaf, sums);
+      addLeaf(leaf, rawScores);
     }
   }
 
   /** The same for one tree and several items. */
-  private void addLeaves(int[] nodes, float[][] items, float[][] sums) {
+  private void addLeaves(int[] nodes, float[][] items, float[][] rawScores) {
     for (int moved = 1; moved != 0; ) {
       moved = 0;
       for (int i = 0; i < nodes.length; i++) {
@@ -162,54 +162,54 @@ public final class TreeEnsemble {
       }
     }
     for (int i = 0; i < nodes.length; i++) {
-      addLeaf(nodes[i], sums[i]);
+      addLeaf(nodes[i], rawScores[i]);
     }
   }
 
   /** Moves one of the nodes down, and returns the distance: 0 from a leaf. */
-  private int descend(int[] nodes, int which, float[] item) {
-    int at = nodes[which];
-    int input = (int) numbers[at];
-    int unlessLeaf = ~(input >> 31);
-    int toHigher = (int) numbers[Math.min(at + 2, numbers.length - 1)];
+  private int descend(int[] nodes, int index, float[] item) {
+    int offset = nodes[index];
+    int input = (int) data[offset];
+    int branchMask = ~(input >> 31);
+    int toRightChild = (int) data[Math.min(offset + 2, data.length - 1)];
     int distance =
-        (item[input & unlessLeaf] < numbers[at + 1] ? BRANCH_LENGTH : toHigher) & unlessLeaf;
-    nodes[which] = at + distance;
+        (item[input & branchMask] < data[offset + 1] ? BRANCH_LENGTH : toRightChild) & branchMask;
+    nodes[index] = offset + distance;
     return distance;
   }
 
-  private void addLeaf(int leaf, float[] sums) {
-    for (int output = 0; output < outputs; output++) {
-      sums[output] += numbers[leaf + 1 + output];
+  private void addLeaf(int leaf, float[] rawScores) {
+    for (int output = 0; output < outputSize; output++) {
+      rawScores[output] += data[leaf + 1 + output];
     }
   }
 
   private int end(int root) {
-    return root + (int) numbers[root - 1];
+    return root + (int) data[root - 1];
   }
 
   boolean hasSoftmax() {
-    return numbers[1] == 1;
+    return data[1] == 1;
   }
 
-  int outputs() {
-    return outputs;
+  int outputSize() {
+    return outputSize;
   }
 
   /** Where each mean begins. */
-  IntStream means() {
-    return IntStream.of(means);
+  IntStream encodingOffsets() {
+    return IntStream.of(encodingOffsets);
   }
 
   /** Where each node of a tree begins. */
   IntStream nodes(int tree) {
     return IntStream.iterate(
         roots[tree],
-        at -> at < end(roots[tree]),
-        at -> at + (numbers[at] == LEAF ? 1 + outputs : BRANCH_LENGTH));
+        offset -> offset < end(roots[tree]),
+        offset -> offset + (data[offset] == LEAF ? 1 + outputSize : BRANCH_LENGTH));
   }
 
-  float number(int at) {
-    return numbers[at];
+  float floatAt(int offset) {
+    return data[offset];
   }
 }

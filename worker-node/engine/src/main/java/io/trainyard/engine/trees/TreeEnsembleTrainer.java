@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
  * @param folds how many share the limits of work and size
  * @param balanced whether all classes count the same
  */
-public record TreeEnsembleTrainer(int inputs, Target target, int folds, boolean balanced) {
+public record TreeEnsembleTrainer(int inputSize, Target target, int folds, boolean balanced) {
   /**
    * Returns empty if stopped.
    *
@@ -22,52 +22,52 @@ public record TreeEnsembleTrainer(int inputs, Target target, int folds, boolean 
    */
   public Optional<TreeEnsemble> train(TreeKind kind, SplitData items, long seed, BooleanSupplier stopped)
       throws IOException {
-    return FeatureMatrix.of(items, inputs, target, folds, stopped)
-        .flatMap(rows -> train(kind, rows, new SplittableRandom(seed), stopped));
+    return FeatureMatrix.of(items, inputSize, target, folds, stopped)
+        .flatMap(matrix -> train(kind, matrix, new SplittableRandom(seed), stopped));
   }
 
   private Optional<TreeEnsemble> train(
-      TreeKind kind, FeatureMatrix rows, SplittableRandom random, BooleanSupplier stopped) {
-    TreeHyperparameters settings = new TreeHyperparameters(rows.rows(), rows.width(), target.outputSize(), folds);
-    TreeHyperparameters.Growth growth = settings.growth(kind, leastLeaf(rows));
-    EnsembleMethod ensemble =
+      TreeKind kind, FeatureMatrix matrix, SplittableRandom random, BooleanSupplier stopped) {
+    TreeHyperparameters hyperparameters = new TreeHyperparameters(matrix.rows(), matrix.width(), target.outputSize(), folds);
+    TreeHyperparameters.Growth growth = hyperparameters.growth(kind, minRowsPerLeaf(matrix));
+    EnsembleMethod method =
         switch (kind) {
-          case BOOSTED -> new GradientBoosting(rows, target, balanced);
-          case FOREST -> new RandomForest(rows, target, growth.learningRate(), balanced, random);
+          case BOOSTED -> new GradientBoosting(matrix, target, balanced);
+          case FOREST -> new RandomForest(matrix, target, growth.learningRate(), balanced, random);
         };
-    BinnedColumn[] columns = rows.binned(growth.maxBins(), stopped).orElse(null);
+    BinnedColumn[] columns = matrix.binned(growth.maxBins(), stopped).orElse(null);
     if (columns == null) {
       return Optional.empty();
     }
-    GradientsAndHessians gradients = new GradientsAndHessians(rows.rows(), target.outputSize());
-    TreeBuilder builder = new TreeBuilder(columns, rows.rows(), gradients, growth, random);
-    TreeEnsembleWriter trees = new TreeEnsembleWriter(rows, columns, ensemble.initialScores(), ensemble.hasSoftmax());
-    for (int tree = 0; tree < settings.treeCount(kind); tree++) {
-      TreeNode root = builder.build(ensemble.prepareTree(gradients));
-      root.forEachLeaf(leaf -> leaf.values = values(leaf.sums, growth, ensemble));
-      ensemble.add(root, columns);
-      trees.add(root);
+    GradientsAndHessians gradients = new GradientsAndHessians(matrix.rows(), target.outputSize());
+    TreeBuilder builder = new TreeBuilder(columns, matrix.rows(), gradients, growth, random);
+    TreeEnsembleWriter writer = new TreeEnsembleWriter(matrix, columns, method.initialScores(), method.hasSoftmax());
+    for (int tree = 0; tree < hyperparameters.treeCount(kind); tree++) {
+      TreeNode root = builder.build(method.prepareTree(gradients));
+      root.forEachLeaf(leaf -> leaf.values = leafValues(leaf.sums, growth, method));
+      method.add(root, columns);
+      writer.add(root);
       if (stopped.getAsBoolean()) {
         return Optional.empty();
       }
     }
-    return Optional.of(trees.build(inputs));
+    return Optional.of(writer.build(inputSize));
   }
 
   /** The logarithm of a mean is too low unless that mean is known to about a half. */
-  private double leastLeaf(FeatureMatrix rows) {
+  private double minRowsPerLeaf(FeatureMatrix matrix) {
     double variance =
-        target.deviance().isPresent() ? rows.meanOf(amount -> (amount - 1) * (amount - 1)) : 0;
-    return Math.max(2, Math.min(rows.rows() / 20.0, 4 * variance));
+        target.deviance().isPresent() ? matrix.meanOf(amount -> (amount - 1) * (amount - 1)) : 0;
+    return Math.max(2, Math.min(matrix.rows() / 20.0, 4 * variance));
   }
 
-  private float[] values(double[] sums, TreeHyperparameters.Growth growth, EnsembleMethod ensemble) {
+  private float[] leafValues(double[] sums, TreeHyperparameters.Growth growth, EnsembleMethod method) {
     float[] values = new float[target.outputSize()];
     for (int i = 0; i < sums.length / 2; i++) {
-      values[i] = (float) ensemble.leafValue(sums[2 * i], sums[2 * i + 1], growth);
+      values[i] = (float) method.leafValue(sums[2 * i], sums[2 * i + 1], growth);
     }
     if (values.length == 2) {
-      values[1] = ensemble.secondClassValue(values[0]);
+      values[1] = method.secondClassValue(values[0]);
     }
     return values;
   }

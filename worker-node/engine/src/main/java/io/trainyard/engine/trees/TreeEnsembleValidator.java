@@ -5,47 +5,47 @@ final class TreeEnsembleValidator {
   /** Deeper than any tree that is grown here, and shallow enough for the stack. */
   private static final int MAX_DEPTH = 64;
 
-  private final float[] numbers;
-  private final int inputs;
-  private final int outputs;
-  private int at;
-  private int means;
+  private final float[] data;
+  private final int inputSize;
+  private final int outputSize;
+  private int offset;
+  private int encodingCount;
 
-  TreeEnsembleValidator(float[] numbers, int inputs, int outputs) {
-    this.numbers = numbers;
-    this.inputs = inputs;
-    this.outputs = outputs;
+  TreeEnsembleValidator(float[] data, int inputSize, int outputSize) {
+    this.data = data;
+    this.inputSize = inputSize;
+    this.outputSize = outputSize;
   }
 
   /** Throws an IllegalArgumentException that names the first wrong number. */
   void run() {
     float weight = next();
     require(weight >= 0 && weight <= 1);
-    whole(0, outputs > 1 ? 1 : 0);
-    means = whole(0, numbers.length);
-    for (int mean = 0; mean < means; mean++) {
-      int first = whole(0, inputs - 1);
-      skip(whole(1, inputs - first));
+    nextInt(0, outputSize > 1 ? 1 : 0);
+    encodingCount = nextInt(0, data.length);
+    for (int encoding = 0; encoding < encodingCount; encoding++) {
+      int first = nextInt(0, inputSize - 1);
+      skip(nextInt(1, inputSize - first));
     }
     do {
-      int length = whole(1, numbers.length);
-      int root = at;
+      int length = nextInt(1, data.length);
+      int root = offset;
       node(0);
-      require(at - root == length);
-    } while (at < numbers.length);
+      require(offset - root == length);
+    } while (offset < data.length);
   }
 
   private void node(int depth) {
-    int start = at;
-    if (whole(TreeEnsemble.LEAF, inputs + means - 1) == TreeEnsemble.LEAF) {
-      skip(outputs);
+    int start = offset;
+    if (nextInt(TreeEnsemble.LEAF, inputSize + encodingCount - 1) == TreeEnsemble.LEAF) {
+      skip(outputSize);
       return;
     }
     require(depth < MAX_DEPTH);
     skip(1);
-    int distance = whole(TreeEnsemble.BRANCH_LENGTH, numbers.length);
+    int distance = nextInt(TreeEnsemble.BRANCH_LENGTH, data.length);
     node(depth + 1);
-    require(at - start == distance);
+    require(offset - start == distance);
     node(depth + 1);
   }
 
@@ -55,20 +55,20 @@ final class TreeEnsembleValidator {
     }
   }
 
-  private int whole(int least, int most) {
-    float number = next();
-    require(number == (int) number && number >= least && number <= most);
-    return (int) number;
+  private int nextInt(int min, int max) {
+    float value = next();
+    require(value == (int) value && value >= min && value <= max);
+    return (int) value;
   }
 
   private float next() {
-    require(at < numbers.length && Float.isFinite(numbers[at]));
-    return numbers[at++];
+    require(offset < data.length && Float.isFinite(data[offset]));
+    return data[offset++];
   }
 
-  private void require(boolean holds) {
-    if (!holds) {
-      throw new IllegalArgumentException("a wrong number near position " + at);
+  private void require(boolean condition) {
+    if (!condition) {
+      throw new IllegalArgumentException("a wrong number near position " + offset);
     }
   }
 }

@@ -4,59 +4,59 @@ import java.util.Arrays;
 
 /** Collects grown trees in the format of {@link TreeEnsemble}. */
 final class TreeEnsembleWriter {
-  private final FeatureMatrix rows;
+  private final FeatureMatrix matrix;
   private final BinnedColumn[] columns;
-  private final int outputs;
-  private float[] start;
-  private float[] numbers = new float[1024];
+  private final int outputSize;
+  private float[] initialScores;
+  private float[] data = new float[1024];
   private int length;
 
   /**
-   * @param start the sums before the first tree
+   * @param initialScores the sums before the first tree
    */
-  TreeEnsembleWriter(FeatureMatrix rows, BinnedColumn[] columns, float[] start, boolean softmax) {
-    this.rows = rows;
+  TreeEnsembleWriter(FeatureMatrix matrix, BinnedColumn[] columns, float[] initialScores, boolean softmax) {
+    this.matrix = matrix;
     this.columns = columns;
-    this.outputs = start.length;
-    this.start = start;
-    append(0, softmax ? 1 : 0, rows.encodings().size());
-    rows.encodings().forEach(mean -> append(mean.numbers()));
+    this.outputSize = initialScores.length;
+    this.initialScores = initialScores;
+    append(0, softmax ? 1 : 0, matrix.encodings().size());
+    matrix.encodings().forEach(encoding -> append(encoding.toFloats()));
   }
 
   void add(TreeNode root) {
-    int head = length;
+    int lengthOffset = length;
     append(0);
     addNode(root);
-    numbers[head] = length - head - 1;
-    start = new float[outputs];
+    data[lengthOffset] = length - lengthOffset - 1;
+    initialScores = new float[outputSize];
   }
 
   private void addNode(TreeNode node) {
     TreeNode.Branch branch = node.branch;
     if (branch == null) {
       append(TreeEnsemble.LEAF);
-      for (int output = 0; output < outputs; output++) {
-        append(start[output] + node.values[output]);
+      for (int output = 0; output < outputSize; output++) {
+        append(initialScores[output] + node.values[output]);
       }
       return;
     }
-    int at = length;
+    int offset = length;
     int column = branch.split().column();
-    append(rows.inputOf(column), columns[column].thresholdAfter(branch.split().bin()), 0);
-    addNode(branch.lower());
-    numbers[at + 2] = length - at;
-    addNode(branch.higher());
+    append(matrix.inputOf(column), columns[column].thresholdAfter(branch.split().bin()), 0);
+    addNode(branch.left());
+    data[offset + 2] = length - offset;
+    addNode(branch.right());
   }
 
-  private void append(float... more) {
-    if (length + more.length > numbers.length) {
-      numbers = Arrays.copyOf(numbers, 2 * (length + more.length));
+  private void append(float... values) {
+    if (length + values.length > data.length) {
+      data = Arrays.copyOf(data, 2 * (length + values.length));
     }
-    System.arraycopy(more, 0, numbers, length, more.length);
-    length += more.length;
+    System.arraycopy(values, 0, data, length, values.length);
+    length += values.length;
   }
 
-  TreeEnsemble build(int inputs) {
-    return new TreeEnsemble(Arrays.copyOf(numbers, length), inputs, outputs);
+  TreeEnsemble build(int inputSize) {
+    return new TreeEnsemble(Arrays.copyOf(data, length), inputSize, outputSize);
   }
 }

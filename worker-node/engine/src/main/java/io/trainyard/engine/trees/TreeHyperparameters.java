@@ -9,16 +9,16 @@ record TreeHyperparameters(int rows, int width, int outputs, int folds) {
   private static final int MIN_ROUNDS = 50;
   private static final int USUAL_ROUNDS = 300;
   private static final int MAX_ROUNDS = 1000;
-  private static final int ROWS_OF_ROUND = 10;
+  private static final int ROWS_PER_ROUND = 10;
   private static final int MIN_COLUMNS = 3;
-  private static final double RATE = 0.06;
-  private static final double HIGHEST_RATE = 0.3;
+  private static final double LEARNING_RATE = 0.06;
+  private static final double MAX_LEARNING_RATE = 0.3;
 
   /** Cells times outputs times rounds that one core boosts in about half a minute. */
   private static final double MAX_WORK = 4e9;
 
   /** 4 MB for each kind. */
-  private static final int MAX_NUMBERS = 1_000_000;
+  private static final int MAX_FLOATS = 1_000_000;
 
   /**
    * How each tree grows.
@@ -53,44 +53,44 @@ record TreeHyperparameters(int rows, int width, int outputs, int folds) {
   }
 
   private int wantedRounds() {
-    return Math.max(USUAL_ROUNDS, Math.min(MAX_ROUNDS, rows / ROWS_OF_ROUND));
+    return Math.max(USUAL_ROUNDS, Math.min(MAX_ROUNDS, rows / ROWS_PER_ROUND));
   }
 
-  Growth growth(TreeKind kind, double leastLeaf) {
-    int ofLeaf = 1 + outputs + TreeEnsemble.BRANCH_LENGTH;
-    int leaves = Math.max(8, MAX_NUMBERS / folds / treeCount(kind) / ofLeaf);
+  Growth growth(TreeKind kind, double minRowsPerLeaf) {
+    int floatsPerLeaf = 1 + outputs + TreeEnsemble.BRANCH_LENGTH;
+    int maxLeaves = Math.max(8, MAX_FLOATS / folds / treeCount(kind) / floatsPerLeaf);
     return switch (kind) {
       case BOOSTED ->
           new Growth(
-              Math.min(HIGHEST_RATE, RATE * wantedRounds() / treeCount(kind)),
+              Math.min(MAX_LEARNING_RATE, LEARNING_RATE * wantedRounds() / treeCount(kind)),
               /* mostDepth= */ rows < 1000 ? 4 : rows < 3000 ? 5 : 6,
-              leaves,
+              maxLeaves,
               /* shareOfRows= */ 0.7,
-              columns(0.25),
-              bins(kind),
+              featuresPerSplit(0.25),
+              maxBins(kind),
               /* l2= */ 3,
-              /* leastWeight= */ outputs > 1 ? 0.3 : leastLeaf);
+              /* leastWeight= */ outputs > 1 ? 0.3 : minRowsPerLeaf);
       case FOREST ->
           new Growth(
               1.0 / FOREST_TREES,
               /* mostDepth= */ 14,
-              leaves,
+              maxLeaves,
               /* shareOfRows= */ 0.8,
-              columns(0.5),
-              bins(kind),
+              featuresPerSplit(0.5),
+              maxBins(kind),
               /* l2= */ 0.001,
-              /* leastWeight= */ leastLeaf);
+              /* leastWeight= */ minRowsPerLeaf);
     };
   }
 
   /** Wide tables and many classes get coarser histograms. */
-  private int bins(TreeKind kind) {
+  private int maxBins(TreeKind kind) {
     int wanted = kind == TreeKind.BOOSTED && rows >= 2000 ? 256 : 64;
     return Math.max(16, Math.min(wanted, 65_536 / width / outputs));
   }
 
   /** With too few columns to choose among, a branch splits on noise. */
-  private int columns(double share) {
-    return Math.max(MIN_COLUMNS, (int) (share * width));
+  private int featuresPerSplit(double fraction) {
+    return Math.max(MIN_COLUMNS, (int) (fraction * width));
   }
 }

@@ -22,7 +22,7 @@ final class TreeNode {
   /** Rows up to this bin of the column go to the lower node. */
   record Split(int column, int bin) {}
 
-  record Branch(Split split, TreeNode lower, TreeNode higher) {}
+  record Branch(Split split, TreeNode left, TreeNode right) {}
 
   TreeNode(int from, int to, int depth, double[] sums) {
     this.from = from;
@@ -35,15 +35,15 @@ final class TreeNode {
     if (branch == null) {
       action.accept(this);
     } else {
-      branch.lower.forEachLeaf(action);
-      branch.higher.forEachLeaf(action);
+      branch.left.forEachLeaf(action);
+      branch.right.forEachLeaf(action);
     }
   }
 
   TreeNode leafOf(int row, BinnedColumn[] columns) {
     TreeNode node = this;
     for (Branch next = branch; next != null; next = node.branch) {
-      node = columns[next.split.column].binOf(row) <= next.split.bin ? next.lower : next.higher;
+      node = columns[next.split.column].binOf(row) <= next.split.bin ? next.left : next.right;
     }
     return node;
   }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class AssessorTest {
 
   @Test
-  void oneNetworkIsJudgedByItsTestItemsAlone() throws IOException {
+  void oneNetworkIsScoredByItsTestItemsAlone() throws IOException {
     Assessment assessment =
         SampleTraining.table(4, 3, SampleTraining.clusters(3, 2)).sizes(300, 200).assess();
     Estimate estimate = Objects.requireNonNull(assessment.estimate());
@@ -69,7 +69,7 @@ class AssessorTest {
   }
 
   @Test
-  void aMemorisedColumnIsNotImportant() throws IOException {
+  void anOverfittedColumnIsNotImportant() throws IOException {
     Assessment assessment =
         SampleTraining.table(8, 2, SampleTraining.clusters(2, 0))
             .sizes(60, 400)

@@ -78,10 +78,10 @@ class ConfidenceIntervalEstimatorTest {
             50,
             new NumberLabel.Levels(0, 100, 50, 20),
             new NumberLabel.Targets(0, 100, null, 50, 5));
-    Scorer judge = new RegressionTarget(label).scorer(List.of(), Calibration.NONE);
+    Scorer scorer = new RegressionTarget(label).scorer(List.of(), Calibration.NONE);
 
     Estimate estimate =
-        new ConfidenceIntervalEstimator(position -> (int) position.index(), judge).ofTestItems(answers);
+        new ConfidenceIntervalEstimator(position -> (int) position.index(), scorer).ofTestItems(answers);
 
     assertThat(List.of(estimate.value(), estimate.baseline())).containsExactly(3.5, 30.0);
     assertThat(estimate.rmse()).isEqualTo(Math.sqrt(12.5));
@@ -93,8 +93,8 @@ class ConfidenceIntervalEstimatorTest {
   }
 
   private static ConfidenceIntervalEstimator inGroupsOf(int size) {
-    Scorer judge = new ClassificationTarget(2).scorer(List.of("a", "b"), Calibration.NONE);
-    return new ConfidenceIntervalEstimator(position -> (int) position.index() / size, judge);
+    Scorer scorer = new ClassificationTarget(2).scorer(List.of("a", "b"), Calibration.NONE);
+    return new ConfidenceIntervalEstimator(position -> (int) position.index() / size, scorer);
   }
 
   private static List<ScoredPrediction> answers(int count, Predicate<Integer> wrong) {
@@ -107,7 +107,7 @@ class ConfidenceIntervalEstimatorTest {
   }
 
   @Test
-  void copiesOfFifteenLuckyAnswersInTwentyAreNoEvidence() {
+  void copiesOfFifteenLuckyPredictionsInTwentyAreNoEvidence() {
     Scorer two = new ClassificationTarget(2).scorer(List.of("a", "b"), Calibration.NONE);
     List<ScoredPrediction> copies =
         IntStream.range(0, 80)

@@ -24,7 +24,7 @@ class ConservativeEstimateTest {
   private static final Scorer JUDGE = new ClassificationTarget(2, 0).scorer(List.of("a", "b"), Calibration.NONE);
 
   @Test
-  void acceptedAnswersDoNotRaiseTheVerdict() {
+  void acceptedPredictionsDoNotRaiseTheVerdict() {
     // 50 mistakes got the model's answer, and 20 more items are right since.
     List<HeldOutPrediction> answers = answers(400, at -> at >= 50 && at < 132);
 
@@ -66,7 +66,7 @@ class ConservativeEstimateTest {
   }
 
   @Test
-  void addedItemsRaiseTheVerdictUnlessTheyAreAsEasyAsAModelsOwnAnswers() {
+  void addedItemsRaiseTheVerdictUnlessTheyAreAsEasyAsAModelsOwnPredictions() {
     Set<Integer> added = IntStream.range(400, 800).boxed().collect(Collectors.toSet());
     DataChanges changes = new DataChanges(Map.of(), added, Map.of(), earlier(0.62));
 

@@ -213,7 +213,7 @@ class FindingsTest {
   }
 
   @Test
-  void aPretrainedEncoderHelpsWithPhotosThatAreLearnedBadly() throws IOException {
+  void aPretrainedEncoderHelpsWithPhotosThatAreClassifiedBadly() throws IOException {
     SampleTraining photos = pictures(PicturePreparation.Fit.PAD, 3);
 
     Finding finding = find(photos, FindingCode.PRETRAINED_WOULD_HELP);
@@ -229,7 +229,7 @@ class FindingsTest {
   }
 
   @Test
-  void noEncoderIsAdvisedWhereTheMasterChoosesToLearnFromScratch() throws IOException {
+  void noEncoderIsAdvisedWhereTheMasterChoosesToTrainFromScratch() throws IOException {
     SampleTraining manyTinyPictures =
         pictures(PicturePreparation.Fit.PAD, 0).sizes(5000, 60).learning(1, 0.003);
 

@@ -57,7 +57,7 @@ class FoldAssessmentTest {
   }
 
   @Test
-  void aSplitByTimeIsJudgedByItsLatestItems() throws IOException {
+  void aSplitByTimeIsScoredByItsLatestItems() throws IOException {
     ItemGroups byTime = new ItemGroups(IntStream.range(0, 300).toArray(), 200, 50, true);
     SampleTraining sample =
         SampleTraining.table(4, 3, SampleTraining.clusters(3, 2))
@@ -109,7 +109,7 @@ class FoldAssessmentTest {
   }
 
   @Test
-  void theRowsOfAFoldAreShuffledForTheNetworkThatDidNotLearnThem() throws IOException {
+  void theRowsOfAFoldAreShuffledForTheNetworkThatWasNotTrainedOnThem() throws IOException {
     SampleTraining noise =
         SampleTraining.table(8, 2, SampleTraining.clusters(2, 0))
             .with(FOLDS)

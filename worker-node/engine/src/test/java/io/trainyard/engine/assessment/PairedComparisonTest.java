@@ -47,7 +47,7 @@ class PairedComparisonTest {
   }
 
   @Test
-  void tagsAreJudgedByTheirMicroF1AndNumbersByTheirError() {
+  void tagsAreScoredByTheirMicroF1AndNumbersByTheirError() {
     Improvement tags =
         compare(
             all(ScoreMetric.F1, List.of(0.0, 1.0), List.of(1.0)),
@@ -98,7 +98,7 @@ class PairedComparisonTest {
   }
 
   @Test
-  void theEarlierModelIsJudgedByTheCorrectedLabels() {
+  void theEarlierModelIsScoredByTheCorrectedLabels() {
     List<Entry> corrected = new ArrayList<>(classes(50, at -> false).answers());
     corrected.set(0, new Entry(0, 0, List.of(1.0), List.of(1.0)));
 
@@ -110,7 +110,7 @@ class PairedComparisonTest {
   }
 
   @Test
-  void aGainAfterAcceptingTheModelsAnswersCountsOnlyOnItemsThatStayApart() {
+  void aGainAfterAcceptingTheModelsPredictionsCountsOnlyOnItemsThatStayApart() {
     StoredPredictions before = classes(400, at -> at < 120 || at >= 370);
     StoredPredictions after = relabelled(classes(400, at -> at < 120), 50);
 
@@ -125,7 +125,7 @@ class PairedComparisonTest {
   }
 
   @Test
-  void correctingWhatTheModelHadLearnedHelpsUnlessAnotherModelSuggestedIt() {
+  void correctingWhatTheModelWasTrainedOnHelpsUnlessAnotherModelSuggestedIt() {
     StoredPredictions before = classes(400, at -> false);
     StoredPredictions other = classes(400, at -> at < 50);
     StoredPredictions after = relabelled(other, 50);
@@ -137,7 +137,7 @@ class PairedComparisonTest {
   }
 
   @Test
-  void addedItemsHelpUnlessTheyAreAsEasyAsAModelsOwnAnswers() {
+  void addedItemsHelpUnlessTheyAreAsEasyAsAModelsOwnPredictions() {
     StoredPredictions before = classes(400, at -> at % 5 < 2);
     History added = new History(List.of(), at -> at >= 400, at -> false);
 
@@ -162,7 +162,7 @@ class PairedComparisonTest {
   }
 
   @Test
-  void answersAreReadAsTheyWereWritten() throws IOException {
+  void predictionsAreReadAsTheyWereWritten() throws IOException {
     for (ScoreMetric metric : List.of(ScoreMetric.F1, ScoreMetric.ERROR)) {
       StoredPredictions answers = drawn(metric, 500, 3, 0.5);
       assertThat(StoredPredictions.read(answers.bytes())).isEqualTo(answers);

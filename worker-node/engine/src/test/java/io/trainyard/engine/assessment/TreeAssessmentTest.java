@@ -53,7 +53,7 @@ class TreeAssessmentTest {
   }
 
   @Test
-  void oneNetworkIsJudgedWithItsTreesOnTheTestItemsAlone() throws IOException {
+  void oneNetworkIsScoredWithItsTreesOnTheTestItemsAlone() throws IOException {
     SampleTraining sample = steps().with(Map.of("trees", true));
     try (AssessedTraining run = sample.train(TreeAssessmentTest::withDrawnTest)) {
       double tested = run.score(sample.items(Split.TEST));
@@ -66,7 +66,7 @@ class TreeAssessmentTest {
 
   /** Labels are random, so a model knows only the items that it has learned. */
   @Test
-  void foldsLearnDrawnTestItemsButAreNotTestedOnWhatTheyLearned() throws IOException {
+  void foldsTrainOnDrawnTestItemsButAreNotTestedOnTheirTrainingItems() throws IOException {
     SampleTraining noise =
         SampleTraining.table(30, 2, (numbers, random) -> random.nextInt(2))
             .with(Map.of("folds", 5L))

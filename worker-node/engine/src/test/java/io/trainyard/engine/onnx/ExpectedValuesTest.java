@@ -155,7 +155,7 @@ class ExpectedValuesTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {-1, 0})
-  void theAnswersAddUpInEachHalfOfTheRows(double from) {
+  void thePredictionsAddUpInEachHalfOfTheRows(double from) {
     double mean =
         IntStream.range(0, 100)
             .mapToDouble(i -> expected.at(from + (i + 0.5) / 100).value())

@@ -51,7 +51,7 @@ class OnnxConverterTest {
 
   @ParameterizedTest
   @MethodSource("pictures")
-  void answersLikeTheNetworkForPictures(ModelType type, ItemShape shape, Map<String, Object> chosen)
+  void predictsLikeTheNetworkForPictures(ModelType type, ItemShape shape, Map<String, Object> chosen)
       throws Exception {
     Hyperparameters hyperparameters = new Hyperparameters(1, 16, 0.001, 7, chosen);
     TrainedModel model = TrainedSamples.train(type, shape, 10, null, hyperparameters);
@@ -79,7 +79,7 @@ class OnnxConverterTest {
 
   /** Dates are large numbers, and columns may be called like an output. */
   @Test
-  void answersLikeTheNetworkForRowsWithGaps() throws Exception {
+  void predictsLikeTheNetworkForRowsWithGaps() throws Exception {
     TableSample table =
         TableSample.of(
             ITEMS,

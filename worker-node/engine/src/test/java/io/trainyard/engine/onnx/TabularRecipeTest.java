@@ -130,13 +130,13 @@ class TabularRecipeTest {
   }
 
   @Test
-  void learnsTheThresholdsOnTheFastPath() {
+  void fitsTheThresholdsOnTheFastPath() {
     assertThat(Objects.requireNonNull(finished.test().errors()).r2()).isGreaterThan(0.9);
     assertThat(finished.network().isFast()).isEqualTo(SimdAvailability.isAvailable());
   }
 
   @Test
-  void farValuesGetOrdinaryAnswers() {
+  void farValuesGetOrdinaryPredictions() {
     assertThat(answers()).containsExactly(new float[] {1, -1, -1, -1}, within(1f));
   }
 
@@ -164,7 +164,7 @@ class TabularRecipeTest {
   }
 
   @Test
-  void plainDl4jGivesTheSameAnswers(@TempDir Path folder) throws IOException {
+  void plainDl4jGivesTheSamePredictions(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("model.zip");
     TestModels.write(model, file);
 
@@ -177,7 +177,7 @@ class TabularRecipeTest {
   }
 
   @Test
-  void onnxGivesTheSameAnswers() throws Exception {
+  void onnxGivesTheSamePredictions() throws Exception {
     OrtEnvironment runtime = OrtEnvironment.getEnvironment();
     Map<String, OnnxTensor> inputs = new HashMap<>();
     for (int column = 0; column < COLUMNS; column++) {

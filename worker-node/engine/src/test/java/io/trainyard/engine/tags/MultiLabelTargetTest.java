@@ -99,7 +99,7 @@ class MultiLabelTargetTest {
   }
 
   @Test
-  void calibrationUndoesAnswersThatAreTooSureAndARareTagSharesIt() {
+  void calibrationUndoesPredictionsThatAreOverconfidentAndARareTagSharesIt() {
     Random random = new Random(2);
     List<HeldOutPrediction> answers =
         IntStream.range(0, 4000)

@@ -85,7 +85,7 @@ class RareClassAnalysisTest {
   }
 
   @Test
-  void answersThatTellNothingAndClassesOfOneSizeKeepTheUsualVerdict() {
+  void predictionsThatTellNothingAndClassesOfOneSizeKeepTheUsualVerdict() {
     assertThat(estimate(answers(1, -3, 0.01)).beatsBaseline()).isFalse();
     assertThat(estimate(answers(1, 0, 2)).rare()).isNull();
     assertThat(JUDGE.rareClass(answers(1, -3.5, 1.2), place -> (int) place.index() % 5)).isNull();

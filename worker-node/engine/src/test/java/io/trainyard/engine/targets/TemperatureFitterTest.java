@@ -36,7 +36,7 @@ class TemperatureFitterTest {
 
   @ParameterizedTest
   @ValueSource(floats = {0.9f, 0.9999f})
-  void fewAnswersWithoutAMistakeDoNotMakeCertain(float sure) {
+  void fewPredictionsWithoutAMistakeDoNotMakeCertain(float sure) {
     float[] answer = {sure, 1 - sure};
 
     double fitted =

@@ -33,7 +33,7 @@ class TreeEnsembleTest {
   }
 
   @Test
-  void changedNumbersAreRefusedOrGiveAnAnswer() {
+  void changedNumbersAreRefusedOrGiveAPrediction() {
     float[] odd = {-1, 0, 1, 2, 3, 5, 7, 99, 0.5f, -7, 1e20f, Float.NaN};
     Random random = new Random(1);
     int refused = 0;
@@ -54,7 +54,7 @@ class TreeEnsembleTest {
   }
 
   @Test
-  void theMeanThatARowLearnsFromDoesNotDependOnItsOwnLabel() {
+  void theMeanThatEncodesARowDoesNotDependOnItsOwnLabel() {
     int[] values = IntStream.range(0, 40).map(row -> row % 4).toArray();
     // With so much noise, the smoothing of all rows stays, too.
     double[] labels =
@@ -67,7 +67,7 @@ class TreeEnsembleTest {
     TargetEncoding after = new TargetEncoding(0, 4, values, changed);
 
     assertThat(after.ofRow(0)).isEqualTo(before.ofRow(0)).isNotZero();
-    assertThat(after.numbers()[2]).isGreaterThan(before.numbers()[2]);
+    assertThat(after.toFloats()[2]).isGreaterThan(before.toFloats()[2]);
   }
 
   @Test
@@ -75,6 +75,6 @@ class TreeEnsembleTest {
     int[] values = IntStream.range(0, 40).map(row -> row % 4).toArray();
     double[] labels = Arrays.stream(values).asDoubleStream().toArray();
 
-    assertThat(new TargetEncoding(0, 4, values, labels).numbers()[2]).isBetween(-1.5f, -1.45f);
+    assertThat(new TargetEncoding(0, 4, values, labels).toFloats()[2]).isBetween(-1.5f, -1.45f);
   }
 }

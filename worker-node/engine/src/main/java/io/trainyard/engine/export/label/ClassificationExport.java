@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClassificationExport(List<String> labels, @Nullable Double threshold) implements LabelExport {
   @Override
-  public void addOutputs(OnnxGraph graph, String answers) {
-    String chosen =
-        threshold == null ? mostProbable(graph, answers) : byThreshold(graph, answers, threshold);
-    String label = graph.apply("Gather", graph.texts(labels), chosen);
+  public void addOutputs(OnnxGraph graph, String probabilities) {
+    String classIndices =
+        threshold == null ? mostProbable(graph, probabilities) : byThreshold(graph, probabilities, threshold);
+    String label = graph.apply("Gather", graph.texts(labels), classIndices);
     graph.output("label", label, TensorType.STRING, List.of());
-    graph.output("probabilities", answers, TensorType.FLOAT, List.of(labels.size()));
+    graph.output("probabilities", probabilities, TensorType.FLOAT, List.of(labels.size()));
   }
 
   private static String byThreshold(OnnxGraph graph, String probabilities, double threshold) {

@@ -16,41 +16,41 @@ import java.util.stream.Stream;
 public record RegressionExport(String name, RegressionLoss loss, double shift, double margin)
     implements LabelExport {
   @Override
-  public void addOutputs(OnnxGraph graph, String answers) {
-    String wide = graph.cast(answers, TensorType.DOUBLE);
-    String centre = limited(graph, with(graph, "Add", wide, shift));
-    List<RegressionLoss.IntervalBound> ends = ends().toList();
-    for (int i = 0; i < ends.size(); i++) {
-      String target = limited(graph, with(graph, "Add", centre, ends.get(i).shift()));
+  public void addOutputs(OnnxGraph graph, String outputs) {
+    String doubles = graph.cast(outputs, TensorType.DOUBLE);
+    String corrected = clip(graph, applyConstant(graph, "Add", doubles, shift));
+    List<RegressionLoss.IntervalBound> bounds = bounds().toList();
+    for (int i = 0; i < bounds.size(); i++) {
+      String output = clip(graph, applyConstant(graph, "Add", corrected, bounds.get(i).shift()));
       graph.output(
           PredictedNumber.COLUMNS.get(i),
-          with(graph, "Mul", value(graph, target), ends.get(i).factor()),
+          applyConstant(graph, "Mul", value(graph, output), bounds.get(i).factor()),
           TensorType.DOUBLE,
           List.of(1));
     }
   }
 
-  private Stream<RegressionLoss.IntervalBound> ends() {
+  private Stream<RegressionLoss.IntervalBound> bounds() {
     return Stream.of(0.0, -margin, margin).map(loss::intervalBound);
   }
 
-  private String limited(OnnxGraph graph, String target) {
-    return with(
-        graph, "Max", with(graph, "Min", target, loss.scaling().most()), loss.scaling().least());
+  private String clip(OnnxGraph graph, String output) {
+    return applyConstant(
+        graph, "Max", applyConstant(graph, "Min", output, loss.scaling().most()), loss.scaling().least());
   }
 
-  private String value(OnnxGraph graph, String target) {
-    String x =
-        with(
+  private String value(OnnxGraph graph, String output) {
+    String unscaled =
+        applyConstant(
             graph,
             "Add",
-            with(graph, "Mul", target, loss.scaling().deviation()),
+            applyConstant(graph, "Mul", output, loss.scaling().deviation()),
             loss.scaling().mean());
     Double offset = loss.scaling().logOffset();
-    return offset == null ? x : with(graph, "Sub", graph.apply("Exp", x), offset);
+    return offset == null ? unscaled : applyConstant(graph, "Sub", graph.apply("Exp", unscaled), offset);
   }
 
-  private static String with(OnnxGraph graph, String operator, String tensor, double number) {
+  private static String applyConstant(OnnxGraph graph, String operator, String tensor, double number) {
     return graph.apply(operator, tensor, graph.doubles(number));
   }
 
@@ -68,8 +68,8 @@ public record RegressionExport(String name, RegressionLoss loss, double shift, d
         .with("shift", shift)
         .with(
             "ends",
-            ends()
-                .map(end -> "{" + end.shift() + ", " + end.factor() + "}")
+            bounds()
+                .map(bound -> "{" + bound.shift() + ", " + bound.factor() + "}")
                 .collect(Collectors.joining(", ")))
         .with(
             "meaning",

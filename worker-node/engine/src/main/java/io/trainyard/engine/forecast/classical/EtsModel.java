@@ -8,7 +8,7 @@ import java.util.Arrays;
  */
 final class EtsModel {
   /** So many values give the first level. */
-  private static final int START = 10;
+  private static final int INITIAL_VALUES = 10;
 
   private static final double MIN_DAMPING = 0.9;
 
@@ -23,26 +23,26 @@ final class EtsModel {
   record Fit(double[] forecast, double aicc, double alpha) {}
 
   private final double[] values;
-  private final double[] firstEffects;
-  private final boolean factors;
+  private final double[] initialSeason;
+  private final boolean multiplicativeSeason;
   private final boolean trended;
-  private final boolean relativeErrors;
-  private final double firstLevel;
-  private final double firstTrend;
+  private final boolean multiplicativeErrors;
+  private final double initialLevel;
+  private final double initialTrend;
   private final double levelStep;
 
   /** Relative errors need positive values. */
-  EtsModel(double[] values, Seasonality season, boolean trended, boolean relativeErrors) {
+  EtsModel(double[] values, Seasonality season, boolean trended, boolean multiplicativeErrors) {
     this.values = values;
-    this.firstEffects = season.effects();
-    this.factors = season.multiplicative();
+    this.initialSeason = season.effects();
+    this.multiplicativeSeason = season.multiplicative();
     this.trended = trended;
-    this.relativeErrors = relativeErrors;
-    int count = Math.min(values.length, Math.max(START, season.length()));
+    this.multiplicativeErrors = multiplicativeErrors;
+    int count = Math.min(values.length, Math.max(INITIAL_VALUES, season.length()));
     double[] start = season.removedFrom(Arrays.copyOf(values, count));
     double mean = Arrays.stream(start).average().orElseThrow();
-    firstTrend = trended ? slope(values) : 0;
-    firstLevel = mean - firstTrend * (count + 1) / 2;
+    initialTrend = trended ? slope(values) : 0;
+    initialLevel = mean - initialTrend * (count + 1) / 2;
     levelStep = Arrays.stream(start).map(value -> Math.abs(value - mean)).sum() / count / 2;
   }
 
@@ -57,37 +57,37 @@ final class EtsModel {
   }
 
   Fit fit(int horizon) {
-    boolean seasonal = firstEffects.length > 1;
+    boolean seasonal = initialSeason.length > 1;
     double[] start = new double[2 + (trended ? 2 : 0) + (seasonal ? 1 : 0)];
     Arrays.fill(start, 2, start.length, -2);
     start[0] = -1;
     if (trended) {
       start[3] = 1;
     }
-    NelderMead.Point best = NelderMead.minimum(at -> run(at, new double[0]), start);
-    double[] next = new double[horizon];
-    run(best.at(), next);
+    NelderMead.Point best = NelderMead.minimum(parameters -> filter(parameters, new double[0]), start);
+    double[] forecast = new double[horizon];
+    filter(best.at(), forecast);
     // The first trend and effects and the variance are estimated, too.
-    double numbers = start.length + (trended ? 1 : 0) + firstEffects.length;
-    double spare = values.length - numbers - 1;
-    double penalty = spare > 0 ? 2 * numbers * values.length / spare : Double.POSITIVE_INFINITY;
-    return new Fit(next, best.cost() + penalty, share(best.at()[0]));
+    double parameterCount = start.length + (trended ? 1 : 0) + initialSeason.length;
+    double degreesOfFreedom = values.length - parameterCount - 1;
+    double penalty = degreesOfFreedom > 0 ? 2 * parameterCount * values.length / degreesOfFreedom : Double.POSITIVE_INFINITY;
+    return new Fit(forecast, best.cost() + penalty, sigmoid(best.at()[0]));
   }
 
   /**
    * Goes through the values, fills in the next ones, and returns -2 times the log-likelihood.
    *
-   * @param at unbounded: alpha, the first level, then beta and the damping, and last gamma
+   * @param parameters unbounded: alpha, the first level, then beta and the damping, and last gamma
    */
-  private double run(double[] at, double[] next) {
-    double alpha = share(at[0]);
-    double beta = trended ? MAX_BETA * alpha * share(at[2]) : 0;
-    double damping = trended ? MIN_DAMPING + (1 - MIN_DAMPING) * share(at[3]) : 0;
-    double gamma = firstEffects.length > 1 ? (1 - alpha) * share(at[at.length - 1]) : 0;
-    double level = firstLevel + at[1] * levelStep;
-    double trend = firstTrend;
-    double[] effects = firstEffects.clone();
-    double squares = 0;
+  private double filter(double[] parameters, double[] forecast) {
+    double alpha = sigmoid(parameters[0]);
+    double beta = trended ? MAX_BETA * alpha * sigmoid(parameters[2]) : 0;
+    double damping = trended ? MIN_DAMPING + (1 - MIN_DAMPING) * sigmoid(parameters[3]) : 0;
+    double gamma = initialSeason.length > 1 ? (1 - alpha) * sigmoid(parameters[parameters.length - 1]) : 0;
+    double level = initialLevel + parameters[1] * levelStep;
+    double trend = initialTrend;
+    double[] effects = initialSeason.clone();
+    double sumOfSquares = 0;
     // A logarithm for each value would take most of the time, so the product is kept in two parts.
     double product = 1;
     long exponent = 0;
@@ -95,13 +95,13 @@ final class EtsModel {
     for (double value : values) {
       trend *= damping;
       level += trend;
-      double expected = factors ? level * effects[phase] : level + effects[phase];
+      double expected = multiplicativeSeason ? level * effects[phase] : level + effects[phase];
       double error = value - expected;
-      double surprise = factors ? error / effects[phase] : error;
-      effects[phase] += gamma * (factors ? error / level : error);
-      level += alpha * surprise;
-      trend += beta * surprise;
-      if (relativeErrors) {
+      double levelError = multiplicativeSeason ? error / effects[phase] : error;
+      effects[phase] += gamma * (multiplicativeSeason ? error / level : error);
+      level += alpha * levelError;
+      trend += beta * levelError;
+      if (multiplicativeErrors) {
         if (expected <= 0) {
           return Double.POSITIVE_INFINITY;
         }
@@ -112,20 +112,20 @@ final class EtsModel {
           product = Math.scalb(product, -Math.getExponent(product));
         }
       }
-      squares += error * error;
+      sumOfSquares += error * error;
       phase = phase + 1 == effects.length ? 0 : phase + 1;
     }
-    for (int i = 0; i < next.length; i++) {
+    for (int i = 0; i < forecast.length; i++) {
       trend *= damping;
       level += trend;
       double effect = effects[(phase + i) % effects.length];
-      next[i] = factors ? level * effect : level + effect;
+      forecast[i] = multiplicativeSeason ? level * effect : level + effect;
     }
-    return values.length * StrictMath.log(Math.max(squares, Double.MIN_NORMAL))
+    return values.length * StrictMath.log(Math.max(sumOfSquares, Double.MIN_NORMAL))
         + 2 * (StrictMath.log(product) + exponent * StrictMath.log(2));
   }
 
-  private static double share(double unbounded) {
+  private static double sigmoid(double unbounded) {
     return 1 / (1 + StrictMath.exp(-unbounded));
   }
 }

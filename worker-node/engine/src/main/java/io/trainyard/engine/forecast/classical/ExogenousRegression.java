@@ -16,10 +16,10 @@ import java.util.stream.Stream;
  */
 final class ExogenousRegression {
   /** An effect whose squared t-value is smaller is dropped, and a larger one is shrunk. */
-  private static final double DOUBT = 3;
+  private static final double MIN_SQUARED_T = 3;
 
-  private static final int SWEEPS = 20;
-  private static final int MIN_CHANGES = 8;
+  private static final int COORDINATE_DESCENT_SWEEPS = 20;
+  private static final int MIN_OBSERVATIONS = 8;
 
   @SuppressWarnings("ArrayRecordComponent") // Fits are never compared.
   private record Fit(double[] weights, double variance) {}
@@ -34,13 +34,13 @@ final class ExogenousRegression {
     past.inputs().stream()
         .filter(input -> input.length > n)
         .forEach(input -> terms.addAll(terms(input, n, horizon)));
-    if (terms.isEmpty() || n <= MIN_CHANGES) {
+    if (terms.isEmpty() || n <= MIN_OBSERVATIONS) {
       return method.apply(values);
     }
-    boolean factors = Arrays.stream(values).allMatch(value -> value > 0);
+    boolean multiplicative = Arrays.stream(values).allMatch(value -> value > 0);
     double[] target = new double[n];
     // What stands in for a gap did not follow the inputs.
-    Arrays.setAll(target, i -> factors ? StrictMath.log(past.values()[i]) : past.values()[i]);
+    Arrays.setAll(target, i -> multiplicative ? StrictMath.log(past.values()[i]) : past.values()[i]);
     double[] weights =
         Stream.of(List.of(1), List.of(season), List.of(1, season))
             .map(lags -> fit(target, terms, lags))
@@ -51,14 +51,14 @@ final class ExogenousRegression {
     for (int k = 0; k < weights.length; k++) {
       add(effects, weights[k], terms.get(k));
     }
-    float[] rest = new float[n];
+    float[] residuals = new float[n];
     for (int i = 0; i < n; i++) {
-      rest[i] = (float) (factors ? StrictMath.exp(target[i] - effects[i]) : target[i] - effects[i]);
+      residuals[i] = (float) (multiplicative ? StrictMath.exp(target[i] - effects[i]) : target[i] - effects[i]);
     }
-    double[] next = method.apply(new Series(past.id(), 0, rest, List.of()).filled(season));
+    double[] forecast = method.apply(new Series(past.id(), 0, residuals, List.of()).filled(season));
     Arrays.setAll(
-        next, i -> factors ? next[i] * StrictMath.exp(effects[n + i]) : next[i] + effects[n + i]);
-    return next;
+        forecast, i -> multiplicative ? forecast[i] * StrictMath.exp(effects[n + i]) : forecast[i] + effects[n + i]);
+    return forecast;
   }
 
   /**
@@ -66,59 +66,59 @@ final class ExogenousRegression {
    * heat and cold. The square comes without its linear part, so that it needs evidence of its own.
    */
   private static List<double[]> terms(float[] input, int known, int horizon) {
-    double[] line = new double[known + horizon];
-    Arrays.setAll(line, i -> i < input.length ? input[i] : Double.NaN);
+    double[] linear = new double[known + horizon];
+    Arrays.setAll(linear, i -> i < input.length ? input[i] : Double.NaN);
     DoubleSummaryStatistics seen =
-        Arrays.stream(line, 0, known).filter(Double::isFinite).summaryStatistics();
+        Arrays.stream(linear, 0, known).filter(Double::isFinite).summaryStatistics();
     double range = seen.getMax() - seen.getMin();
     if (range <= 0) {
       return List.of();
     }
-    for (int i = 0; i < line.length; i++) {
-      double within = Math.max(seen.getMin(), Math.min(seen.getMax(), line[i]));
-      line[i] = Double.isNaN(within) ? 0 : (within - seen.getAverage()) / range;
+    for (int i = 0; i < linear.length; i++) {
+      double clipped = Math.max(seen.getMin(), Math.min(seen.getMax(), linear[i]));
+      linear[i] = Double.isNaN(clipped) ? 0 : (clipped - seen.getAverage()) / range;
     }
-    if (Arrays.stream(line, 0, known).distinct().count() < MIN_CHANGES) {
-      return List.of(line);
+    if (Arrays.stream(linear, 0, known).distinct().count() < MIN_OBSERVATIONS) {
+      return List.of(linear);
     }
-    double[] square = Arrays.stream(line).map(x -> x * x).toArray();
-    double[] pastLine = Arrays.copyOf(line, known);
-    add(square, -Seasonality.dot(pastLine, square) / Seasonality.dot(pastLine, line), line);
-    return List.of(line, square);
+    double[] square = Arrays.stream(linear).map(x -> x * x).toArray();
+    double[] pastLinear = Arrays.copyOf(linear, known);
+    add(square, -Seasonality.dot(pastLinear, square) / Seasonality.dot(pastLinear, linear), linear);
+    return List.of(linear, square);
   }
 
   private static Fit fit(double[] target, List<double[]> terms, List<Integer> lags) {
-    double[] rest = changes(target, lags, target);
-    long count = Arrays.stream(rest).filter(Double::isFinite).count();
+    double[] residuals = differences(target, lags, target);
+    long count = Arrays.stream(residuals).filter(Double::isFinite).count();
     double[] weights = new double[terms.size()];
-    if (count < MIN_CHANGES) {
+    if (count < MIN_OBSERVATIONS) {
       return new Fit(weights, Double.POSITIVE_INFINITY);
     }
-    List<double[]> moves = terms.stream().map(term -> changes(term, lags, target)).toList();
-    for (int sweep = 0; sweep < SWEEPS; sweep++) {
+    List<double[]> differencedTerms = terms.stream().map(term -> differences(term, lags, target)).toList();
+    for (int sweep = 0; sweep < COORDINATE_DESCENT_SWEEPS; sweep++) {
       for (int k = 0; k < weights.length; k++) {
-        double[] move = moves.get(k);
-        double squares = Seasonality.dot(move, move);
-        double free = weights[k] + Seasonality.dot(move, rest) / squares;
-        double kept = 1 - DOUBT * Seasonality.dot(rest, rest) / count / (free * free * squares);
-        double weight = kept > 0 ? kept * free : 0;
-        add(rest, weights[k] - weight, move);
+        double[] differencedTerm = differencedTerms.get(k);
+        double sumOfSquares = Seasonality.dot(differencedTerm, differencedTerm);
+        double leastSquares = weights[k] + Seasonality.dot(differencedTerm, residuals) / sumOfSquares;
+        double shrinkage = 1 - MIN_SQUARED_T * Seasonality.dot(residuals, residuals) / count / (leastSquares * leastSquares * sumOfSquares);
+        double weight = shrinkage > 0 ? shrinkage * leastSquares : 0;
+        add(residuals, weights[k] - weight, differencedTerm);
         weights[k] = weight;
       }
     }
-    return new Fit(weights, Seasonality.dot(rest, rest) / count);
+    return new Fit(weights, Seasonality.dot(residuals, residuals) / count);
   }
 
   /** The differences at each lag in turn; NaN where they touch a gap of the target. */
-  private static double[] changes(double[] numbers, List<Integer> lags, double[] target) {
-    double[] changes = new double[target.length];
-    Arrays.setAll(changes, i -> Double.isNaN(target[i]) ? Double.NaN : numbers[i]);
+  private static double[] differences(double[] values, List<Integer> lags, double[] target) {
+    double[] differences = new double[target.length];
+    Arrays.setAll(differences, i -> Double.isNaN(target[i]) ? Double.NaN : values[i]);
     for (int lag : lags) {
-      for (int i = changes.length - 1; i >= 0; i--) {
-        changes[i] -= i < lag ? Double.NaN : changes[i - lag];
+      for (int i = differences.length - 1; i >= 0; i--) {
+        differences[i] -= i < lag ? Double.NaN : differences[i - lag];
       }
     }
-    return changes;
+    return differences;
   }
 
   private static void add(double[] sums, double weight, double[] term) {

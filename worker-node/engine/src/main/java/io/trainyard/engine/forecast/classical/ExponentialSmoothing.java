@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record ExponentialSmoothing(TimeStep step, int horizon) implements Forecaster {
   /** The criterion judges one step ahead, and so says less about a whole horizon. */
-  private static final double CAUTION = 4;
+  private static final double WEIGHT_TEMPERATURE = 4;
 
   @Override
   public List<double[]> forecast(List<Series> pasts) {
@@ -23,32 +23,32 @@ public record ExponentialSmoothing(TimeStep step, int horizon) implements Foreca
 
   private double[] forecastOne(double[] values, int season) {
     List<Fit> fits = fits(values, season);
-    double best = fits.stream().mapToDouble(Fit::aicc).min().orElseThrow();
-    if (Double.isInfinite(best)) {
+    double bestAicc = fits.stream().mapToDouble(Fit::aicc).min().orElseThrow();
+    if (Double.isInfinite(bestAicc)) {
       // There are too few values to compare forms; the first is the simplest.
       return fits.get(0).forecast();
     }
     double[] sums = new double[horizon];
-    double weights = 0;
+    double weightSum = 0;
     for (Fit fit : fits) {
-      double weight = StrictMath.exp((best - fit.aicc()) / 2 / CAUTION);
+      double weight = StrictMath.exp((bestAicc - fit.aicc()) / 2 / WEIGHT_TEMPERATURE);
       if (weight > 0) {
-        weights += weight;
+        weightSum += weight;
         Arrays.setAll(sums, i -> sums[i] + weight * fit.forecast()[i]);
       }
     }
-    double total = weights;
+    double total = weightSum;
     return Arrays.stream(sums).map(sum -> sum / total).toArray();
   }
 
-  private List<Fit> fits(double[] values, int length) {
+  private List<Fit> fits(double[] values, int seasonLength) {
     boolean positive = Arrays.stream(values).allMatch(value -> value > 0);
     List<Seasonality> seasons = new ArrayList<>(List.of(Seasonality.none()));
-    if (length > 1) {
-      seasons.add(Seasonality.of(values, length, false));
-      Seasonality factors = Seasonality.of(values, length, true);
-      if (factors.multiplicative()) {
-        seasons.add(factors);
+    if (seasonLength > 1) {
+      seasons.add(Seasonality.of(values, seasonLength, false));
+      Seasonality multiplicative = Seasonality.of(values, seasonLength, true);
+      if (multiplicative.multiplicative()) {
+        seasons.add(multiplicative);
       }
     }
     List<Fit> fits = new ArrayList<>();

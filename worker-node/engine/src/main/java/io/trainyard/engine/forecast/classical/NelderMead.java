@@ -6,7 +6,7 @@ import java.util.function.ToDoubleFunction;
 
 /** The simplex search of Nelder and Mead (1965) for the minimum of a function of a few numbers. */
 final class NelderMead {
-  private static final int ROUNDS_PER_NUMBER = 25;
+  private static final int ITERATIONS_PER_PARAMETER = 25;
 
   /** The costs are log-likelihoods, in which smaller differences mean nothing. */
   private static final double TOLERANCE = 0.02;
@@ -33,10 +33,10 @@ final class NelderMead {
   static Point minimum(ToDoubleFunction<double[]> cost, double[] start) {
     NelderMead simplex = new NelderMead(cost, start);
     Point[] points = simplex.points;
-    for (int round = 0; ; round++) {
+    for (int iteration = 0; ; iteration++) {
       Arrays.sort(points, Comparator.comparingDouble(Point::cost));
-      boolean flat = points[start.length].cost() - points[0].cost() < TOLERANCE;
-      if (flat || round == ROUNDS_PER_NUMBER * start.length) {
+      boolean converged = points[start.length].cost() - points[0].cost() < TOLERANCE;
+      if (converged || iteration == ITERATIONS_PER_PARAMETER * start.length) {
         return points[0];
       }
       simplex.replaceWorst();
@@ -45,21 +45,21 @@ final class NelderMead {
 
   private void replaceWorst() {
     int last = points.length - 1;
-    double[] centre = new double[last];
+    double[] centroid = new double[last];
     for (int i = 0; i < last; i++) {
       for (int k = 0; k < last; k++) {
-        centre[k] += points[i].at()[k] / last;
+        centroid[k] += points[i].at()[k] / last;
       }
     }
     Point worst = points[last];
-    Point mirrored = along(centre, worst, -1);
-    if (mirrored.cost() < points[0].cost()) {
-      Point further = along(centre, worst, -2);
-      points[last] = further.cost() < mirrored.cost() ? further : mirrored;
-    } else if (mirrored.cost() < points[last - 1].cost()) {
-      points[last] = mirrored;
+    Point reflected = along(centroid, worst, -1);
+    if (reflected.cost() < points[0].cost()) {
+      Point expanded = along(centroid, worst, -2);
+      points[last] = expanded.cost() < reflected.cost() ? expanded : reflected;
+    } else if (reflected.cost() < points[last - 1].cost()) {
+      points[last] = reflected;
     } else {
-      points[last] = along(centre, worst, mirrored.cost() < worst.cost() ? -0.5 : 0.5);
+      points[last] = along(centroid, worst, reflected.cost() < worst.cost() ? -0.5 : 0.5);
       if (points[last].cost() >= worst.cost()) {
         for (int i = 1; i < last; i++) {
           points[i] = along(points[0].at(), points[i], 0.5);
@@ -69,9 +69,9 @@ final class NelderMead {
     }
   }
 
-  private Point along(double[] from, Point to, double share) {
+  private Point along(double[] from, Point to, double coefficient) {
     double[] at = new double[from.length];
-    Arrays.setAll(at, k -> from[k] + share * (to.at()[k] - from[k]));
+    Arrays.setAll(at, k -> from[k] + coefficient * (to.at()[k] - from[k]));
     return point(at);
   }
 

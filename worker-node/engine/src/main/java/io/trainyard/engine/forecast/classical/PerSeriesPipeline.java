@@ -16,7 +16,7 @@ final class PerSeriesPipeline {
   private static final int LONGEST_SHORT_SEASON = 48;
 
   /** With the week taken out, a year need not be whole weeks, and holidays keep their dates. */
-  private static final Map<Integer, Integer> YEARS = Map.of(364, 365, 260, 261);
+  private static final Map<Integer, Integer> YEAR_LENGTHS = Map.of(364, 365, 260, 261);
 
   @FunctionalInterface
   interface Method {
@@ -27,44 +27,44 @@ final class PerSeriesPipeline {
   private PerSeriesPipeline() {}
 
   static List<double[]> forecast(List<Series> pasts, TimeStep step, int horizon, Method method) {
-    double[][] next = new double[pasts.size()][];
+    double[][] forecast = new double[pasts.size()][];
     ComputeThreads.shared()
-        .forEach(next.length, i -> next[i] = forecast(pasts.get(i), step, horizon, method));
-    return List.of(next);
+        .forEach(forecast.length, i -> forecast[i] = forecast(pasts.get(i), step, horizon, method));
+    return List.of(forecast);
   }
 
   private static double[] forecast(Series past, TimeStep step, int horizon, Method method) {
     int season = step.season(past.length() / 2);
     double[] values = past.filled(season);
     double last = values[values.length - 1];
-    double[] next = new double[horizon];
+    double[] forecast = new double[horizon];
     if (Arrays.stream(values).allMatch(value -> value == last)) {
-      Arrays.fill(next, last);
-      return next;
+      Arrays.fill(forecast, last);
+      return forecast;
     }
     List<Integer> seasons =
         step.seasons().stream()
-            .map(s -> YEARS.getOrDefault(s, s))
-            .filter(s -> 2 * s <= values.length)
+            .map(length -> YEAR_LENGTHS.getOrDefault(length, length))
+            .filter(length -> 2 * length <= values.length)
             .toList();
-    double[] found =
+    double[] raw =
         ExogenousRegression.around(
-            past, values, season, horizon, rest -> withSeasons(rest, seasons, method));
-    Arrays.setAll(next, i -> Double.isFinite(found[i]) ? found[i] : last);
-    return next;
+            past, values, season, horizon, adjusted -> withSeasons(adjusted, seasons, method));
+    Arrays.setAll(forecast, i -> Double.isFinite(raw[i]) ? raw[i] : last);
+    return forecast;
   }
 
   private static double[] withSeasons(double[] values, List<Integer> seasons, Method method) {
     int first = seasons.isEmpty() ? 1 : seasons.get(0);
     if (first > LONGEST_SHORT_SEASON) {
       return Seasonality.regularized(values, first, true)
-          .around(values, rest -> withSeasons(rest, seasons.subList(1, seasons.size()), method));
+          .around(values, adjusted -> withSeasons(adjusted, seasons.subList(1, seasons.size()), method));
     }
     if (seasons.size() < 2) {
       return method.forecast(values, first);
     }
     Seasonality shorter = Seasonality.of(values, first, true);
     return Seasonality.regularized(shorter.removedFrom(values), seasons.get(1), shorter.multiplicative())
-        .around(values, rest -> method.forecast(rest, first));
+        .around(values, adjusted -> method.forecast(adjusted, first));
   }
 }

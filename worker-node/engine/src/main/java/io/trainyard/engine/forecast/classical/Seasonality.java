@@ -9,7 +9,7 @@ final class Seasonality {
   private static final double MIN_FACTOR = 0.05;
 
   /** Half the widths of the windows over neighbouring steps that {@link #regularized} tries. */
-  private static final int[] REACHES = {0, 1, 3, 7, 15, 30};
+  private static final int[] WINDOW_RADII = {0, 1, 3, 7, 15, 30};
 
   private final double[] effects;
   private final boolean multiplicative;
@@ -27,10 +27,10 @@ final class Seasonality {
   /**
    * The classical decomposition: the mean deviation from a moving average. Needs two seasons.
    *
-   * @param factors granted only where the values allow it
+   * @param multiplicative granted only where the values allow it
    */
-  static Seasonality of(double[] values, int length, boolean factors) {
-    boolean relative = factors && Arrays.stream(values).allMatch(value -> value > 0);
+  static Seasonality of(double[] values, int length, boolean multiplicative) {
+    boolean relative = multiplicative && Arrays.stream(values).allMatch(value -> value > 0);
     Sums sums = new Sums(deviations(values, length, relative), length);
     Seasonality season = new Seasonality(sums.means(0), relative);
     return season.usable() ? season : of(values, length, false);
@@ -40,25 +40,25 @@ final class Seasonality {
    * For a long season, of which there are few. It is smoothed and shrunk as far as that helps to
    * tell each season from the other ones, so noise alone gives almost no effects.
    */
-  static Seasonality regularized(double[] values, int length, boolean factors) {
-    boolean relative = factors && Arrays.stream(values).allMatch(value -> value > 0);
+  static Seasonality regularized(double[] values, int length, boolean multiplicative) {
+    boolean relative = multiplicative && Arrays.stream(values).allMatch(value -> value > 0);
     double[] deviations = deviations(values, length, relative);
     Sums sums = new Sums(deviations, length);
     double[] effects = new double[length];
-    double mostExplained = 0;
-    for (int reach : REACHES) {
-      boolean blursTheSeason = 8 * reach > length;
+    double bestExplained = 0;
+    for (int radius : WINDOW_RADII) {
+      boolean blursTheSeason = 8 * radius > length;
       if (blursTheSeason) {
         break;
       }
-      double[] fromOthers = sums.fromOtherSeasons(reach);
+      double[] fromOthers = sums.fromOtherSeasons(radius);
       double product = dot(fromOthers, deviations);
-      double squares = dot(fromOthers, fromOthers);
-      double share = product > 0 ? Math.min(1, product / squares) : 0;
-      double explained = share * (2 * product - share * squares);
-      if (explained > mostExplained) {
-        mostExplained = explained;
-        effects = Arrays.stream(sums.means(reach)).map(mean -> share * mean).toArray();
+      double sumOfSquares = dot(fromOthers, fromOthers);
+      double shrinkage = product > 0 ? Math.min(1, product / sumOfSquares) : 0;
+      double explained = shrinkage * (2 * product - shrinkage * sumOfSquares);
+      if (explained > bestExplained) {
+        bestExplained = explained;
+        effects = Arrays.stream(sums.means(radius)).map(mean -> shrinkage * mean).toArray();
       }
     }
     Seasonality season = new Seasonality(effects, relative);
@@ -79,17 +79,17 @@ final class Seasonality {
   }
 
   double[] removedFrom(double[] values) {
-    double[] rest = new double[values.length];
-    Arrays.setAll(rest, i -> multiplicative ? values[i] / (1 + at(i)) : values[i] - at(i));
-    return rest;
+    double[] adjusted = new double[values.length];
+    Arrays.setAll(adjusted, i -> multiplicative ? values[i] / (1 + at(i)) : values[i] - at(i));
+    return adjusted;
   }
 
   /** Lets a method forecast the values without this season, and puts it back. */
   double[] around(double[] values, UnaryOperator<double[]> method) {
-    double[] next = method.apply(removedFrom(values));
+    double[] forecast = method.apply(removedFrom(values));
     int n = values.length;
-    Arrays.setAll(next, i -> multiplicative ? next[i] * (1 + at(n + i)) : next[i] + at(n + i));
-    return next;
+    Arrays.setAll(forecast, i -> multiplicative ? forecast[i] * (1 + at(n + i)) : forecast[i] + at(n + i));
+    return forecast;
   }
 
   private double at(int position) {
@@ -144,34 +144,34 @@ final class Seasonality {
       }
     }
 
-    double[] means(int reach) {
-      double[] own = new double[sums.length];
-      Arrays.setAll(own, step -> sums[step] / Math.max(1, counts[step]));
-      return smoothed(own, reach, true);
+    double[] means(int radius) {
+      double[] stepMeans = new double[sums.length];
+      Arrays.setAll(stepMeans, step -> sums[step] / Math.max(1, counts[step]));
+      return smoothed(stepMeans, radius, true);
     }
 
     /** For each deviation, the mean of those at its step in the other seasons; NaN if none. */
-    double[] fromOtherSeasons(int reach) {
+    double[] fromOtherSeasons(int radius) {
       double[] others = new double[deviations.length];
       Arrays.setAll(
           others, i -> (sums[i % sums.length] - deviations[i]) / (counts[i % sums.length] - 1));
-      return smoothed(others, reach, false);
+      return smoothed(others, radius, false);
     }
 
-    private static double[] smoothed(double[] numbers, int reach, boolean ring) {
-      double[] smoothed = new double[numbers.length];
-      for (int i = 0; i < numbers.length; i++) {
+    private static double[] smoothed(double[] values, int radius, boolean circular) {
+      double[] smoothed = new double[values.length];
+      for (int i = 0; i < values.length; i++) {
         double sum = 0;
         double weights = 0;
-        for (int away = -reach; away <= reach; away++) {
-          int at = ring ? Math.floorMod(i + away, numbers.length) : i + away;
-          if (at >= 0 && at < numbers.length && Double.isFinite(numbers[at])) {
-            int weight = reach + 1 - Math.abs(away);
-            sum += weight * numbers[at];
+        for (int distance = -radius; distance <= radius; distance++) {
+          int at = circular ? Math.floorMod(i + distance, values.length) : i + distance;
+          if (at >= 0 && at < values.length && Double.isFinite(values[at])) {
+            int weight = radius + 1 - Math.abs(distance);
+            sum += weight * values[at];
             weights += weight;
           }
         }
-        smoothed[i] = Double.isFinite(numbers[i]) ? sum / weights : Double.NaN;
+        smoothed[i] = Double.isFinite(values[i]) ? sum / weights : Double.NaN;
       }
       return smoothed;
     }

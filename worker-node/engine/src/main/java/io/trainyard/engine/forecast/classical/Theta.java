@@ -12,20 +12,20 @@ import java.util.List;
  */
 public record Theta(TimeStep step, int horizon) implements Forecaster {
   /** The normal quantile of the usual test for a season, at 90 %. */
-  private static final double SIGNIFICANT = 1.645;
+  private static final double Z_SCORE = 1.645;
 
   @Override
   public List<double[]> forecast(List<Series> pasts) {
     return PerSeriesPipeline.forecast(pasts, step, horizon, this::forecastOne);
   }
 
-  private double[] forecastOne(double[] values, int length) {
-    boolean seasonal = length > 1 && repeatsAfter(values, length);
-    Seasonality season = seasonal ? Seasonality.of(values, length, true) : Seasonality.none();
-    return season.around(values, this::drifting);
+  private double[] forecastOne(double[] values, int seasonLength) {
+    boolean seasonal = seasonLength > 1 && isSeasonal(values, seasonLength);
+    Seasonality season = seasonal ? Seasonality.of(values, seasonLength, true) : Seasonality.none();
+    return season.around(values, this::forecastWithDrift);
   }
 
-  private double[] drifting(double[] values) {
+  private double[] forecastWithDrift(double[] values) {
     EtsModel.Fit fit = new EtsModel(values, Seasonality.none(), false, false).fit(horizon);
     double drift = EtsModel.slope(values) / 2;
     // The level lags behind by the mean age of the values in it.
@@ -33,24 +33,24 @@ public record Theta(TimeStep step, int horizon) implements Forecaster {
     for (int i = 0; i < values.length; i++) {
       lag = 1 + (1 - fit.alpha()) * lag;
     }
-    double[] next = new double[horizon];
+    double[] forecast = new double[horizon];
     for (int i = 0; i < horizon; i++) {
-      next[i] = fit.forecast()[i] + drift * (i + lag);
+      forecast[i] = fit.forecast()[i] + drift * (i + lag);
     }
-    return next;
+    return forecast;
   }
 
   /** Whether the autocorrelation at this lag stands out, by Bartlett's formula for its variance. */
-  private static boolean repeatsAfter(double[] values, int length) {
+  private static boolean isSeasonal(double[] values, int seasonLength) {
     double mean = Arrays.stream(values).average().orElseThrow();
-    double[] covariances = new double[length + 1];
-    for (int lag = 0; lag <= length; lag++) {
+    double[] covariances = new double[seasonLength + 1];
+    for (int lag = 0; lag <= seasonLength; lag++) {
       for (int i = lag; i < values.length; i++) {
         covariances[lag] += (values[i] - mean) * (values[i - lag] - mean);
       }
     }
-    double squares = Arrays.stream(covariances, 1, length).map(c -> c * c).sum();
-    double variance = (covariances[0] * covariances[0] + 2 * squares) / values.length;
-    return Math.abs(covariances[length]) > SIGNIFICANT * Math.sqrt(variance);
+    double sumOfSquares = Arrays.stream(covariances, 1, seasonLength).map(covariance -> covariance * covariance).sum();
+    double variance = (covariances[0] * covariances[0] + 2 * sumOfSquares) / values.length;
+    return Math.abs(covariances[seasonLength]) > Z_SCORE * Math.sqrt(variance);
   }
 }

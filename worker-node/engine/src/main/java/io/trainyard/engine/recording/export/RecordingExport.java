@@ -65,8 +65,8 @@ public record RecordingExport(SeriesPreparation series, Optional<Embedding> embe
     String centred = graph.apply("Sub", measured, ofChannels(graph, Feature::mean));
     String scaled = graph.apply("Div", centred, ofChannels(graph, Feature::deviation));
     String floats = graph.cast(scaled, TensorType.FLOAT);
-    float most = SeriesPreparation.MAX_STANDARDISED;
-    return stretched(graph, graph.apply("Clip", floats, graph.scalar(-most), graph.scalar(most)));
+    float limit = SeriesPreparation.MAX_STANDARDISED;
+    return stretched(graph, graph.apply("Clip", floats, graph.scalar(-limit), graph.scalar(limit)));
   }
 
   private String ofChannels(OnnxGraph graph, ToDoubleFunction<Feature> value) {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * are listed; the parser that read the training data decides what each means.
  */
 @SuppressWarnings("ArrayRecordComponent")
-record CategoryKeys(List<String> keys, long[] places) {
+record CategoryKeys(List<String> keys, long[] indices) {
   /** What Python's libraries and people write for a missing text. */
   private static final List<String> GAPS = List.of("", "nan", "NaN", "NA", "None", "null");
 
@@ -23,12 +23,12 @@ record CategoryKeys(List<String> keys, long[] places) {
             .distinct()
             .filter(key -> cells.parse(key) != CategoryCells.OTHER)
             .toList();
-    long[] places =
+    long[] indices =
         keys.stream()
             .mapToDouble(cells::parse)
-            .mapToLong(place -> Double.isNaN(place) ? fill : (long) place)
+            .mapToLong(index -> Double.isNaN(index) ? fill : (long) index)
             .toArray();
-    return new CategoryKeys(keys, places);
+    return new CategoryKeys(keys, indices);
   }
 
   /** The texts that are gaps in a column. */

@@ -61,24 +61,24 @@ public final class ColumnInputs {
     List<String> textInputs = inputs(TEXTS, TensorType.STRING, categories);
     List<String> parts = new ArrayList<>();
     if (!numbers.isEmpty()) {
-      parts.addAll(standardised(withDatesInSeconds(sideBySide(numberInputs))));
+      parts.addAll(standardised(withDatesInSeconds(concat(numberInputs))));
     }
     for (int i = 0; i < categories.size(); i++) {
       String texts = separate ? textInputs.get(i) : graph.columns(textInputs.get(0), i);
       parts.add(oneHot(categories.get(i), texts));
       parts.addAll(OnnxCellParts.of(graph, categories.get(i), texts));
     }
-    return graph.columns(sideBySide(parts), order(table));
+    return graph.columns(concat(parts), order(table));
   }
 
-  private List<String> inputs(String together, TensorType type, List<? extends InputColumn> of) {
+  private List<String> inputs(String combinedName, TensorType type, List<? extends InputColumn> columns) {
     if (separate) {
-      return of.stream().map(column -> graph.input(column.name(), type, List.of(1))).toList();
+      return columns.stream().map(column -> graph.input(column.name(), type, List.of(1))).toList();
     }
-    return of.isEmpty() ? List.of() : List.of(graph.input(together, type, List.of(of.size())));
+    return columns.isEmpty() ? List.of() : List.of(graph.input(combinedName, type, List.of(columns.size())));
   }
 
-  private String sideBySide(List<String> tensors) {
+  private String concat(List<String> tensors) {
     return tensors.size() == 1 ? tensors.get(0) : graph.concat(1, tensors);
   }
 
@@ -115,9 +115,9 @@ public final class ColumnInputs {
     // False for NaN, too.
     String usable =
         graph.apply("Less", graph.apply("Abs", scaled), graph.scalar(RowPreparer.FARTHEST));
-    String own = graph.apply("Where", usable, scaled, standardisedFills());
-    OnnxDerivedFeatures further = new OnnxDerivedFeatures(graph, numbers, values, usable);
-    return Stream.concat(Stream.of(own), derived.stream().map(further::of)).toList();
+    String standardised = graph.apply("Where", usable, scaled, standardisedFills());
+    OnnxDerivedFeatures derivedFeatures = new OnnxDerivedFeatures(graph, numbers, values, usable);
+    return Stream.concat(Stream.of(standardised), derived.stream().map(derivedFeatures::of)).toList();
   }
 
   private String standardisedFills() {
@@ -132,33 +132,33 @@ public final class ColumnInputs {
   /** Gives 1 for the value of the cell and 0 for the others; only zeros for an unknown value. */
   private String oneHot(CategoryInput column, String texts) {
     CategoryKeys keys = CategoryKeys.of(column);
-    String place =
+    String categoryIndex =
         graph.add(
             "LabelEncoder",
             List.of(texts),
             OnnxAttribute.of("keys_strings", keys.keys()),
-            OnnxAttribute.of("values_int64s", keys.places()),
+            OnnxAttribute.of("values_int64s", keys.indices()),
             OnnxAttribute.of("default_int64", -1));
     String all = graph.integers(LongStream.range(0, column.values().size()).toArray());
-    return graph.cast(graph.apply("Equal", place, all), TensorType.FLOAT);
+    return graph.cast(graph.apply("Equal", categoryIndex, all), TensorType.FLOAT);
   }
 
   /** For each number of an item, its place after all numeric columns and then all others. */
   private long[] order(TablePreparation table) {
     long[] order = new long[table.inputs().stream().mapToInt(InputColumn::size).sum()];
-    int at = 0;
+    int position = 0;
     int number = 0;
     int category = numbers.size() * (1 + derived.size());
     for (InputColumn column : table.inputs()) {
       if (column instanceof NumberInput numeric) {
-        order[at++] = number;
+        order[position++] = number;
         for (DerivedInput input : numeric.derived()) {
-          order[at++] = (1L + derived.indexOf(input)) * numbers.size() + number;
+          order[position++] = (1L + derived.indexOf(input)) * numbers.size() + number;
         }
         number++;
       } else {
         for (int i = 0; i < column.size(); i++) {
-          order[at++] = category++;
+          order[position++] = category++;
         }
       }
     }

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  * character.
  */
 public final class ExampleRowCode {
-  private static final int LINE = 100;
+  private static final int LINE_LENGTH = 100;
   private static final int LAST_ASCII = 126;
-  private static final int EXAMPLES = 2;
+  private static final int EXAMPLES_PER_TYPE = 2;
 
   private ExampleRowCode() {}
 
@@ -27,7 +27,7 @@ public final class ExampleRowCode {
     return ColumnInputs.isSeparate(table)
         ? table.inputs()
         : Stream.of(NumberInput.class, CategoryInput.class)
-            .flatMap(kind -> ColumnInputs.only(kind, table).limit(EXAMPLES))
+            .flatMap(kind -> ColumnInputs.only(kind, table).limit(EXAMPLES_PER_TYPE))
             .map(InputColumn.class::cast)
             .toList();
   }
@@ -54,7 +54,7 @@ public final class ExampleRowCode {
     for (InputColumn column : columns) {
       String next = cell.apply(column);
       if (all.length() > 0) {
-        boolean full = all.length() - lineStart + next.length() > LINE;
+        boolean full = all.length() - lineStart + next.length() > LINE_LENGTH;
         all.append(full ? ",\n    " : ", ");
         lineStart = full ? all.length() : lineStart;
       }

@@ -45,10 +45,10 @@ record OnnxCellParts(OnnxGraph graph, String cells) {
 
   private String number(CellPart part) {
     List<String> terms = new ArrayList<>();
-    for (int place = 0, unit = 1; place < CellParts.MAX_DIGITS; place++, unit *= 10) {
+    for (int digit = 0, unit = 1; digit < CellParts.MAX_DIGITS; digit++, unit *= 10) {
       for (int bit = 0; bit < BITS.size(); bit++) {
-        String set = digitsMatch(part, "\\d*" + BITS.get(bit) + "\\d{" + place + "}");
-        terms.add(graph.apply("Mul", set, graph.scalar((float) (unit << bit))));
+        String bitIsSet = digitsMatch(part, "\\d*" + BITS.get(bit) + "\\d{" + digit + "}");
+        terms.add(graph.apply("Mul", bitIsSet, graph.scalar((float) (unit << bit))));
       }
     }
     String value = graph.cast(graph.add("Sum", terms), TensorType.DOUBLE);

@@ -27,15 +27,15 @@ record OnnxDerivedFeatures(OnnxGraph graph, List<NumberInput> columns, String va
     String value =
         switch (input) {
           case GAP -> graph.apply("Not", usable);
-          case HOUR -> with(hours(), "Mod", 24);
+          case HOUR -> withConstant(hours(), "Mod", 24);
           // The first day is a Wednesday.
-          case WEEKDAY -> with(with(with(days(), "Add", 2), "Mod", 7), "Add", 1);
+          case WEEKDAY -> withConstant(withConstant(withConstant(days(), "Add", 2), "Mod", 7), "Add", 1);
           case DAY -> dayOfMonth(dayOfYear());
-          case MONTH -> with(with(with(monthOf(dayOfYear()), "Add", 2), "Mod", 12), "Add", 1);
+          case MONTH -> withConstant(withConstant(withConstant(monthOf(dayOfYear()), "Add", 2), "Mod", 12), "Add", 1);
         };
     Feature scale = input.feature("");
-    String centred = both(graph.cast(value, TensorType.DOUBLE), "Sub", graph.doubles(scale.mean()));
-    return graph.cast(both(centred, "Div", graph.doubles(scale.deviation())), TensorType.FLOAT);
+    String centred = binary(graph.cast(value, TensorType.DOUBLE), "Sub", graph.doubles(scale.mean()));
+    return graph.cast(binary(centred, "Div", graph.doubles(scale.deviation())), TensorType.FLOAT);
   }
 
   private String hours() {
@@ -43,43 +43,43 @@ record OnnxDerivedFeatures(OnnxGraph graph, List<NumberInput> columns, String va
     String earliest = graph.doubles((double) DerivedValues.EARLIEST_SECONDS);
     String filled = graph.apply("Where", usable, values, fills);
     String latest = graph.doubles((double) DerivedValues.LATEST_SECONDS);
-    String limited = both(both(filled, "Max", earliest), "Min", latest);
-    return with(
-        graph.cast(both(limited, "Sub", earliest), TensorType.INT64), "Div", SECONDS_OF_HOUR);
+    String limited = binary(binary(filled, "Max", earliest), "Min", latest);
+    return withConstant(
+        graph.cast(binary(limited, "Sub", earliest), TensorType.INT64), "Div", SECONDS_OF_HOUR);
   }
 
   private String days() {
-    return with(hours(), "Div", 24);
+    return withConstant(hours(), "Div", 24);
   }
 
   private String dayOfYear() {
-    String day = with(days(), "Mod", DAYS_OF_400_YEARS);
+    String day = withConstant(days(), "Mod", DAYS_OF_400_YEARS);
     String leapDays =
-        both(
-            both(with(day, "Div", 1460), "Sub", with(day, "Div", 36_524)),
+        binary(
+            binary(withConstant(day, "Div", 1460), "Sub", withConstant(day, "Div", 36_524)),
             "Add",
-            with(day, "Div", DAYS_OF_400_YEARS - 1));
-    String year = with(both(day, "Sub", leapDays), "Div", 365);
-    String earlierLeapDays = both(with(year, "Div", 4), "Sub", with(year, "Div", 100));
-    return both(day, "Sub", both(with(year, "Mul", 365), "Add", earlierLeapDays));
+            withConstant(day, "Div", DAYS_OF_400_YEARS - 1));
+    String year = withConstant(binary(day, "Sub", leapDays), "Div", 365);
+    String earlierLeapDays = binary(withConstant(year, "Div", 4), "Sub", withConstant(year, "Div", 100));
+    return binary(day, "Sub", binary(withConstant(year, "Mul", 365), "Add", earlierLeapDays));
   }
 
   /** 0 for March. */
   private String monthOf(String dayOfYear) {
-    return with(with(with(dayOfYear, "Mul", 5), "Add", 2), "Div", DAYS_OF_5_MONTHS);
+    return withConstant(withConstant(withConstant(dayOfYear, "Mul", 5), "Add", 2), "Div", DAYS_OF_5_MONTHS);
   }
 
   private String dayOfMonth(String dayOfYear) {
     String first =
-        with(with(with(monthOf(dayOfYear), "Mul", DAYS_OF_5_MONTHS), "Add", 2), "Div", 5);
-    return with(both(dayOfYear, "Sub", first), "Add", 1);
+        withConstant(withConstant(withConstant(monthOf(dayOfYear), "Mul", DAYS_OF_5_MONTHS), "Add", 2), "Div", 5);
+    return withConstant(binary(dayOfYear, "Sub", first), "Add", 1);
   }
 
-  private String with(String tensor, String operator, long number) {
-    return both(tensor, operator, graph.integers(number));
+  private String withConstant(String tensor, String operator, long number) {
+    return binary(tensor, operator, graph.integers(number));
   }
 
-  private String both(String left, String operator, String right) {
+  private String binary(String left, String operator, String right) {
     return graph.apply(operator, left, right);
   }
 }

@@ -27,7 +27,7 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
     implements KindExport {
   private static final int MAX_COLUMNS = 200;
   private static final int MAX_VALUES = 20;
-  private static final int CODE_LINE = 90;
+  private static final int LINE_LENGTH = 90;
 
   @Override
   public OnnxInputs onnx() {
@@ -64,7 +64,7 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
     StringBuilder code = new StringBuilder();
     int lineStart = 0;
     for (String word : words) {
-      boolean full = code.length() - lineStart > CODE_LINE;
+      boolean full = code.length() - lineStart > LINE_LENGTH;
       code.append(code.length() == 0 ? "" : full ? ",\n      " : ", ");
       lineStart = full ? code.length() : lineStart;
       code.append('"').append(ExampleRowCode.ascii(word.replace("\\", "\\\\"))).append('"');

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** The inputs for the texts of a table: their lengths, their hashed words, and their tokens. */
-record TextInputs(TextEmbedding step) {
+record TextInputs(TextEmbedding embedding) {
   /** Starts the names of these inputs, and that of no column. */
   private String prefix() {
     StringBuilder prefix = new StringBuilder("text_");
@@ -25,7 +25,7 @@ record TextInputs(TextEmbedding step) {
   }
 
   private boolean startsColumn(String prefix) {
-    return step.table().inputs().stream().anyMatch(column -> column.name().startsWith(prefix));
+    return embedding.table().inputs().stream().anyMatch(column -> column.name().startsWith(prefix));
   }
 
   /**
@@ -33,8 +33,8 @@ record TextInputs(TextEmbedding step) {
    */
   String add(OnnxGraph graph, WeightsSource weights) throws IOException {
     List<String> parts = new ArrayList<>();
-    if (!step.table().inputs().isEmpty()) {
-      parts.add(ColumnInputs.add(graph, step.table()));
+    if (!embedding.table().inputs().isEmpty()) {
+      parts.add(ColumnInputs.add(graph, embedding.table()));
     }
     parts.add(lengths(graph));
     parts.add(graph.input(prefix() + "words", TensorType.FLOAT, List.of(HashedWords.SIZE)));
@@ -42,13 +42,13 @@ record TextInputs(TextEmbedding step) {
         tokenInputs().stream()
             .map(name -> graph.input(name, TensorType.INT64, List.of(OnnxGraph.ANY_LENGTH)))
             .toList();
-    parts.addAll(step.addTo(graph, tokens, weights));
+    parts.addAll(embedding.addTo(graph, tokens, weights));
     return graph.concat(1, parts);
   }
 
   /** As {@link TextColumn#lengthNumber}. */
   private String lengths(OnnxGraph graph) {
-    List<TextColumn> texts = step.table().texts();
+    List<TextColumn> texts = embedding.table().texts();
     float[] ofEmpty = new float[texts.size()];
     for (int i = 0; i < ofEmpty.length; i++) {
       ofEmpty[i] = texts.get(i).lengthNumber(0);
@@ -60,13 +60,13 @@ record TextInputs(TextEmbedding step) {
   }
 
   private List<String> tokenInputs() {
-    int count = step.encoder().isPresent() ? step.table().texts().size() : 0;
+    int count = embedding.encoder().isPresent() ? embedding.table().texts().size() : 0;
     return IntStream.range(0, count).mapToObj(i -> prefix() + "tokens" + i).toList();
   }
 
   /** Adds what the programs and the README say about these inputs. */
   Templates addTo(Templates table) {
-    List<TextColumn> texts = step.table().texts();
+    List<TextColumn> texts = embedding.table().texts();
     List<String> examples =
         texts.stream().map(text -> ExampleRowCode.text(text.example())).toList();
     return table
@@ -76,7 +76,7 @@ record TextInputs(TextEmbedding step) {
         .with("tokenInputs", tokenInputs())
         .with("size", HashedWords.SIZE)
         .with("length", HashedWords.LENGTH)
-        .withOptional("maxTokens", step.encoder().map(TextEmbedding::maxTokens).orElse(null))
+        .withOptional("maxTokens", embedding.encoder().map(TextEmbedding::maxTokens).orElse(null))
         .withList("sizes", texts.stream().map(TextColumn::bytes))
         .withList(
             "limits",
