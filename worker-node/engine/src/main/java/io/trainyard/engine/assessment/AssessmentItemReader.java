@@ -12,13 +12,16 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Reads the items of a training as its networks receive them. */
+/**
+ * Reads the items of a finished training in the form in which its networks receive them.
+ */
 record AssessmentItemReader(FinishedTraining training) {
 
-  /** Bounds the memory for items that are kept: 16 MB. */
+  /**
+ * The items that are held in memory take at most 16 MB.
+ */
   private static final int MAX_FLOATS_IN_MEMORY = 4_000_000;
 
-  /** An item with the values of its label. */
   @SuppressWarnings("ArrayRecordComponent") // Items are never compared.
   record Item(ItemPosition position, double[] label, float[] features) {
     int classIndex() {
@@ -35,9 +38,8 @@ record AssessmentItemReader(FinishedTraining training) {
   }
 
   /**
-   * Hands on the first items of a split in batches. Stored splits are interleaved, so these are a
-   * fair sample.
-   */
+ * Passes on the first items of a split in batches. Stored splits are interleaved, so these are a fair sample.
+ */
   void readFirst(Split split, long count, Consumer<List<Item>> receiver) throws IOException {
     Batch batch = newBatch(training.model().batchSize());
     try (ItemStream stream = training.job().split(split).inOrder()) {
@@ -53,7 +55,9 @@ record AssessmentItemReader(FinishedTraining training) {
     }
   }
 
-  /** Reads each split at most once. */
+  /**
+ * Returns the items at these positions, and reads each split at most once.
+ */
   Map<ItemPosition, Item> readAt(List<ItemPosition> positions) throws IOException {
     Map<ItemPosition, Item> items = new HashMap<>();
     List<ItemPosition> sorted = positions.stream().distinct().sorted(ItemPosition.IN_ORDER).toList();

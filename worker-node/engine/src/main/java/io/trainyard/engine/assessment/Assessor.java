@@ -12,24 +12,32 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Assesses a model after its training. Blocking; uses the networks, so it runs on their thread. */
+/**
+ * Assesses a model after its training. It blocks, and must run on the thread of the model's networks.
+ */
 public final class Assessor {
 
   static final int MAX_MISTAKES = 100;
 
-  /** A tenth of the most held-out answers. */
+  /**
+ * This is a tenth of the largest number of held-out predictions.
+ */
   private static final int MAX_DOUBTFUL_LABELS = 2000;
 
   private static final int MIN_TRAINING_ITEMS = 100;
   private static final int TRAINING_ITEMS_WITH_FOLDS = 500;
   private static final int MAX_TRAINING_ITEMS = 20_000;
 
-  /** An assessment, and the answers on which its estimate rests. */
+  /**
+ * An assessment, and the predictions on which its estimate is based.
+ */
   public record Result(Assessment assessment, StoredPredictions predictions) {}
 
   private Assessor() {}
 
-  /** Empty if no item was held out that could give an estimate. It has positions, never items. */
+  /**
+ * Returns empty if no held-out item can give an estimate. The result contains the positions of items, but never their content.
+ */
   public static Optional<Result> assess(
       FinishedTraining training, ValidationLossCurve curve, DataChanges changes) throws IOException {
     ItemPredictor predictor = new ItemPredictor(training);
@@ -62,7 +70,7 @@ public final class Assessor {
         scoreTrainingSample(training, hasOutOfFold ? TRAINING_ITEMS_WITH_FOLDS : MAX_TRAINING_ITEMS);
     Scorer scorer = training.scorer();
     List<ScoredPrediction> worst = scorer.worstMistakes(heldOutEstimate.predictions()).limit(MAX_MISTAKES).toList();
-    // Without folds, the only sign of a wrong training label is that it was not learned.
+    // Without folds, the only sign of a wrong training label is that the network does not fit it.
     List<ScoredPrediction> candidates =
         hasOutOfFold ? heldOut : Stream.concat(heldOut.stream(), onTrainingItems.stream()).toList();
     List<ScoredPrediction> doubtful =
@@ -90,7 +98,9 @@ public final class Assessor {
         /* forecasts= */ List.of());
   }
 
-  /** How many of its first training items a single network answers in its assessment. */
+  /**
+ * Returns how many of its first training items a single network predicts in its assessment.
+ */
   public static int trainingSampleSize(TrainingJob job, int epochs) {
     long count = trainingSampleSize(MAX_TRAINING_ITEMS, FinishedTraining.forwardPassBudget(job, epochs, 1));
     return (int) Math.min(count, job.training().items());
@@ -100,7 +110,9 @@ public final class Assessor {
     return Math.max(MIN_TRAINING_ITEMS, Math.min(maxItems, forwardPasses / 2));
   }
 
-  /** The networks' answers for some of their training items. */
+  /**
+ * Scores the networks without their trees on the first training items.
+ */
   private static List<ScoredPrediction> scoreTrainingSample(FinishedTraining training, int maxItems)
       throws IOException {
     ItemPredictor predictor = ItemPredictor.withoutTrees(training);

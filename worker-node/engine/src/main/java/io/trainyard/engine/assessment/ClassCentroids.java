@@ -11,8 +11,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
- * The mean embedding of each class, as a second opinion on doubtful labels. A head takes on the
- * wrong labels that it learns and passes them on to similar pictures; a mean hardly moves.
+ * The mean embedding of each class, which gives a second opinion on doubtful labels. A head fits the wrong labels that it is trained on and repeats them for similar items, whereas a mean hardly moves.
  */
 final class ClassCentroids {
 
@@ -29,7 +28,9 @@ final class ClassCentroids {
     this.total = new double[size];
   }
 
-  /** Orders doubtful answers by their rank in the given list plus twice that by the centres. */
+  /**
+ * Sorts doubtful labels by their rank in the given list plus twice their rank by the centroids.
+ */
   static List<ScoredPrediction> reorder(FinishedTraining training, List<ScoredPrediction> doubtful)
       throws IOException {
     AssessmentItemReader reader = new AssessmentItemReader(training);
@@ -88,7 +89,9 @@ final class ClassCentroids {
     }
   }
 
-  /** How much more the item is like its own class than like any other. */
+  /**
+ * Returns the similarity to the item's own class minus the highest similarity to another class.
+ */
   private double cosineMargin(AssessmentItemReader.Item item) {
     return cosine(item, item.classIndex())
         - IntStream.range(0, counts.length)
@@ -98,7 +101,9 @@ final class ClassCentroids {
             .orElseThrow();
   }
 
-  /** Seen from the mean of all items; 0 for a class without a centre. */
+  /**
+ * Returns the cosine similarity after subtracting the mean of all items, or 0 for an empty class.
+ */
   private double cosine(AssessmentItemReader.Item item, int label) {
     double dotProduct = 0;
     double itemNormSquared = 0;

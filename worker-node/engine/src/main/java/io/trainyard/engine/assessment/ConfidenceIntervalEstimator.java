@@ -13,29 +13,26 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * Turns held-out answers into an estimate, whose confidence interval is that of their effective
- * sample size.
- *
- * @param groupOf the same number for the items of one cluster, which are not independent
+ * Turns held-out predictions into an estimate whose confidence interval is based on their effective sample size.
+ * @param groupOf gives items that are not independent the same number
  */
 record ConfidenceIntervalEstimator(Function<ItemPosition, Integer> groupOf, Scorer scorer) {
   /**
-   * The variance inflation of cross-validation (Nadeau and Bengio, 2003): each fold's network
-   * learned the items of the others, so the answers count as so many times fewer items.
-   */
+ * The variance inflation of cross-validation (Nadeau and Bengio, 2003). The folds share training items, so the effective sample size of out-of-fold predictions is divided by this factor.
+ */
   static final double FOLD_DEPENDENCE = 1.5;
 
-  /** From the answers of the model itself; needs at least one. */
+  /**
+ * Estimates from the predictions of the model itself. It needs at least one.
+ */
   Estimate ofTestItems(List<ScoredPrediction> predictions) {
     return scorer.estimate(predictions, effectiveSampleSize(predictions));
   }
 
   /**
-   * From the answers of single networks, whose mean is the model.
-   *
-   * @param ensembleGain see {@link EnsembleGain}; it moves the good end of the interval twice, because the
-   *     epochs of the model are also chosen with more items than those of its held-out answers
-   */
+ * Estimates the score of an ensemble from the out-of-fold predictions of its networks.
+ * @param ensembleGain see {@link EnsembleGain}; it moves the optimistic end of the interval twice, because the model's epochs are also chosen with more items than those of its out-of-fold predictions
+ */
   Estimate ofFolds(List<ScoredPrediction> predictions, double ensembleGain) {
     Estimate single = scorer.estimate(predictions, effectiveSampleSize(predictions) / FOLD_DEPENDENCE);
     boolean isFraction = single.score().metric().isShare();
@@ -52,10 +49,8 @@ record ConfidenceIntervalEstimator(Function<ItemPosition, Integer> groupOf, Scor
   }
 
   /**
-   * The effective sample size: the items divided by Kish's design effect, which is the
-   * cluster-robust variance of the mean error over that of independent items. Half a bad group is
-   * added as a pseudo-count, because a few groups without errors say little about the next one.
-   */
+ * Returns the number of items divided by Kish's design effect, which is the cluster-robust variance of the mean error divided by its variance for independent items. Half a group of mistakes is added as a pseudo-count, because a few groups without mistakes say little about the next one.
+ */
   double effectiveSampleSize(List<ScoredPrediction> predictions) {
     double meanError = SampleMean.errorOf(predictions).value();
     List<List<ScoredPrediction>> groups =
@@ -75,15 +70,15 @@ record ConfidenceIntervalEstimator(Function<ItemPosition, Integer> groupOf, Scor
     double groupSize = groups.stream().mapToDouble(group -> square(group.size())).sum() / predictions.size();
     double pseudoCount = 0.5 * scorer.squaredErrorOfMistake(meanError);
     double designEffect = (groupSumOfSquares + pseudoCount * groupSize * groupSize) / (itemSumOfSquares + pseudoCount * groupSize);
-    // A small-sample correction, like Student's t: the variance of a few groups is uncertain.
+    // As with Student's t, this allows for the uncertain variance of a few groups.
     double smallSampleFactor = 1 + 4 * (1 - 1 / groupSize) / groups.size();
     return Math.min(
         predictions.size(), Math.max(predictions.size() / groupSize, predictions.size() / designEffect / smallSampleFactor));
   }
 
   /**
-   * As many answers as count as independent, spread over the groups, for tests that know no groups.
-   */
+ * Returns a sample of the effective size that is spread over the groups, for statistical tests that assume independent items.
+ */
   List<ScoredPrediction> thinned(List<ScoredPrediction> predictions) {
     List<ScoredPrediction> sorted =
         predictions.stream()

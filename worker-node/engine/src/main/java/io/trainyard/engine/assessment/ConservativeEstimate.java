@@ -17,12 +17,10 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /**
- * Keeps changes to a dataset from raising a verdict by themselves. Nothing tells whether a change
- * followed a model's answer, so each is treated as if it had.
- *
- * @param splitSize the number of items of a split
- * @param predictions those on which the estimate rests
- * @param neverTrainedOn whether no network has learned any of their items
+ * Keeps edits of a dataset from raising the estimate by themselves. Trainyard cannot distinguish a real correction from a copied prediction, so it treats every edit as a copy.
+ * @param positions gives the position of an item, counted through all splits
+ * @param predictions those on which the estimate is based
+ * @param neverTrainedOn whether no network was trained on any of their items
  */
 record ConservativeEstimate(
     Scorer scorer,
@@ -31,7 +29,9 @@ record ConservativeEstimate(
     ToLongFunction<Split> splitSize,
     List<HeldOutPrediction> predictions,
     boolean neverTrainedOn) {
-  /** So many answers are tried to find one that contradicts a label. */
+  /**
+ * This many predictions are tried to find one that contradicts a label.
+ */
   private static final int MAX_TRIED_PREDICTIONS = 200;
 
   Estimate of(DataChanges changes) {
@@ -53,10 +53,8 @@ record ConservativeEstimate(
   }
 
   /**
-   * A model that suggested a label had learned the other items, so the label betrays theirs to the
-   * folds that hold them out. That gains about as much again as the changes themselves, and without
-   * a bound if it has labelled new items.
-   */
+ * Returns whether the gain over the earlier model is more than copied predictions could explain. A model that suggested a label was trained on the other items, so that label leaks theirs to the folds that hold them out. The leak gains about as much again as the edits themselves, and has no bound if the model has labelled new items.
+ */
   private boolean exceedsSelfLabellingGain(
       Estimate worstCase, Estimate earlier, List<HeldOutPrediction> original, DataChanges changes) {
     if (neverTrainedOn) {
@@ -68,7 +66,9 @@ record ConservativeEstimate(
         && !looksSelfLabelled(errors(added), errors(original));
   }
 
-  /** Whether added items are clearly easier than the others, as are those that a model labelled. */
+  /**
+ * Returns whether added items are significantly easier than the others, as items that a model has labelled are.
+ */
   static boolean looksSelfLabelled(double[] errorsOfAdded, double[] errorsOfOthers) {
     return errorsOfAdded.length > 1
         && errorsOfOthers.length > 1
@@ -89,7 +89,9 @@ record ConservativeEstimate(
     return scored;
   }
 
-  /** A left-out item counts as a mistake, and as no smaller one than the worst that remain. */
+  /**
+ * Counts each removed item as a mistake that is at least as large as the worst remaining ones.
+ */
   private List<ScoredPrediction> withLeftOut(
       List<ScoredPrediction> kept, List<HeldOutPrediction> original, DataChanges changes) {
     List<ScoredPrediction> worst =
@@ -109,7 +111,9 @@ record ConservativeEstimate(
     return all;
   }
 
-  /** The label beside a wrong answer. One that is unknown is taken from the item at the start. */
+  /**
+ * Pairs a label with a wrong prediction. An unknown label is taken from the item at {@code start}.
+ */
   private ScoredPrediction mistake(List<HeldOutPrediction> original, int start, double[] label) {
     double[] known = label.length == 0 ? original.get(start).label() : label;
     return IntStream.range(start, start + MAX_TRIED_PREDICTIONS)

@@ -8,13 +8,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the items of a dataset differ from those of its first version. Labels have the classes of the
- * present version; one without values is no longer known.
- *
- * @param firstLabels by position, those of the items whose label a person may have changed
- * @param added the positions of the items that came later
- * @param leftOut the labels of the items that are gone
- * @param earlier the estimate of a model of an earlier version
+ * How the items of a dataset differ from those of its first version. Labels use the classes of the current version, and an empty label is one that is no longer known.
+ * @param firstLabels the original labels of the items that a user may have relabelled, by position
+ * @param added the positions of the items that were added later
+ * @param leftOut the labels of the items that were removed
+ * @param earlier the estimate of a model of an earlier version, if there is one
  */
 public record DataChanges(
     Map<Integer, double[]> firstLabels,

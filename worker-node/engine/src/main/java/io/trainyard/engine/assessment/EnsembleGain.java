@@ -8,18 +8,21 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * How much better the mean of the folds' networks is than one of them, measured on test items,
- * which none of them has learned. Without such items, a usual gain stands in.
+ * Measures how much better the mean of the folds' networks is than a single one, on test items that none of them was trained on. Without such items, it assumes a typical gain.
  */
 final class EnsembleGain {
 
   private static final int MIN_ITEMS = 50;
   private static final int MAX_ITEMS = 500;
 
-  /** A handful of test items can show any gain by chance. */
+  /**
+ * The gain is limited by the number of items, because a few items can show any gain by chance.
+ */
   private static final double MAX_GAIN_PER_ITEM = 0.02;
 
-  /** The share of its error that a mean saves, on public tables and photos. */
+  /**
+ * The fraction of the error that averaging removes, as measured on public tables and photos.
+ */
   private static final double TYPICAL_ERROR_REDUCTION = 0.05;
 
   private final FinishedTraining training;
@@ -33,7 +36,9 @@ final class EnsembleGain {
     this.predictor = predictor;
   }
 
-  /** The gained accuracy, or the saved share of the error; 0 for one network. */
+  /**
+ * Returns the gain in accuracy or F1, or the fraction of a regression's error that is removed. It is 0 for a single network.
+ */
   static double of(FinishedTraining training, ItemPredictor predictor, List<ScoredPrediction> heldOut)
       throws IOException {
     if (!training.hasFolds()) {

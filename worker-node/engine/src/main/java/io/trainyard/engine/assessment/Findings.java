@@ -24,31 +24,44 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decides what holds a model back. Each rule needs evidence beyond noise, and a good model gets
- * none.
+ * Diagnoses what limits a model, such as overfitting, too few epochs or too little data. Each rule needs statistically significant evidence, and a good model gets no finding.
  */
 final class Findings {
 
-  /** A model that leaves less of the error of guessing is good enough to need no general advice. */
+  /**
+ * A model with a lower {@link #relativeError} needs no general advice.
+ */
   private static final double GOOD_RELATIVE_ERROR = 0.1;
 
   /**
-   * Shares of the error of guessing that must be left for an encoder, or more data, to be advised.
-   */
+ * From this relative error on, a pretrained encoder is advised.
+ */
   private static final double WEAK_RELATIVE_ERROR = 1.5 * GOOD_RELATIVE_ERROR;
 
+
+/**
+ * From this relative error on, more data can be advised.
+ */
   private static final double POOR_RELATIVE_ERROR = 2.5 * GOOD_RELATIVE_ERROR;
   private static final double UNTRAINED_RELATIVE_ERROR = 0.5;
 
-  /** Values of {@link #generalisationGap}. */
+  /**
+ * These are levels of the {@link #generalisationGap}.
+ */
   private static final double SMALL_GAP = 0.15;
 
   private static final double HARMFUL_GAP = 0.2;
   private static final double HUGE_GAP = 0.5;
 
-  /** Shares of the held-out error: left on learned items, and saved by twice the data. */
+  /**
+ * A model fits its training items if their error is below this fraction of the held-out error.
+ */
   private static final double FITTED_ERROR_RATIO = 0.7;
 
+
+/**
+ * More data is advised if doubling it removes this fraction of the held-out error.
+ */
   private static final double MIN_ERROR_REDUCTION = 0.08;
 
   private static final double ADVISED_DROPOUT = 0.3;
@@ -63,7 +76,6 @@ final class Findings {
   private final SampleMean heldOutError;
   private final SampleMean trainingError;
 
-  /** Takes the answers for some items that the model has learned. */
   Findings(
       FinishedTraining training,
       HeldOutEstimate heldOut,
@@ -77,7 +89,9 @@ final class Findings {
     this.trainingError = SampleMean.errorOf(onTrainingItems);
   }
 
-  /** The most urgent first. */
+  /**
+ * Returns the findings, the most urgent first.
+ */
   List<Finding> list() throws IOException {
     boolean atChance = isAtChanceLevel();
     List<Finding> found = new ArrayList<>();
@@ -93,7 +107,7 @@ final class Findings {
     boolean proposesThreshold = rare != null && rare.threshold() != null;
     tooFewEpochs().ifPresent(found::add);
     if (proposesThreshold || setting(HyperparameterCatalog.CLASS_WEIGHTS).equals("equal")) {
-      // The verdict rests on a proposed threshold, so that must not be among those that are cut.
+      // The verdict refers to a proposed threshold, so its finding goes first and is never cut off.
       scorer
           .rareLabelMissed(heldOut.predictions(), heldOut.estimate())
           .ifPresent(finding -> found.add(proposesThreshold ? 0 : found.size(), finding));
@@ -103,7 +117,7 @@ final class Findings {
       scorer.labelsConfused(heldOut.predictions()).ifPresent(found::add);
       FineTuningFindings.advice(training, relativeError()).ifPresent(found::add);
     }
-    // A fine-tuned model is assessed with only some of its training items.
+    // A fine-tuned model is assessed with only some of its training items, which give no learning curve.
     if (!atChance
         && !training.job().hyperparameters().fineTunes()
         && found.size() < Finding.MAX_PER_RUN) {
@@ -112,7 +126,9 @@ final class Findings {
     return found.stream().limit(Finding.MAX_PER_RUN).toList();
   }
 
-  /** With a rare class, a useful model can be about as accurate as guessing. */
+  /**
+ * Checks more than the baseline, because with a rare class a useful model may hardly beat it.
+ */
   private boolean isAtChanceLevel() {
     return !heldOut.estimate().beatsBaseline()
         && !scorer.beatsChance(
@@ -151,7 +167,7 @@ final class Findings {
   }
 
   private Finding pretrainedWouldHelp(String encoder) {
-    // A clone would keep the settings of this network, which do not suit a head.
+    // A clone would keep the hyperparameters of this network, which do not suit a head.
     Remedy remedy = Remedy.trainWithEncoder(training.provenance().datasetId(), encoder);
     return FindingCode.PRETRAINED_WOULD_HELP.with(remedy, percent(relativeError()), encoder);
   }
@@ -163,7 +179,9 @@ final class Findings {
         .offers(Encoder.Input.PICTURES, training.job().layout().itemShape());
   }
 
-  /** More epochs cannot help a model that has its training items right already. */
+  /**
+ * More epochs cannot help a model that already fits its training items.
+ */
   private Optional<Finding> tooFewEpochs() {
     int epochs = training.provenance().epochs();
     int moreEpochs = Math.min(Math.max(10, epochs), Hyperparameters.MAX_EPOCHS - epochs);
@@ -173,7 +191,7 @@ final class Findings {
       return Optional.empty();
     }
     Target target = training.job().layout().target();
-    // Of the deviance of guessing, only a bound is known.
+    // For the Tweedie deviance, only an upper bound of the baseline's loss is known.
     double gain = curve.recentGain(target.deviance().isPresent() ? 0 : target.baselineLoss());
     if (gain > 0) {
       return Optional.of(
@@ -191,7 +209,9 @@ final class Findings {
         : Optional.empty();
   }
 
-  /** The mean of such folds is far better than one of them, which would look like memorising. */
+  /**
+ * After so few iterations, the mean of the folds is far better than each of them, which would look like overfitting.
+ */
   private boolean hasHardlyBegun() {
     return iterations() < MIN_ITERATIONS && relativeError() > UNTRAINED_RELATIVE_ERROR;
   }
@@ -203,9 +223,8 @@ final class Findings {
   }
 
   /**
-   * Most good models do better on their training items. It harms if an earlier epoch was better, or
-   * if the gap is huge.
-   */
+ * Most good models do better on their training items. The gap is reported only if an earlier epoch was better, or if it is huge.
+ */
   private Optional<Finding> overfitting() {
     boolean pastBest = !training.job().keepsBest() && curve.hasRisen();
     return hasHardlyBegun() || generalisationGap() < (pastBest ? HARMFUL_GAP : HUGE_GAP)
@@ -229,7 +248,9 @@ final class Findings {
     return settings.isEmpty() ? Remedy.addData() : Remedy.cloneWith(settings);
   }
 
-  /** Only a model that is better on its training items can learn from more of them. */
+  /**
+ * More data helps only a model that does better on its training items than on held-out ones.
+ */
   private Optional<Finding> moreData() throws IOException {
     double errorReduction = relativeError() < POOR_RELATIVE_ERROR || generalisationGap() < SMALL_GAP ? 0 : LearningCurve.errorReduction(training);
     return errorReduction < MIN_ERROR_REDUCTION
@@ -239,15 +260,16 @@ final class Findings {
                 Remedy.addData(), Math.toIntExact(training.trainedItemCount()), percent(errorReduction)));
   }
 
-  /** The error of the model as a share of that of guessing. */
+  /**
+ * Returns the held-out error as a fraction of the baseline's error.
+ */
   private double relativeError() {
     return heldOut.baselineError() > 0 ? heldOutError.value() / heldOut.baselineError() : 0;
   }
 
   /**
-   * How much smaller the error is on learned items, as a share of that of guessing; 0 within the
-   * noise.
-   */
+ * Returns the held-out error minus the training error, as a fraction of the baseline's error. It is 0 unless the difference is significant.
+ */
   private double generalisationGap() {
     SampleMean gap = heldOutError.minus(trainingError);
     return gap.isSignificantlyPositive() && heldOut.baselineError() > 0

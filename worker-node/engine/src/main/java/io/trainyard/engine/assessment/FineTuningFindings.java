@@ -24,18 +24,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Says whether fine-tuning is likely to pay, and afterwards whether it has. */
+/**
+ * Reports whether fine-tuning is likely to help, and afterwards whether it did.
+ */
 public final class FineTuningFindings {
   private static final int MIN_ITEMS = 700;
   private static final int MIN_ITEMS_PER_CLASS = 100;
 
-  /** The share of the error of guessing that must be left. */
+  /**
+ * Fine-tuning is advised only if the error is at least this fraction of the baseline's.
+ */
   private static final double MIN_RELATIVE_ERROR = 0.05;
 
-  /** On smaller datasets fine-tuning seldom gains, so there its gain must be beyond noise. */
+  /**
+ * Fine-tuning seldom helps on small datasets, so with fewer items its gain must be significant.
+ */
   private static final int LARGE_COMPARISON_ITEMS = 200;
 
-  /** As the findings number them; the F1 of a rare class follows. */
+  /**
+ * The metrics in the order in which findings number them. The next number is the F1 of a rare class.
+ */
   private static final List<ScoreMetric> METRICS =
       List.of(ScoreMetric.ACCURACY, ScoreMetric.F1, ScoreMetric.ERROR);
 
@@ -57,10 +65,12 @@ public final class FineTuningFindings {
         : Optional.empty();
   }
 
-  /** Compares the held-out answers of both models on the items that both have answered. */
+  /**
+ * Compares the frozen and the fine-tuned model on the held-out items that both have predicted.
+ */
   public static Finding compare(
       TrainingJob job, List<String> labels, List<HeldOutPrediction> frozen, List<HeldOutPrediction> tuned) {
-    // Validation items flatter an epoch that they have chosen, and folds that know later items.
+    // Validation items are biased if they chose the epoch, or if a fold was trained on later items.
     boolean onlyTest = job.keepsBest() || job.groups().byTime();
     List<HeldOutPrediction> unbiased =
         tuned.stream().filter(prediction -> prediction.split() == Split.TEST || !onlyTest).toList();
@@ -74,7 +84,7 @@ public final class FineTuningFindings {
     if (rare.isEmpty()) {
       return verdict(before, after, METRICS.indexOf(after.metric()));
     }
-    // Accuracy would favour a model that finds no case.
+    // This compares the F1 of the rare class, because accuracy favours a model that never predicts it.
     int index = labels.indexOf(rare.get().name());
     return verdict(before.ofClass(index), after.ofClass(index), METRICS.size());
   }
@@ -130,9 +140,8 @@ public final class FineTuningFindings {
   }
 
   /**
-   * Puts the verdict, or another finding about it, first. A rejected fine-tuning is not worth
-   * continuing, cloning or repeating.
-   */
+ * Puts a finding about fine-tuning first. If it rejects the fine-tuning, the advice to continue, clone or repeat the run is dropped.
+ */
   public static Assessment addTo(Assessment assessment, Finding verdict) {
     Set<String> useless =
         verdict.rejectsFineTuning()

@@ -9,12 +9,10 @@ import io.trainyard.engine.train.TrainingJob;
 import java.util.List;
 
 /**
- * What is assessed: a model with the data that it learned from, and the work that may be spent on
- * it. Work is counted, never timed, so that the same training gives the same model file.
- *
- * @param job has the items as the networks receive them
- * @param knownPredictions what the network need not answer again
- * @param cancelCheck called after each batch; it may throw to end the assessment
+ * The input of an assessment: a model, its data, and the budget of work. Work is counted and never timed, so that the same training gives the same model file.
+ * @param job provides the items as the networks receive them
+ * @param knownPredictions the predictions for training items that need not be computed again
+ * @param cancelCheck is called after each batch, and may throw to stop the assessment
  */
 public record FinishedTraining(
     TrainedModel model,
@@ -24,10 +22,14 @@ public record FinishedTraining(
     DatasetLabels labels,
     Runnable cancelCheck) {
 
-  /** Learning an item takes three passes through the network; a twentieth of those is allowed. */
+  /**
+ * Training on an item costs three forward passes, and the assessment may add a twentieth of that.
+ */
   private static final double PASSES_PER_TRAINED_ITEM = 3 / 20.0;
 
-  /** So many multiplications take too little time to notice, however short the run was. */
+  /**
+ * This many multiplications take no noticeable time, so they are allowed after any run.
+ */
   private static final double FREE_MULTIPLICATIONS = 1e9;
 
   public FinishedTraining(
@@ -59,7 +61,9 @@ public record FinishedTraining(
     return job.groups().groupOf(position.split(), position.index());
   }
 
-  /** How often one item may go through one network. */
+  /**
+ * Returns how many forward passes of one item through one network the assessment may use.
+ */
   long forwardPassBudget() {
     return forwardPassBudget(job, provenance().epochs(), model.networks().size());
   }
@@ -71,8 +75,8 @@ public record FinishedTraining(
   }
 
   /**
-   * How many numbers a search for neighbours may compare; that is ten times slower than a network.
-   */
+ * Returns how many features a search for neighbours may compare. Comparing one is ten times slower than a multiplication in a network.
+ */
   long distanceBudget() {
     return forwardPassBudget() * job.layout().parameterCount() / 10;
   }

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The estimate of a model, with the answers on which it rests. */
+/**
+ * The estimated score of a model, with the held-out predictions on which it is based.
+ * @param estimator computes such an estimate from other predictions in the same way
+ */
 record HeldOutEstimate(
     Estimate estimate,
     List<ScoredPrediction> predictions,
@@ -25,10 +28,8 @@ record HeldOutEstimate(
   }
 
   /**
-   * Uses the answers of all folds, unless only the test items can tell: the validation items of one
-   * network may have chosen its epoch, a fold of a time series has seen the future, and a test set
-   * that is clearly harder comes from elsewhere. Empty without suitable answers.
-   */
+ * Uses the out-of-fold predictions, except in three cases in which only the test items are reliable: the validation items of a single network may have chosen its epoch, a fold of a time series has seen the future, and a significantly harder test set comes from another distribution. Returns empty if there are no suitable predictions.
+ */
   static Optional<HeldOutEstimate> of(FinishedTraining training, List<ScoredPrediction> all, double ensembleGain)
       throws IOException {
     Optional<HeldOutEstimate> found = choosePredictions(training, all, ensembleGain);
@@ -65,13 +66,17 @@ record HeldOutEstimate(
         .or(() -> Optional.of(new HeldOutEstimate(sample -> estimator.ofFolds(sample, ensembleGain), all)));
   }
 
-  /** The answers as the networks gave them. */
+  /**
+ * Returns the same predictions before calibration and scoring.
+ */
   List<HeldOutPrediction> heldOut(FinishedTraining training) {
     Set<ItemPosition> positions = predictions.stream().map(ScoredPrediction::position).collect(Collectors.toSet());
     return training.heldOut().stream().filter(prediction -> positions.contains(prediction.position())).toList();
   }
 
-  /** What can be promised after these changes to the dataset. */
+  /**
+ * Returns the estimate that can be promised after these edits of the dataset.
+ */
   Estimate verdict(FinishedTraining training, DataChanges changes) {
     if (changes.isEmpty()) {
       return estimate;
@@ -88,15 +93,16 @@ record HeldOutEstimate(
                     .allMatch(prediction -> job.isUnseenByAllNetworks(prediction.position().split())))
             .of(changes)
             .withSums(estimate.sums());
-    // What flatters the accuracy also flatters the figures of the rare class, so only bad ones
-    // stay.
+    // Edits that inflate the accuracy also inflate the metrics of the rare class, so those are kept only if they are bad.
     RareClass rare = estimate.rare();
     return conservative.changed() == null || (rare != null && rare.mostlyMissed())
         ? conservative.withRare(rare)
         : conservative;
   }
 
-  /** The share of wrong answers, or the mean distance, of always guessing. */
+  /**
+ * Returns the error rate or the mean absolute error of the baseline.
+ */
   double baselineError() {
     return estimate.score().metric().isShare() ? 1 - estimate.baseline() : estimate.baseline();
   }

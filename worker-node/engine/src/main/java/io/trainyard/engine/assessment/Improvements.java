@@ -4,11 +4,15 @@ import io.trainyard.contract.internal.text.ImprovementSentences;
 import io.trainyard.contract.score.Improvement;
 import java.util.List;
 
-/** Gives an improvement its English sentence. */
+/**
+ * Creates improvements together with their English sentence.
+ */
 public final class Improvements {
   private Improvements() {}
 
-  /** The answer if two models cannot be compared, for the reason with this code. */
+  /**
+ * Returns the result for two models that cannot be compared. The caveat is the code of the reason.
+ */
   public static Improvement unknown(String sinceRunId, long sharedItems, String caveat) {
     return addTo(
         new Improvement(

@@ -15,8 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Describes answers for users, and gives the first pictures of each list their most similar
- * training pictures.
+ * Formats predictions for users, and adds the most similar training pictures to the first pictures of each list.
  */
 final class ItemDescriber {
 

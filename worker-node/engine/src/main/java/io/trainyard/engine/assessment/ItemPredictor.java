@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
-/** Lets the networks of a training answer items, each with its trees. Not thread-safe. */
+/**
+ * Runs the networks of a finished training, each blended with its trees. It is not thread-safe.
+ */
 final class ItemPredictor {
 
   private final FinishedTraining training;
@@ -23,14 +25,13 @@ final class ItemPredictor {
     this(training, training.cancelCheck());
   }
 
-  /**
-   * @param cancelCheck called after each batch
-   */
   ItemPredictor(FinishedTraining training, Runnable cancelCheck) {
     this(training, cancelCheck, training.model()::meanOutputsWithTrees);
   }
 
-  /** Leaves the trees out, which know their training items much better than a network does. */
+  /**
+ * Leaves out the trees, which fit their training items much more closely than a network does.
+ */
   static ItemPredictor withoutTrees(FinishedTraining training) {
     return new ItemPredictor(training, training.cancelCheck(), TrainedModel::meanOutputs);
   }
@@ -43,7 +44,9 @@ final class ItemPredictor {
     this.batch = training.model().network().newBatch(training.model().batchSize());
   }
 
-  /** The mean outputs of some networks for each item, not calibrated. */
+  /**
+ * Returns the mean outputs of these networks for each item, before calibration.
+ */
   List<float[]> predict(List<Network> networks, List<AssessmentItemReader.Item> items) {
     int outputSize = training.job().layout().target().outputSize();
     List<float[]> outputs = new ArrayList<>();
@@ -65,7 +68,9 @@ final class ItemPredictor {
     return scoreOutputs(items, predict(networks, items));
   }
 
-  /** For consecutive training items. */
+  /**
+ * Scores consecutive training items, and uses their known predictions if there are any.
+ */
   List<ScoredPrediction> scoreTrainingItems(List<Network> networks, List<AssessmentItemReader.Item> items) {
     return scoreOutputs(
         items,

@@ -8,8 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How much a model gains from the second half of the data. Training the network again would take
- * too long, so a model that answers with the nearest item stands in for it.
+ * Estimates how much a model gains from doubling its data. Training the network again would take too long, so a nearest-neighbour model stands in for it.
  */
 final class LearningCurve {
 
@@ -20,9 +19,8 @@ final class LearningCurve {
   private LearningCurve() {}
 
   /**
-   * The share of the error that the second half saves; 0 if that may be chance, or would take too
-   * long to find out.
-   */
+ * Returns the fraction of the error that the second half of the data removes. It is 0 if the reduction is not significant, or would take too long to measure.
+ */
   static double errorReduction(FinishedTraining training) throws IOException {
     AssessmentItemReader reader = new AssessmentItemReader(training);
     long affordable = training.distanceBudget() / reader.itemSize() / training.trainedItemCount();
@@ -43,7 +41,9 @@ final class LearningCurve {
         : 0;
   }
 
-  /** The error of answering with the label of each neighbour. */
+  /**
+ * Returns the error of predicting the label of each neighbour.
+ */
   private static double[] errors(NearestNeighbours neighbours, Scorer scorer) {
     double[] label = neighbours.item().label();
     return neighbours.nearest().stream()
@@ -51,7 +51,9 @@ final class LearningCurve {
         .toArray();
   }
 
-  /** In a random half, the k-th neighbour is the nearest with a probability of 1 in 2^k. */
+  /**
+ * In a random half of the data, the k-th neighbour is the nearest with probability 1 / 2^k.
+ */
   private static double errorWithHalfTheData(double[] errors) {
     double expected = errors[errors.length - 1];
     for (int k = errors.length - 2; k >= 0; k--) {

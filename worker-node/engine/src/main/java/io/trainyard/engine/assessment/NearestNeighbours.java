@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The nearest learned items of one item, by the distance of the network's inputs. Not thread-safe.
+ * The k training items that are nearest to one item, by the Euclidean distance of the network's inputs. It is not thread-safe.
  */
 final class NearestNeighbours {
 
@@ -17,7 +17,6 @@ final class NearestNeighbours {
   private final int k;
   private final List<Neighbour> nearest = new ArrayList<>();
 
-  /** A learned item with its stored label. */
   @SuppressWarnings("ArrayRecordComponent") // Neighbours are never compared.
   record Neighbour(ItemPosition position, double[] label, float squaredDistance) {}
 
@@ -27,9 +26,8 @@ final class NearestNeighbours {
   }
 
   /**
-   * Searches the learned items once, or as many of them as the allowed work covers. Leaves out the
-   * group of an item, and with it the item itself.
-   */
+ * Searches the training items in one pass, or as many as the budget allows. It skips the items in an item's own group, and so also the item itself.
+ */
   static List<NearestNeighbours> of(FinishedTraining training, List<AssessmentItemReader.Item> items, int k)
       throws IOException {
     AssessmentItemReader reader = new AssessmentItemReader(training);
@@ -43,7 +41,9 @@ final class NearestNeighbours {
     return all;
   }
 
-  /** Each item sees the others in their order, on whichever thread. */
+  /**
+ * Each item sees the candidates in their stored order, so the result does not depend on threads.
+ */
   private static void offer(
       FinishedTraining training, List<AssessmentItemReader.Item> others, List<NearestNeighbours> all, int[] groups) {
     int[] otherGroups = others.stream().mapToInt(other -> training.groupOf(other.position())).toArray();
@@ -66,7 +66,9 @@ final class NearestNeighbours {
     return item;
   }
 
-  /** The nearest first. */
+  /**
+ * Returns the neighbours, the nearest first.
+ */
   List<Neighbour> nearest() {
     return nearest;
   }

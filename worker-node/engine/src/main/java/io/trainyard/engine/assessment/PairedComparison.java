@@ -12,12 +12,16 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares two models on the items that both have answered, by the labels of the later one. */
+/**
+ * A paired significance test of two models on the items that both have predicted, by the labels of the later one.
+ */
 public final class PairedComparison {
   public static final int MIN_ITEMS = 20;
   private static final double MOSTLY_MISTAKES = 0.8;
 
-  /** Deviations of a 95 % interval, widened because each answer also depends on a training. */
+  /**
+ * The z-score of a 95 % interval, widened because each prediction also depends on a training.
+ */
   private static final double Z_SCORE = 1.96 * Math.sqrt(ConfidenceIntervalEstimator.FOLD_DEPENDENCE);
 
   private final ScoreMetric metric;
@@ -27,13 +31,19 @@ public final class PairedComparison {
   private final Map<Integer, Entry> laterByPosition;
   private final List<Pair> pairs = new ArrayList<>();
 
-  /** What the earlier model lost on all items, by the labels that it had. */
+  /**
+ * The losses of the earlier model on all its items, by the labels that it had.
+ */
   private final List<Loss> earlierLosses = new ArrayList<>();
 
-  /** Those of these whose items were then corrected or left out. */
+  /**
+ * The earlier losses on the items that were later relabelled or removed.
+ */
   private final List<Loss> changedLosses = new ArrayList<>();
 
-  /** The error of several items is the sum of what they lose over the sum of their sizes. */
+  /**
+ * The error rate of several items is the sum of their errors divided by the sum of their sizes.
+ */
   private record Loss(double error, double size) {
     static Loss sum(Stream<Loss> all) {
       return all.reduce(new Loss(0, 0), (a, b) -> new Loss(a.error + b.error, a.size + b.size));
@@ -43,7 +53,9 @@ public final class PairedComparison {
       return size == 0 ? 0 : error / size;
     }
 
-    /** How far one of the items of this sum moves its rate. */
+    /**
+ * Returns how far one item of this sum moves its rate.
+ */
     double influence(Loss item) {
       return size == 0 ? 0 : (item.error - rate() * item.size) / size;
     }
@@ -52,17 +64,18 @@ public final class PairedComparison {
   private record Pair(int group, Loss before, Loss after) {}
 
   /**
-   * What the answers of the two models cannot show.
-   *
-   * @param others the answers of further models that may have suggested changes
-   * @param added the positions of the items that the earlier version lacks
-   * @param apart the positions of the items that no model learns
-   */
+ * The facts about the dataset's history that the predictions of the two models do not show.
+ * @param others the predictions of other models that may have suggested edits
+ * @param added tests whether the earlier version lacks the item at a position
+ * @param neverTrainedOn tests whether no model is trained on the item at a position
+ */
   public record History(List<StoredPredictions> others, IntPredicate added, IntPredicate neverTrainedOn) {
     static final History NONE = new History(List.of(), position -> false, position -> false);
   }
 
-  /** All answers have the positions and classes of the later version. */
+  /**
+ * All predictions must use the positions and classes of the later version.
+ */
   public PairedComparison(StoredPredictions before, StoredPredictions after, History history) {
     this.before = before;
     this.after = after;
@@ -84,7 +97,9 @@ public final class PairedComparison {
     }
   }
 
-  /** For shares, the rate is what the micro F1 lacks; with one class each, that is the accuracy. */
+  /**
+ * For classes and tags, the rate is 1 minus the micro F1, which for classes equals the error rate.
+ */
   private Loss loss(List<Double> label, List<Double> prediction) {
     if (!metric.isShare()) {
       return new Loss(Math.abs(label.get(0) - prediction.get(0)), 1);
@@ -93,7 +108,9 @@ public final class PairedComparison {
     return new Loss(size - 2.0 * prediction.stream().filter(label::contains).count(), size);
   }
 
-  /** The caveats are those that the answers cannot show. */
+  /**
+ * Runs the test. The given caveats are added to those that the predictions show.
+ */
   public Improvement improvement(String sinceRunId, List<String> caveats) {
     if (pairs.size() < MIN_ITEMS) {
       return Improvements.unknown(sinceRunId, pairs.size(), Improvement.FEW_SHARED_ITEMS);
@@ -127,9 +144,8 @@ public final class PairedComparison {
   }
 
   /**
-   * Labels that follow a model's answers favour its successors, also on other items: they betray
-   * what the model had learned. So a gain counts only beyond what the changes gave any model.
-   */
+ * Counts a gain only beyond what the edits gave to any model. Labels that were copied from a model's predictions favour its successors, also on other items, because they leak its training labels.
+ */
   private double discounted(double gain, Loss shared) {
     double editGain =
         Stream.concat(Stream.of(before), history.others.stream())
@@ -142,7 +158,9 @@ public final class PairedComparison {
         : rest;
   }
 
-  /** How much of a model's loss the corrections and the leaving out have taken away. */
+  /**
+ * Returns how much of a model's error the relabelling and removing of items has taken away.
+ */
   private double gainFromEdits(StoredPredictions model) {
     double corrected = 0;
     for (Entry old : model.answers()) {
@@ -164,7 +182,9 @@ public final class PairedComparison {
         .toArray();
   }
 
-  /** Items that no model has learned and nobody has changed cannot be flattered. */
+  /**
+ * Compares the models on items that were never trained on or edited, which no leak can reach.
+ */
   private boolean isBetterOnUntouchedItems() {
     List<Entry> untouched =
         before.answers().stream()
@@ -186,9 +206,8 @@ public final class PairedComparison {
   }
 
   /**
-   * That of the gain if each group could as well have favoured the other model, as in McNemar's
-   * test. A bootstrap would call four fixed items a proof. A share is never surer than one item.
-   */
+ * Returns the standard error of the gain if each group could equally have favoured the other model, as in McNemar's test. A bootstrap would accept four fixed items as proof. For an accuracy or F1, it is at least the weight of one item.
+ */
   private double standardError(Loss before, Loss after) {
     double gainPerItem = (before.rate() - after.rate()) / pairs.size();
     Map<Integer, Double> gains = new TreeMap<>();
@@ -201,9 +220,8 @@ public final class PairedComparison {
   }
 
   /**
-   * What the earlier model has gained because the changes were picked among its own mistakes. An
-   * equal model has nothing like it, and would be called worse.
-   */
+ * Returns what the earlier model has gained because the edits were chosen among its own mistakes. An equally good model lacks this advantage, and would be reported as worse.
+ */
   private double selectionBias(Loss shared) {
     Loss picked = Loss.sum(changedLosses.stream());
     double excess = picked.error - Loss.sum(earlierLosses.stream()).rate() * picked.size;

@@ -37,7 +37,9 @@ final class PermutationImportance {
   private final List<AssessmentItemReader.Item> rows;
   private final int repeats;
 
-  /** The numbers of the rows, by the networks that did not learn them. */
+  /**
+ * The indices of the rows, grouped by the networks that were not trained on them.
+ */
   private final Map<List<Network>, List<Integer>> rowsByNetworks = new LinkedHashMap<>();
 
   private PermutationImportance(
@@ -63,9 +65,8 @@ final class PermutationImportance {
   }
 
   /**
-   * The most important first. Empty for pictures, a single column, and a table too wide for the
-   * allowed work.
-   */
+ * Returns the columns, the most important first. The list is empty for pictures, for a single column, and for a table that is too wide for the budget.
+ */
   static List<ColumnImportance> of(FinishedTraining training, ItemPredictor predictor)
       throws IOException {
     AssessmentItemReader reader = new AssessmentItemReader(training);
@@ -88,9 +89,8 @@ final class PermutationImportance {
   }
 
   /**
-   * The first rows of the splits. With folds, a test row that stays apart would cost a pass through
-   * each network.
-   */
+ * Samples the first rows of the splits. With folds, it prefers out-of-fold rows, because a test row would cost a forward pass through every network.
+ */
   private static List<HeldOutPrediction> sample(FinishedTraining training, long maxRows) {
     List<HeldOutPrediction> outOfFold =
         training.heldOut().stream()
@@ -138,7 +138,9 @@ final class PermutationImportance {
     return errors;
   }
 
-  /** There is one group of networks, or one for each fold. */
+  /**
+ * There is either one group with all networks, or one group for each fold.
+ */
   private List<List<ScoredPrediction>> score(
       List<List<Network>> groups, IntFunction<List<AssessmentItemReader.Item>> items) {
     if (foldPredictors.isEmpty()) {

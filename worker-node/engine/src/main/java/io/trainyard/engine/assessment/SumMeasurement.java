@@ -11,15 +11,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures what the answers for a number add up to. The held-out answers show how far they are from
- * the labels as these were learned, and all labels show what the outliers add to that. So a huge
- * loss counts once, whichever split it is in. Not thread-safe.
+ * Measures whether the predictions of a regression add up to the total of the labels. The held-out predictions give the bias against the clipped labels, and all labels give what outliers add to it. So a huge amount counts once, whichever split it is in. It is not thread-safe.
  */
 final class SumMeasurement {
-  /** A total below this share of all amounts without their signs is mostly noise. */
+  /**
+ * A total below this fraction of the sum of absolute values is mostly noise.
+ */
   private static final double MIN_NET_FRACTION = 0.2;
 
-  /** A label with this share of zeros is taken for an amount, whatever its other values are. */
+  /**
+ * A label with this fraction of zeros counts as an amount, whatever its other values are.
+ */
   private static final double MIN_ZERO_FRACTION = 0.2;
 
   private final RegressionTarget target;
@@ -34,7 +36,9 @@ final class SumMeasurement {
     this.target = target;
   }
 
-  /** Null for other labels, and for a number that is no amount and whose sum needs no warning. */
+  /**
+ * Returns null unless the task is a regression whose label is an amount or whose total needs a warning.
+ */
   static @Nullable Sums of(FinishedTraining training, List<ScoredPrediction> predictions)
       throws IOException {
     if (!(training.job().layout().target() instanceof RegressionTarget target)) {
@@ -87,15 +91,15 @@ final class SumMeasurement {
       return null;
     }
     String cause = cause(predictedTotal - total, mayBeChance);
-    // That they are typical values is the cause, and the verdict says so anyway.
+    // Typical values are expected to miss the total, and the verdict already says so.
     return target.predictionType().equals(Sums.TYPICAL) && !cause.equals(Deviation.OUTLIERS)
         ? null
         : new Deviation(predictedTotal, total, cause, outliers);
   }
 
   /**
-   * Outliers are the cause if they explain half of the difference, and are large among all amounts.
-   */
+ * Outliers are the cause if they explain half of the difference and are large compared with all amounts.
+ */
   private String cause(double difference, boolean mayBeChance) {
     double outlierDifference = clippedTotal - total;
     if (outlierDifference / difference >= 0.5
@@ -112,7 +116,9 @@ final class SumMeasurement {
     return Math.abs(total) < MIN_NET_FRACTION * clippedAbsoluteTotal;
   }
 
-  /** Nobody adds up temperatures, so only a difference beyond noise is worth a sentence there. */
+  /**
+ * A label such as a temperature is never added up, so only a significant difference gets a warning.
+ */
   private static boolean warns(@Nullable Deviation deviation, SampleMean bias) {
     return deviation != null
         && (deviation.cause().equals(Deviation.OUTLIERS)

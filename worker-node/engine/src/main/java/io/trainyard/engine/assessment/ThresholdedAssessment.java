@@ -26,11 +26,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Restates the assessment of a model of two classes for the threshold from which it answers the
- * second. Without stored probabilities, the counts are those of the nearest point of its curve.
+ * Recomputes the assessment of a binary classifier for a decision threshold, which is the probability from which it predicts the second class. Without stored probabilities, the counts come from the nearest point of its threshold curve.
  */
 public record ThresholdedAssessment(Assessment stored, Optional<StoredPredictions> heldOut, double threshold) {
-  /** The held-out answers as the model gives them now; empty without their probabilities. */
+  /**
+ * Returns the held-out predictions at this threshold, or empty if their probabilities were not stored.
+ */
   public Optional<StoredPredictions> predictions() {
     return heldOut
         .filter(all -> all.answers().stream().allMatch(item -> item.judged() != null))
@@ -58,7 +59,9 @@ public record ThresholdedAssessment(Assessment stored, Optional<StoredPrediction
     return predicted == 1 ? probability >= (float) threshold : 1 - probability < (float) threshold;
   }
 
-  /** The stored one if it has no curve. */
+  /**
+ * Returns the stored assessment unchanged if it has no threshold curve.
+ */
   public Assessment assessment() {
     ThresholdCurve curve = stored.curve();
     Estimate estimate = stored.estimate();
@@ -127,7 +130,9 @@ public record ThresholdedAssessment(Assessment stored, Optional<StoredPrediction
             predictedCells.stream().mapToLong(ConfusionCell::count).sum()));
   }
 
-  /** Keeps the effective number of items, and the discount for changed data. */
+  /**
+ * Keeps the effective sample size, and the deduction that {@link ConservativeEstimate} has made.
+ */
   private static Estimate estimate(Estimate before, List<ClassFigures> classes) {
     Estimate measured = before.byNewestLabels();
     long items = before.items();

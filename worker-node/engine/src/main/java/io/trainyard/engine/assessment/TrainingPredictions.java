@@ -3,11 +3,15 @@ package io.trainyard.engine.assessment;
 import java.util.List;
 import java.util.Optional;
 
-/** The trained network's answers to its training items, as far as other computers have them. */
+/**
+ * The trained network's outputs for those of its training items that other computers have already predicted.
+ */
 @FunctionalInterface
 public interface TrainingPredictions {
   TrainingPredictions NONE = (first, count) -> Optional.empty();
 
-  /** The outputs for each of these items; empty if one is missing. Never waits for them. */
+  /**
+ * Returns the outputs for a range of items, or empty if one is missing. It never waits.
+ */
   Optional<List<float[]>> of(long first, int count);
 }

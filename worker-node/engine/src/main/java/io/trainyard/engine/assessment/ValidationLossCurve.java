@@ -8,17 +8,20 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * The validation loss after each epoch that one attempt has seen. It reaches findings only, which
- * are no part of the model file, so a resumed run still gives the same file. Not thread-safe.
+ * The validation loss after each epoch that one attempt has seen. Only findings depend on it, and they are not in the model file, so a resumed run still gives the same file. It is not thread-safe.
  */
 public final class ValidationLossCurve {
 
-  /** Shares of the loss that the recent epochs save. */
+  /**
+ * These are fractions of the loss that the recent epochs have removed.
+ */
   private static final double MIN_GAIN = 0.005;
 
   private static final double LARGE_GAIN = 0.1;
 
-  /** The last loss over the lowest. */
+  /**
+ * The loss has risen if the last one is this many times the lowest.
+ */
   private static final double OVERFITTING_RATIO = 1.3;
 
   private final NavigableMap<Integer, Double> losses = new TreeMap<>();
@@ -27,17 +30,17 @@ public final class ValidationLossCurve {
     losses.put(epoch, loss);
   }
 
-  /** The last quarter of the epochs. */
+  /**
+ * Returns the number of epochs in the last quarter of the training.
+ */
   int recentEpochs() {
     return losses.isEmpty() ? 0 : Math.max(1, losses.lastKey() / 4);
   }
 
   /**
-   * The share of the loss that the recent epochs have saved, if that is much, or as much as they
-   * would if the learning had hardly slowed down; else 0.
-   *
-   * @param initialLoss the loss before the first epoch
-   */
+ * Returns the fraction of the loss that the recent epochs have removed, if it is large or the loss is still falling steadily. Otherwise it returns 0.
+ * @param initialLoss the loss before the first epoch
+ */
   double recentGain(double initialLoss) {
     if (losses.isEmpty()) {
       return 0;
@@ -58,13 +61,14 @@ public final class ValidationLossCurve {
     return reduction > LARGE_GAIN * before || steady ? reduction / before : 0;
   }
 
-  /** Noise also sets a record now and then, but does not do so in every epoch. */
+  /**
+ * Requires a lower loss in every epoch, because noise also reaches a new minimum now and then.
+ */
   private boolean isFalling() {
     List<Double> all = List.copyOf(losses.values());
     return IntStream.range(1, all.size()).allMatch(i -> all.get(i) < all.get(i - 1));
   }
 
-  /** Whether the last loss is far above the lowest. */
   boolean hasRisen() {
     return !losses.isEmpty()
         && losses.lastEntry().getValue() > OVERFITTING_RATIO * Collections.min(losses.values());

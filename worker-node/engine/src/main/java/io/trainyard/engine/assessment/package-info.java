@@ -1,4 +1,6 @@
-/** Finds out how good a trained model is, why it errs, and what would improve it. */
+/**
+ * Estimates the score of a trained model, analyses its mistakes, and advises how to improve it.
+ */
 @NullMarked
 package io.trainyard.engine.assessment;
 

@@ -19,8 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Gives a trained model calibrated probabilities or the prediction interval of a number, and a test
- * for unfamiliar (out-of-distribution) items. The same training gives the same result.
+ * Gives a trained model calibrated probabilities or a prediction interval, and a {@link NoveltyDetector}. The same training always gives the same result.
  */
 public final class ModelCalibrator {
 
@@ -30,12 +29,11 @@ public final class ModelCalibrator {
   private ModelCalibrator() {}
 
   /**
-   * Returns the same networks with their calibration and that test.
-   *
-   * @param heldOut as the networks gave them
-   * @param cancelCheck is called after each piece of work, and may throw to end it
-   * @throws IOException if a chunk cannot be loaded
-   */
+ * Returns the same networks with their calibration and novelty detector.
+ * @param heldOut the held-out predictions before calibration
+ * @param cancelCheck is called after each piece of work, and may throw to stop
+ * @throws IOException if a chunk cannot be loaded
+ */
   public static TrainedModel calibrate(
       TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable cancelCheck)
       throws IOException {
@@ -48,9 +46,8 @@ public final class ModelCalibrator {
   }
 
   /**
-   * Gives a model the ranges of this job's columns, which {@link #calibrate} keeps if it sees fewer
-   * items.
-   */
+ * Gives a model the ranges of this job's columns. A later {@link #calibrate} keeps them, since it may see fewer items.
+ */
   public static TrainedModel addColumnRanges(TrainedModel model, TrainingJob job, Runnable cancelCheck)
       throws IOException {
     ColumnRanges columns = new NoveltyDetectorFitter(model.provenance(), job, cancelCheck).ranges();
@@ -71,9 +68,8 @@ public final class ModelCalibrator {
   }
 
   /**
-   * Stored splits are interleaved, so their first items come from all parts. If the folds have
-   * learned the test items, the networks differ less on them, and the correction is a cautious one.
-   */
+ * Runs every network on the first test items, which are a fair sample because stored splits are interleaved. If the folds were trained on these items, the networks differ less on them, which makes the correction conservative.
+ */
   private static EnsemblePredictions answers(TrainedModel model, SplitData test, Runnable cancelCheck)
       throws IOException {
     List<Network> networks = model.networks();

@@ -24,17 +24,23 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the items of a training, and summarises them in the way that suits their kind. */
+/**
+ * Reads the items of a training, and fits the novelty detector that suits their kind of data.
+ */
 record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable cancelCheck) {
 
   private static final int MAX_POINTS = 2000;
 
-  /** Of all points from the training split: 8 MB. */
+  /**
+ * The sample of training items has at most this many floats, which take 8 MB.
+ */
   private static final int MAX_FLOATS = 2_000_000;
 
   private static final int ROWS_PER_CANCEL_CHECK = 1000;
 
-  /** Empty if the items cannot be summarised. */
+  /**
+ * Returns empty if neither column ranges nor prototypes suit the items.
+ */
   Optional<NoveltyDetector> fit(@Nullable NoveltyDetector existing) throws IOException {
     ModelKind kind = model.kind();
     ColumnRanges columns = existing == null ? ranges() : existing.columns();
@@ -79,7 +85,9 @@ record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable ca
     return points;
   }
 
-  /** Hands on the first numbers of evenly drawn items, each as a batch that is then used again. */
+  /**
+ * Passes on the first features of evenly sampled items, each in a batch that is then reused.
+ */
   private void read(SplitData split, long count, int featureCount, Consumer<Batch> receiver)
       throws IOException {
     Batch item = new Batch(1, IntStream.range(0, featureCount).toArray());

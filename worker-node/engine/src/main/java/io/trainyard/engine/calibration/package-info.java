@@ -1,4 +1,6 @@
-/** What is measured after a training so that predictions say how far they can be trusted. */
+/**
+ * Fits the calibration and the novelty detector of a model after its training.
+ */
 @NullMarked
 package io.trainyard.engine.calibration;
 

@@ -5,24 +5,23 @@ import io.trainyard.engine.graph.OnnxGraph;
 import java.io.IOException;
 import java.util.Map;
 
-/** How the items of one model get into its ONNX graph. */
+/**
+ * The inputs and the preprocessing of a model's ONNX graph.
+ */
 public interface OnnxInputs {
   /**
-   * Adds the inputs and the embedding, and returns the numbers that the network receives, in the
-   * order of an item.
-   */
+ * Adds the inputs and the embedding, and returns the tensor that the network receives, in the item's own order.
+ */
   String addTo(OnnxGraph graph, WeightsSource weights) throws IOException;
 
   /**
-   * Has the programs {@code classify.py}, {@code classify.mjs} and {@code Classify.java}, which
-   * fill {@code inputs} and then include {@code prediction.py} and so on; {@code input-rows.md} and
-   * {@code about-items.md} for the README; and the value {@code argument}. It may set {@code
-   * browserNote} and {@code javaNote}, and in {@code pip} and {@code npm} further packages, whose
-   * versions must be listed in {@code onnx/tested}.
-   */
+ * Returns templates with the programs {@code classify.py}, {@code classify.mjs} and {@code Classify.java}, which fill {@code inputs} and then include {@code answer.py} and so on. They also have {@code input-rows.md} and {@code about-items.md} for the README, and the value {@code argument}. They may set {@code browserNote} and {@code javaNote}, and add packages in {@code pip} and {@code npm}, whose versions must be listed in {@code onnx/tested}.
+ */
   Templates templates();
 
-  /** The names and texts of further files that the programs read, in the order of the zip. */
+  /**
+ * Returns the names and contents of further files that the programs read, in the order of the zip.
+ */
   default Map<String, String> files() {
     return Map.of();
   }

@@ -1,4 +1,6 @@
-/** What a kind of data and a kind of label bring to the READMEs and ONNX files of models. */
+/**
+ * The interfaces and templates through which kinds of data and tasks contribute to a model's export.
+ */
 @NullMarked
 package io.trainyard.engine.export;
 

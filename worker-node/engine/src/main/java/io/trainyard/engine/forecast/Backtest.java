@@ -7,11 +7,12 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * The forecast of one series from an origin in the past, with what happened then.
- *
- * @param past all that the members knew
- * @param actual NaN for a gap, and after the end
- * @param mean of the members, with the weights that earlier errors gave
+ * The forecast of one series from an origin in the past, with the values that actually followed.
+ * @param past the series up to the origin, which is all that the members saw
+ * @param actual the true values of the horizon; NaN for a gap and after the end of the series
+ * @param members the forecast of each member, by its name
+ * @param mean the forecast of the ensemble, weighted by the errors before the origin
+ * @param baseline the seasonal naive forecast
  */
 @SuppressWarnings("ArrayRecordComponent") // They are never compared.
 record Backtest(
@@ -21,12 +22,16 @@ record Backtest(
     return past.end();
   }
 
-  /** The steps ahead whose true values are known. */
+  /**
+ * Returns the steps of the horizon whose true values are known.
+ */
   IntStream observedSteps() {
     return IntStream.range(0, actual.length).filter(ahead -> !Double.isNaN(actual[ahead]));
   }
 
-  /** Backtests that overlap judge the same values, which count once. */
+  /**
+ * Counts the true values that the backtests cover. Where backtests overlap, a value counts once.
+ */
   static long distinctValues(List<Backtest> backtests) {
     return backtests.stream()
         .flatMap(backtest -> backtest.observedSteps().mapToObj(i -> List.of(backtest.past().id(), backtest.origin() + i)))

@@ -18,7 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
-/** What the backtests of a model say about it, in the unit of its label. */
+/**
+ * The metrics of a model's backtests, in the unit of its label.
+ */
 record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
   NumberErrors errors() {
     double rmse = Math.sqrt(errors(Backtest::mean).map(error -> error * error).average().orElse(0));
@@ -31,7 +33,9 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
         List.of());
   }
 
-  /** Null without backtests. */
+  /**
+ * Returns null if there are no backtests.
+ */
   @Nullable Estimate estimate() {
     if (backtests.isEmpty()) {
       return null;
@@ -49,16 +53,16 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
     return Estimate.ofErrors(errors(), effectiveSampleSize()).withSpan(span);
   }
 
-  /** The errors of one backtest share its miss of the level, so they count as their square root. */
+  /**
+ * The errors of one backtest are correlated through its level, so a horizon of h steps counts as the square root of h items.
+ */
   private double effectiveSampleSize() {
     return Math.max(1, Backtest.distinctValues(backtests) / Math.sqrt(model.horizon()));
   }
 
   /**
-   * A paired t-test. Both forecasts err at the same hard times, so comparing them there tells much
-   * more than their means do. Each horizon of each series counts once, and a shock no more than
-   * any.
-   */
+ * Runs a paired t-test, which is more sensitive than comparing means because both forecasts err at the same hard times. Each horizon of each series counts once, and the gains are normalised so that a shock cannot dominate.
+ */
   private boolean beatsBaselineSignificantly() {
     Map<List<Object>, double[]> periods = new LinkedHashMap<>();
     for (Backtest backtest : backtests) {
@@ -83,7 +87,9 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
         && mean > StudentT.quantile(degreesOfFreedom) * Math.sqrt(sumOfSquares / degreesOfFreedom / gains.length);
   }
 
-  /** The error relative to the true values; NaN unless they are amounts that are never negative. */
+  /**
+ * Returns the mean absolute error divided by the mean true value (WAPE). It is NaN unless the values are non-negative amounts.
+ */
   double relativeError() {
     DoubleSummaryStatistics actual =
         backtests.stream()
@@ -99,7 +105,9 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
     return relative <= 1 ? relative : null;
   }
 
-  /** The worst first: by their relative errors if there are such, or else by their errors. */
+  /**
+ * Returns the score of each series, the worst first: by relative error if it is defined, and otherwise by absolute error.
+ */
   List<SeriesScore> series(Map<List<String>, PredictedNumber> totals) {
     return bySeries().values().stream()
         .map(ofSeries -> new BacktestMetrics(model, ofSeries))

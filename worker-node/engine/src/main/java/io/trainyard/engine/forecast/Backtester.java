@@ -12,17 +12,16 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Forecasts from origins between the cutoff and the end. Nothing in a backtest rests on a value
- * from its origin on: the network learned before the cutoff, the other members see only the past,
- * and the weights follow from earlier errors.
- *
- * @param cancelCheck called between pieces of work; it may throw to stop
+ * Rolling-origin cross-validation: it forecasts from origins between the cutoff and the end of the series. No backtest depends on a value from its origin on, because the network was trained before the cutoff, the other members see only the past, and the weights come from earlier errors.
+ * @param cancelCheck is called between pieces of work, and may throw to stop
  */
 record Backtester(ForecastPreparation model, ForecastEnsemble ensemble, Runnable cancelCheck) {
   private static final int MAX_SERIES = 100;
   private static final int MAX_ORIGINS = 16;
 
-  /** Of all series together, because a pretrained member takes a while for each. */
+  /**
+ * This limits the forecasts of all series together, because a pretrained member is slow.
+ */
   private static final int MAX_FORECASTS = 300;
 
   private static final int BATCH_SIZE = 32;
@@ -31,7 +30,9 @@ record Backtester(ForecastPreparation model, ForecastEnsemble ensemble, Runnable
     return Math.min(MAX_FORECASTS, MAX_ORIGINS * model.history().size());
   }
 
-  /** The oldest first. */
+  /**
+ * Returns the backtests, the oldest origin first.
+ */
   List<Backtest> run(List<Series> all) {
     List<Series> tested = sample(all);
     List<Start> starts =
@@ -41,7 +42,7 @@ record Backtester(ForecastPreparation model, ForecastEnsemble ensemble, Runnable
             .filter(Start::canBeScored)
             .toList();
     List<Backtest> done = new ArrayList<>();
-    // Several origins at once, so that a single series has work for all threads, too.
+    // A batch spans several origins, so that even a single series keeps all threads busy.
     for (int from = 0; from < starts.size(); from += BATCH_SIZE) {
       run(starts.subList(from, Math.min(starts.size(), from + BATCH_SIZE)), done);
       cancelCheck.run();
@@ -77,7 +78,9 @@ record Backtester(ForecastPreparation model, ForecastEnsemble ensemble, Runnable
     }
   }
 
-  /** Evenly through the series, from the largest values to the smallest. */
+  /**
+ * Samples the series evenly, from those with the largest values to those with the smallest.
+ */
   private List<Series> sample(List<Series> all) {
     List<Series> sorted =
         bySize(
@@ -90,7 +93,9 @@ record Backtester(ForecastPreparation model, ForecastEnsemble ensemble, Runnable
         .toList();
   }
 
-  /** The largest values first. */
+  /**
+ * Sorts series by their mean absolute value, the largest first.
+ */
   static List<Series> bySize(List<Series> all) {
     IdentityHashMap<Series, Double> sizes = new IdentityHashMap<>();
     all.forEach(series -> sizes.put(series, -series.known().map(Math::abs).average().orElse(0)));

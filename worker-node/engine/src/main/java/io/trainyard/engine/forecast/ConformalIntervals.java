@@ -23,9 +23,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The ranges of a forecast, by split conformal prediction with normalised errors (Papadopoulos et
- * al., 2002; Lei et al., 2018). Errors count relative to the usual error of their series, and grow
- * with a power of the distance; the backtests give that power and the quantile.
+ * The prediction intervals of a forecast, by split conformal prediction with normalised residuals (Papadopoulos et al., 2002; Lei et al., 2018). A residual is divided by the {@link #errorScale} of its series, and the margin grows with a power of the distance ahead. The backtests give that exponent and the quantile.
  */
 record ConformalIntervals(ForecastPreparation model) {
   static final double COVERAGE = 0.9;
@@ -33,20 +31,32 @@ record ConformalIntervals(ForecastPreparation model) {
   private static final double MAX_EXPONENT = 0.8;
   private static final int RECENT_STEPS = 100;
 
-  /** A change counts as at most so many typical ones, so that a shock is soon forgotten. */
+  /**
+ * A change is clipped to this multiple of the median one, so that a shock is soon forgotten.
+ */
   private static final double MAX_CHANGE_FACTOR = 5;
 
-  /** A series stood still at an origin if its usual error is so many times larger at its end. */
+  /**
+ * A series was paused at an origin if its error scale at its end is this many times larger.
+ */
   private static final double PAUSE_FACTOR = 10;
 
-  /** Nine in ten normally distributed errors are within so many times their mean size. */
+  /**
+ * For normal errors, the 90 % margin is this many times the mean absolute error.
+ */
   private static final double MARGIN_PER_MEAN_ERROR = 2.06;
 
-  /** For a model that has no backtests yet. */
+  /**
+ * Returns the margins of a model that has no backtests yet.
+ */
   List<Double> defaultMargins() {
     return marginsByStep(MARGIN_PER_MEAN_ERROR, 0.3);
   }
 
+
+/**
+ * Returns the margin of each step ahead, as a multiple of the error scale.
+ */
   List<Double> fitMargins(List<Backtest> backtests) {
     List<Residual> residuals = residuals(backtests);
     if (residuals.size() < 1 / (1 - COVERAGE)) {
@@ -65,9 +75,8 @@ record ConformalIntervals(ForecastPreparation model) {
   private record Residual(int ahead, double size) {}
 
   /**
-   * During a long pause, the usual error is almost 0, and the first values after it would be off by
-   * billions of it. Such errors count relative to the usual error at the end of the series.
-   */
+ * Returns the normalised residuals. During a long pause, the error scale is almost 0, and the first values after it would have huge residuals. Those are divided by the scale at the end of the series instead.
+ */
   private List<Residual> residuals(List<Backtest> backtests) {
     Set<List<String>> tested =
         backtests.stream().map(backtest -> backtest.past().id()).collect(Collectors.toSet());
@@ -80,19 +89,23 @@ record ConformalIntervals(ForecastPreparation model) {
         .toList();
   }
 
-  /** A series may have values at a time that was closed until the origin. */
+  /**
+ * Skips times that were always closed before the origin, although the series may have values there.
+ */
   private Stream<Residual> residuals(Backtest backtest, double latestScale) {
     double scaleAtOrigin = errorScale(backtest.past());
     boolean paused = latestScale > PAUSE_FACTOR * scaleAtOrigin;
     double[] scale = errorScalesByStep(backtest.past(), paused ? latestScale : scaleAtOrigin);
     return backtest.observedSteps()
-        // That the pause was forecast exactly would shrink the range after it to nothing.
+        // Exact forecasts of the pause would shrink the intervals after it to nothing.
         .filter(i -> !paused || backtest.actual()[i] != backtest.past().valueAt(backtest.origin() - 1))
         .filter(i -> scale[i] > 0)
         .mapToObj(i -> new Residual(i, Math.abs(backtest.mean()[i] - backtest.actual()[i]) / scale[i]));
   }
 
-  /** The mean size of the errors of each origin, the earliest first. */
+  /**
+ * Returns the mean normalised residual of each origin, the earliest first.
+ */
   SortedMap<Long, Double> meanResidualByOrigin(List<Backtest> backtests) {
     return backtests.stream()
         .collect(
@@ -103,7 +116,9 @@ record ConformalIntervals(ForecastPreparation model) {
                     backtest -> residuals(backtest, 0), Collectors.averagingDouble(Residual::size))));
   }
 
-  /** For each step ahead: 0 at a closed time, and more on a special day with larger values. */
+  /**
+ * Returns the scale for each step ahead. It is 0 at a closed time, and larger on a special day with larger values.
+ */
   private double[] errorScalesByStep(Series past, double scale) {
     LongPredicate closed = ClosedTimes.of(past, model);
     SpecialDays special = SpecialDays.of(past, model.source(), model.step());
@@ -112,7 +127,9 @@ record ConformalIntervals(ForecastPreparation model) {
         .toArray();
   }
 
-  /** From the errors of the near and the far half of the horizon. */
+  /**
+ * Estimates the exponent from the residuals in the near and the far half of the horizon.
+ */
   private double fitExponent(List<Residual> residuals) {
     int farthest = residuals.stream().mapToInt(Residual::ahead).max().orElseThrow();
     Map<Boolean, List<Residual>> halves =
@@ -135,7 +152,9 @@ record ConformalIntervals(ForecastPreparation model) {
         .toList();
   }
 
-  /** How far repeating the last season was off lately; a short series adds a share of its size. */
+  /**
+ * Returns the recent mean absolute error of the seasonal naive forecast, as in MASE. A short series adds a fraction of its last value.
+ */
   private double errorScale(Series past) {
     int season = model.step().season(past.length() / 2);
     double[] values = past.filled(season);
@@ -144,7 +163,7 @@ record ConformalIntervals(ForecastPreparation model) {
                 Math.max(season, values.length - Math.max(RECENT_STEPS, 4 * season)), values.length)
             .mapToDouble(i -> Math.abs(values[i] - values[i - season]))
             .toArray();
-    // Models of 0.3.0 have measured their margins without this limit.
+    // Models of 0.3.0 fitted their margins without this limit.
     double maxChange = model.source().reading() == null ? Double.MAX_VALUE : MAX_CHANGE_FACTOR * nonZeroMedian(all);
     DoubleSummaryStatistics changes =
         DoubleStream.of(all).map(change -> Math.min(maxChange, change)).summaryStatistics();
@@ -153,13 +172,14 @@ record ConformalIntervals(ForecastPreparation model) {
     return Math.max(changes.getAverage() + shortSeriesAllowance, 1e-3 * model.scaling().spread());
   }
 
-  /** The median of those that are not 0, as most are for a product that is seldom sold. */
+  /**
+ * Ignores changes of 0, which are the majority for a product that is seldom sold.
+ */
   private static double nonZeroMedian(double[] changes) {
     double[] sorted = DoubleStream.of(changes).filter(change -> change > 0).sorted().toArray();
     return sorted.length == 0 ? 0 : sorted[sorted.length / 2];
   }
 
-  /** How far the range of each step reaches to either side. */
   double[] halfWidths(Series past, List<Double> margins) {
     double[] widths = errorScalesByStep(past, errorScale(past));
     Arrays.setAll(widths, i -> margins.get(i) * widths[i]);

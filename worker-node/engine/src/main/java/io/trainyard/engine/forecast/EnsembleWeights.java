@@ -8,19 +8,24 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Weighs the members of a forecast by their errors (after Bates and Granger, 1969). Weights move
- * from their start with evidence.
+ * Weights the members of a forecast by their inverse errors (after Bates and Granger, 1969). The more errors are known, the further the weights move from their priors.
  */
 final class EnsembleWeights {
-  /** With so many errors, the weights move half as far as they can. */
+  /**
+ * With this many errors, the exponent is half its maximum.
+ */
   private static final double PRIOR_ERROR_COUNT = 50;
 
-  /** With all evidence, twice the error gives a sixteenth of the weight. */
+  /**
+ * With very many errors, twice the error gives a sixteenth of the weight.
+ */
   private static final double MAX_EXPONENT = 4;
 
   private EnsembleWeights() {}
 
-  /** From the errors at times before {@code until}. */
+  /**
+ * Computes the weights from the errors at times before {@code until}.
+ */
   static Map<String, Double> of(ForecastEnsemble ensemble, List<Backtest> backtests, long until) {
     Map<String, DoubleSummaryStatistics> errors = new LinkedHashMap<>();
     ensemble.byName().keySet().forEach(name -> errors.put(name, errors(name, backtests, until)));
@@ -41,7 +46,9 @@ final class EnsembleWeights {
     return weights;
   }
 
-  /** A pretrained model starts with as much as the three other members together. */
+  /**
+ * A pretrained model starts with as much weight as the three other members together.
+ */
   private static double priorWeight(String member) {
     return Encoder.find(member).isPresent() ? 3 : 1;
   }

@@ -15,7 +15,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Runs the backtests of a trained model, and gives it their weights and ranges. */
+/**
+ * Runs the backtests of a trained model, and fits its ensemble weights and prediction intervals to them.
+ */
 record ForecastAssessor(ForecastPreparation forecast) {
   WholeTablePredictor.Assessed assess(InferenceModel inference, Runnable cancelCheck) throws IOException {
     List<Series> all = forecast.history().stream().map(Series::of).toList();

@@ -11,12 +11,16 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what the control center and the report draw of a forecast. */
+/**
+ * Collects the data of the forecast charts that the control center and the report draw.
+ */
 record ForecastCharts(ForecastPreparation model, List<Double> margins, List<Backtest> backtests) {
   private static final int MIN_VALUES = 120;
   private static final int MAX_VALUES = 1500;
 
-  /** The series with backtests that have the largest values. */
+  /**
+ * Chooses the series with the largest values among those that have backtests.
+ */
   List<Series> shown(List<Series> all) {
     Set<List<String>> tested =
         backtests.stream().map(backtest -> backtest.past().id()).collect(Collectors.toSet());
@@ -48,7 +52,9 @@ record ForecastCharts(ForecastPreparation model, List<Double> margins, List<Back
         parts(series, first));
   }
 
-  /** From the latest one back, those that do not overlap. */
+  /**
+ * Chooses backtests that do not overlap, going back from the latest one.
+ */
   private List<ForecastChart.Part> parts(Series series, long first) {
     List<ForecastChart.Part> parts = new ArrayList<>();
     long laterOrigin = Long.MAX_VALUE;

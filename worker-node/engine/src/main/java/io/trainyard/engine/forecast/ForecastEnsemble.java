@@ -16,9 +16,13 @@ import java.util.Map;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** The members of a forecast by their names, whose weighted mean the model answers with. */
+/**
+ * The forecasters of a model by their names. The model predicts their weighted mean.
+ */
 record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byName) {
-  /** The one list of them. */
+  /**
+ * Creates all members. This is the only place that lists them.
+ */
   static ForecastEnsemble of(ForecastPreparation model, InferenceModel inference) {
     Map<String, Forecaster> all = new LinkedHashMap<>();
     all.put(MemberScore.NETWORK, new NetworkForecaster(model, inference.network()));
@@ -30,7 +34,9 @@ record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byNam
     return new ForecastEnsemble(model, all);
   }
 
-  /** For each series, the forecast of each member. None of them sees a special day. */
+  /**
+ * Returns each member's forecast for each series. The effects of special days are removed from the past, and applied to the forecasts afterwards.
+ */
   List<Map<String, double[]>> forecast(List<Series> pasts) {
     List<Map<String, double[]>> all = new ArrayList<>();
     pasts.forEach(past -> all.add(new LinkedHashMap<>()));
@@ -56,7 +62,9 @@ record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byNam
         .toArray();
   }
 
-  /** The weighted mean; never below zero if the past never was. */
+  /**
+ * Returns the weighted mean, which is never negative if the past never was.
+ */
   static double[] mean(Series past, Map<String, double[]> forecasts, Map<String, Double> weights) {
     double[] mean = new double[forecasts.values().iterator().next().length];
     double total = forecasts.keySet().stream().mapToDouble(name -> weights.getOrDefault(name, 0.0)).sum();

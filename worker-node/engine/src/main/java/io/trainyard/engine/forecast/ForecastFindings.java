@@ -14,7 +14,9 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** What holds a forecast back. Each cure is another table, so none has a command. */
+/**
+ * Diagnoses what limits a forecast. Only other data would help, so no finding has a remedy to run.
+ */
 record ForecastFindings(ForecastPreparation model, List<Series> all, BacktestMetrics metrics) {
   private static final double NOISY_RELATIVE_ERROR = 0.5;
   private static final int WEEKS_FOR_CHRISTMAS = 3 * 52;
@@ -42,7 +44,9 @@ record ForecastFindings(ForecastPreparation model, List<Series> all, BacktestMet
     return found.stream().limit(Finding.MAX_PER_RUN).toList();
   }
 
-  /** Only days and hours have special days, and no backtest need have met this week. */
+  /**
+ * Weekly series have no special days, and the backtests may not have covered Christmas.
+ */
   private boolean missesChristmas() {
     long end = all.stream().mapToLong(Series::end).max().orElseThrow();
     return model.step().word().equals("week")
@@ -60,7 +64,7 @@ record ForecastFindings(ForecastPreparation model, List<Series> all, BacktestMet
     if (metrics.relativeError() > NOISY_RELATIVE_ERROR) {
       return Optional.of(FindingCode.FORECAST_MOSTLY_CHANCE.with(Remedy.none()));
     }
-    // With many series, the model keeps less than it has learned from.
+    // With many series, the model stores a shorter history than it was trained on.
     int steps = all.stream().mapToInt(Series::length).reduce(model.scaling().longest(), Math::max);
     for (int season : model.step().seasons()) {
       if (model.step().wordForSteps(season).equals(Optional.of("year")) && steps < 2 * season) {

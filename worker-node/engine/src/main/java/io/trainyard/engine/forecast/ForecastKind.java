@@ -32,7 +32,9 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
-/** The models of series: a network on examples of their past, in a mean with other forecasters. */
+/**
+ * The models of time series: a network on features of the past, in an ensemble with other forecasters.
+ */
 public record ForecastKind(ForecastPreparation forecast)
     implements ModelKind, WholeTablePredictor, KindExport {
 

@@ -9,17 +9,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The forecasts of a model from the ends of series. */
+/**
+ * Forecasts series from their ends, with prediction intervals.
+ */
 record ForecastPredictor(ForecastPreparation model, ForecastEnsemble ensemble) {
   private static final int BATCH_SIZE = 32;
 
-  /** Receives the forecast of one series. */
   @FunctionalInterface
   interface Receiver {
     void accept(Series series, List<PredictedNumber> steps) throws IOException;
   }
 
-  /** Hands on each forecast soon, so that the receiver can stop the rest. */
+  /**
+ * Passes on the forecasts batch by batch, so that the receiver can stop the rest by throwing.
+ */
   void predict(List<Series> all, Receiver receiver) throws IOException {
     ConformalIntervals intervals = new ConformalIntervals(model);
     ForecastBlend blend =

@@ -12,14 +12,17 @@ import java.util.Objects;
 import java.util.stream.DoubleStream;
 
 /**
- * The sums over the horizon. How far their errors cancel differs from table to table, so the
- * backtests measure it.
+ * The totals of a forecast over its horizon, with their prediction intervals. How much the errors of the steps cancel depends on the data, so the backtests measure it.
  */
 record HorizonTotals(ForecastPreparation model) {
-  /** With fewer, the largest errors say little about a quantile. */
+  /**
+ * With fewer independent backtests, an empirical quantile is too noisy, and Student's t is used.
+ */
   private static final int MIN_SAMPLES_FOR_QUANTILE = 40;
 
-  /** Whether the values are amounts such as sales, and not levels such as a temperature. */
+  /**
+ * Returns whether the values are amounts such as sales, and not levels such as a temperature.
+ */
   boolean areMeaningful() {
     SeriesReading reading = model.source().reading();
     return reading != null
@@ -27,7 +30,9 @@ record HorizonTotals(ForecastPreparation model) {
             || reading.combine() == ReadingOptions.Combine.COUNT);
   }
 
-  /** See {@link ForecastBlend#totalShare}. Errors that never cancel give 1. */
+  /**
+ * Fits {@link ForecastBlend#totalShare}, which is 1 if the errors never cancel.
+ */
   double fitWidthFraction(List<Backtest> backtests, List<Double> margins) {
     double[] fractions =
         backtests.stream()
@@ -53,7 +58,9 @@ record HorizonTotals(ForecastPreparation model) {
     return Math.abs(error) / backtest.observedSteps().mapToDouble(i -> widths[i]).sum();
   }
 
-  /** Of the forecast from the end of a series. */
+  /**
+ * Returns the total of a forecast from the end of a series.
+ */
   ForecastTotal of(Series series, List<PredictedNumber> steps) {
     ForecastBlend blend = model.blend();
     double fraction = blend == null ? 1 : Objects.requireNonNullElse(blend.totalShare(), 1.0);

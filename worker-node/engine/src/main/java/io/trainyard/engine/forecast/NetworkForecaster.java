@@ -9,9 +9,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The network that has learned from all series, with its trees if it has any.
- *
- * @param network gives the answers for the features of some steps
+ * The global model: one network that was trained on all series, blended with its trees if it has any.
+ * @param network returns the outputs for the features of some steps
  */
 record NetworkForecaster(ForecastPreparation model, Function<List<float[]>, float[][]> network)
     implements Forecaster {

@@ -14,10 +14,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * The member that a pretrained model forecasts for. It chooses how much of a series and which of
- * its inputs the model reads, because each token of each of them costs the same time.
- *
- * @param model gives the forecast of each group
+ * Forecasts with a pretrained model (Chronos). It chooses the context length and the covariates within a budget of tokens, because every token costs the same time.
+ * @param model returns the forecast of each group, which is a series with its covariates
  */
 record PretrainedForecaster(
     ForecastSource source,
@@ -25,15 +23,18 @@ record PretrainedForecaster(
     int horizon,
     Function<List<ChronosTokens>, List<double[]>> model)
     implements Forecaster {
-  /** About 0.3 s of one thread. Only horizons of several hundred steps need more. */
+  /**
+ * These tokens take one thread about 0.3 s. Only horizons of several hundred steps need more.
+ */
   private static final int TOKEN_BUDGET = 96;
 
-  /** Inputs never shorten the past below so many steps, or two horizons. */
+  /**
+ * Covariates never shorten the context below this many steps, or below two horizons.
+ */
   private static final int MIN_CONTEXT = 192;
 
   private static final double SECONDS_PER_TOKEN = 0.0035;
 
-  /** For a model that has this encoder. */
   static Forecaster of(ForecastPreparation model, InferenceModel inference, Encoder encoder) {
     return new PretrainedForecaster(
         model.source(),
@@ -42,7 +43,9 @@ record PretrainedForecaster(
         groups -> inference.pretrained().apply(encoder, groups));
   }
 
-  /** Roughly how long one thread needs for one series. */
+  /**
+ * Returns roughly how long one thread needs for one series.
+ */
   static double seconds(ForecastPreparation model) {
     int variates = 1 + model.source().inputs().size();
     int all = variates * ChronosTokens.count(model.scaling().longest(), model.horizon());
@@ -70,7 +73,9 @@ record PretrainedForecaster(
     return new ChronosTokens(variates, contextLength, horizon);
   }
 
-  /** Those known in advance come first. An input that never changes says nothing. */
+  /**
+ * Prefers covariates that are known in advance, and drops constant ones.
+ */
   private List<Integer> bestCovariates(Series recent, int maxCount) {
     int season = step.season(recent.length() / 2);
     double[] relevance =
@@ -88,9 +93,8 @@ record PretrainedForecaster(
   }
 
   /**
-   * How closely the changes over a season agree, so that a shared trend or season, which the model
-   * sees anyway, does not count. NaN if one of them has none.
-   */
+ * Returns the absolute correlation of the seasonal differences, so that a shared trend or season, which the model sees anyway, does not count. It is NaN if either has only differences of 0.
+ */
   private static double relevance(float[] values, float[] input, int season) {
     double products = 0;
     double valueSquares = 0;

@@ -5,7 +5,9 @@ import io.trainyard.data.forecast.Series;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The baseline of a verdict: it repeats the last season, or the last value if there is none. */
+/**
+ * The baseline forecast, which repeats the last season, or the last value if there is no season.
+ */
 record SeasonalNaive(int season, int horizon) implements Forecaster {
   static SeasonalNaive of(ForecastPreparation model) {
     return new SeasonalNaive(model.step().season(model.scaling().longest()), model.horizon());

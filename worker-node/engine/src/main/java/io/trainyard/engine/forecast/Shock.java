@@ -6,19 +6,25 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 
 /**
- * The origins around one event that the backtests missed by far, such as a lockdown. It says
- * nothing about usual times, and would decide the ranges alone, because it spoils several
- * backtests.
+ * The range of origins around one event that the backtests missed by far, such as a lockdown. It says nothing about normal times, but spoils several backtests and would dominate the prediction intervals.
  */
 record Shock(long first, long last) {
   private static final int MIN_ORIGINS = 8;
 
-  /** In medians of the origins' errors: the worst of a shock, and the others that belong to it. */
+  /**
+ * A shock has a peak of this many times the median error of the origins.
+ */
   private static final double PEAK_FACTOR = 6;
 
+
+/**
+ * Adjacent origins belong to the shock while their error is this many times the median.
+ */
   private static final double NEAR_FACTOR = 2;
 
-  /** Empty also if there were several, which makes them usual, or if it is not over. */
+  /**
+ * Returns empty if there is no shock, if it has not ended, or if there are several, which makes them normal.
+ */
   static Optional<Shock> among(SortedMap<Long, Double> errorsByOrigin) {
     List<Long> origins = List.copyOf(errorsByOrigin.keySet());
     List<Double> errors = List.copyOf(errorsByOrigin.values());

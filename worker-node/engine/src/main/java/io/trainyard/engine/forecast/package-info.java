@@ -1,2 +1,4 @@
-/** The members of a forecast, their mean, and the backtests that judge it. */
+/**
+ * Time series forecasting: the ensemble of forecasters, its backtests and its prediction intervals.
+ */
 package io.trainyard.engine.forecast;

@@ -8,10 +8,9 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * What a kind of data needs of a model to answer with it, on a worker or on the master.
- *
- * @param network gives the answers for the inputs of some items; for one thread
- * @param pretrained loads an encoder of series if need be, and gives its forecasts
+ * What a kind of data needs of a model to make predictions with it, on a worker or on the master.
+ * @param network returns the outputs for the inputs of some items; it is not thread-safe
+ * @param pretrained returns the forecasts of a pretrained model, which it loads if necessary
  */
 public record InferenceModel(
     Hyperparameters settings,

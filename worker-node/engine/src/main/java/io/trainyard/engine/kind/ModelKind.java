@@ -19,19 +19,28 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /**
- * What depends on the kind of data in the models of one dataset. The methods with a default are
- * extras that a kind need not offer. Immutable; needs no native library.
+ * Everything in the models of a dataset that depends on its kind of data. The default methods are features that a kind need not offer. Implementations are immutable and need no native library.
  */
 public interface ModelKind {
-  /** Which runs on a small dataset get folds unasked. */
+  /**
+ * Which runs on a small dataset use cross-validation by default.
+ */
   enum Folds {
-    /** Those whose model Trainyard chooses, if it has an encoder; others would be too slow. */
+    /**
+ * Runs whose model Trainyard chooses, if it has an encoder. Others would be too slow.
+ */
     WITH_ENCODER,
-    /** All whose model Trainyard chooses. */
+    /**
+ * All runs whose model Trainyard chooses.
+ */
     WHEN_CHOSEN,
-    /** Also those whose model type the user names. */
+    /**
+ * All runs, including those whose model type the user names.
+ */
     ALWAYS,
-    /** None, even if asked: a fold would learn from the future of the others. */
+    /**
+ * No run, even on request, because a fold would be trained on the future of the others.
+ */
     NEVER
   }
 
@@ -39,97 +48,117 @@ public interface ModelKind {
   record InputRange(String name, int from, int to) {}
 
   /**
-   * How the dataset is learned best.
-   *
-   * @param workers asked only if the advice depends on their number
-   */
+ * Recommends how to train on the dataset.
+ * @param workers is asked only if the advice depends on the number of workers
+ */
   ModelAdvice advice(DatasetView view, DatasetManifest manifest, IntSupplier workers);
 
   Folds folds();
 
-  /** The step in front of the network; empty if it takes the items as they are. */
+  /**
+ * Returns the embedding in front of the network, or empty if the network takes the items as they are.
+ */
   Optional<Embedding> embedding(ModelType model, Hyperparameters settings, ItemShape item);
 
   /**
-   * The numbers by which a new item is compared with the learned ones; empty if none suit.
-   *
-   * @param input what the network receives from the embedding, or the item without one
-   */
+ * Returns the features by which novelty detection compares items, or empty if none are suitable.
+ * @param input the shape of what the network receives, after any embedding
+ */
   Optional<NoveltyFeatures> noveltyFeatures(ItemShape input, Optional<Embedding> embedding);
 
-  /** How a model with such items and this embedding is used without Trainyard. */
+  /**
+ * Returns how a model with such items and this embedding is exported.
+ */
   KindExport export(ItemShape item, Optional<Embedding> embedding);
 
   /**
-   * The sentence that says what a network without a pretrained encoder learns from, if not items.
-   */
+ * Returns the sentence that names the features of a network without a pretrained encoder, unless these are the items themselves.
+ */
   default Optional<ReasonCode> inPlaceOfEncoder() {
     return Optional.empty();
   }
 
-  /** Present if answers rest on whole tables, and not on single items. */
+  /**
+ * Returns a predictor if predictions depend on a whole table, as forecasts do, and not on single items.
+ */
   default Optional<WholeTablePredictor> wholeTablePredictor() {
     return Optional.empty();
   }
 
-  /** Why a model type cannot learn this kind of data, whatever the shape; empty if it can. */
+  /**
+ * Returns why a model type cannot be trained on this kind of data in any shape, or empty if it can.
+ */
   default Optional<ShapeObstacle> obstacle(ModelType model) {
     return Optional.empty();
   }
 
-  /** The layers of a model type that has no {@link #obstacle}. */
+  /**
+ * Returns the layers of a model type that has no {@link #obstacle}.
+ */
   default NetworkArchitecture architecture(ModelType model, Hyperparameters chosen) {
     return NetworkArchitecture.of(model, chosen);
   }
 
   /**
-   * What a model stores instead of a preparation that has parts of real items; empty if it has
-   * none.
-   */
+ * Returns the preparation that a model stores if the dataset's own contains parts of real items.
+ */
   default Optional<Preparation> withoutRealItems() {
     return Optional.empty();
   }
 
-  /** Whether such items have something for the encoders with this input. */
+  /**
+ * Returns whether such items contain this kind of input for an encoder.
+ */
   default boolean offers(Encoder.Input input, ItemShape item) {
     return false;
   }
 
-  /** Whether such items can be shifted, turned and mirrored in a training. */
+  /**
+ * Returns whether such items can be shifted, rotated and flipped during training.
+ */
   default boolean canAugment(ItemShape item) {
     return false;
   }
 
-  /** Whether a model with an embedding shows the learned items that are nearest to a new one. */
+  /**
+ * Returns whether a model with an embedding shows the training items that are nearest to a new one.
+ */
   default boolean showsNearestItems() {
     return false;
   }
 
-  /** The sentence to add if a model type needs items of another shape. */
+  /**
+ * Returns the sentence to add if a model type needs items of another shape.
+ */
   default Optional<String> shapeHint() {
     return Optional.empty();
   }
 
-  /** The columns at the start of an item, whose ranges the test for unfamiliar items knows. */
+  /**
+ * Returns the columns at the start of an item, whose ranges the novelty detector checks.
+ */
   default List<InputColumn> columns() {
     return List.of();
   }
 
-  /** The parts of a network's inputs whose importance the assessment shows. */
+  /**
+ * Returns the ranges of inputs whose permutation importance the assessment shows.
+ */
   default List<InputRange> inputRanges(int inputs) {
     return List.of();
   }
 
-  /** Whether the mean of a class's inputs tells which labels are doubtful. */
+  /**
+ * Returns whether the centroids of the classes help to find doubtful labels.
+ */
   default boolean hasClassCentroids(ItemShape input) {
     return false;
   }
 
   /**
-   * The encoder that a finding suggests for a weak model that learned from scratch.
-   *
-   * @param items of all splits
-   */
+ * Returns the encoder that a finding suggests for a weak model that was trained from scratch.
+ * @param items the number of items in all splits
+ */
   default Optional<Encoder> helpfulEncoder(ItemShape input, long trainingItems, long items) {
     return Optional.empty();
   }

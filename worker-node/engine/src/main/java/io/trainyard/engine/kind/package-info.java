@@ -1,4 +1,6 @@
-/** What the engine asks of each kind of data. */
+/**
+ * The interfaces that each kind of data, such as tables or pictures, implements for the engine.
+ */
 @NullMarked
 package io.trainyard.engine.kind;
 

@@ -9,16 +9,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the {@link ColumnRanges} of rows in one pass. Not thread-safe. */
+/**
+ * Fits the {@link ColumnRanges} in one pass over the rows. It is not thread-safe.
+ */
 public final class ColumnRangesFitter {
 
   private static final float MIN_SLACK = 0.25f;
   private static final float MAX_SLACK = 10;
 
-  /** The share of new rows from the same source that may be outside a range. */
+  /**
+ * The fraction of new rows from the same distribution that may be outside a range.
+ */
   private static final double FALSE_POSITIVE_RATE = 0.02;
 
-  /** The same for unknown words, in each column. */
+  /**
+ * If more rows than this fraction would have a new category, a column's new categories are not flagged.
+ */
   private static final double MAX_NEW_CATEGORY_RATE = 0.01;
 
   private final List<InputColumn> inputs;
@@ -34,7 +40,9 @@ public final class ColumnRangesFitter {
     this.oneHotCounts = new long[ColumnRanges.size(inputs)];
   }
 
-  /** The largest of some numbers with its row, and the second largest. */
+  /**
+ * Tracks the largest value with its row, and the second largest value.
+ */
   private static final class Extreme {
     private float first = Float.NEGATIVE_INFINITY;
     private float second = Float.NEGATIVE_INFINITY;
@@ -49,7 +57,9 @@ public final class ColumnRangesFitter {
     }
   }
 
-  /** Takes the numbers that a network receives for a row. */
+  /**
+ * Adds a row as the features that a network receives.
+ */
   public void add(float[] item) {
     float[] values = ColumnRanges.values(item, inputs);
     for (int column = 0; column < values.length; column++) {
@@ -77,16 +87,17 @@ public final class ColumnRangesFitter {
   }
 
   /**
-   * Good and Turing: a new word is as likely as one that occurred once. Words without an input look
-   * like new ones, and lists and codes with parts are expected to be new.
-   */
+ * Uses the Good-Turing estimate: new categories are as frequent as those that occurred once. Categories without an input of their own count as new, and lists and codes with parts are always expected to be new.
+ */
   private boolean expectsNewCategories(int from, CategoryInput column) {
     int to = from + column.values().size();
     long repeated = Arrays.stream(oneHotCounts, from, to).filter(count -> count > 1).sum();
     return !column.parts().isEmpty() || rows - repeated > MAX_NEW_CATEGORY_RATE * rows;
   }
 
-  /** Judges each row by the ranges of all other rows, and lets only few of them fail. */
+  /**
+ * Checks each row against the ranges of all other rows, and returns the slack that only a few exceed.
+ */
   private float slack() {
     Map<Long, Float> excessByRow = new HashMap<>();
     for (int column = 0; column < lows.size(); column++) {

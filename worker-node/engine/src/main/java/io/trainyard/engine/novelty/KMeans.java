@@ -8,11 +8,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Clusters points by Lloyd's k-means (1982). The same points in the same order give the same means.
+ * Clusters points with Lloyd's k-means (1982). The same points in the same order give the same centroids.
  */
 final class KMeans {
 
-  /** No mean stands for fewer points, so that none gives an item away. */
+  /**
+ * Every centroid averages at least this many points, so that none reveals a training item.
+ */
   static final int MIN_POINTS = 5;
 
   private static final int ITERATIONS = 4;
@@ -20,15 +22,14 @@ final class KMeans {
   private KMeans() {}
 
   /**
-   * Returns at most so many means, and at least one.
-   *
-   * @param points at least {@value #MIN_POINTS}
-   */
+ * Returns between 1 and k centroids.
+ * @param points at least {@value #MIN_POINTS} points
+ */
   static List<float[]> means(List<float[]> points, int k) {
     List<float[]> centroids =
         IntStream.range(0, k).mapToObj(i -> points.get(i * points.size() / k)).toList();
     for (int iteration = 1; iteration <= ITERATIONS; iteration++) {
-      // Small groups end one round early, so that their points join others.
+      // Small clusters are dropped one iteration before the end, so that their points join others.
       int minClusterSize = iteration < ITERATIONS - 1 ? 1 : MIN_POINTS;
       centroids =
           clusters(points, centroids).stream()

@@ -11,11 +11,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded summary of the training data, without any of its items, by which unfamiliar
- * (out-of-distribution) items are recognised. Immutable.
- *
- * @param columns for the columns of a table besides its texts
- * @param prototypes for pictures, recordings and texts
+ * Recognises unfamiliar (out-of-distribution) items from a small summary of the training data, which contains none of its items. It is immutable, and model files store it under these names.
+ * @param columns checks the columns of a table other than its texts
+ * @param prototypes checks pictures, sounds, recordings and texts
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record NoveltyDetector(@Nullable ColumnRanges columns, @Nullable Prototypes prototypes) {
@@ -25,30 +23,32 @@ public record NoveltyDetector(@Nullable ColumnRanges columns, @Nullable Prototyp
   }
 
   /**
-   * What the test says about an item.
-   *
-   * @param cells the first few that make a row unfamiliar
-   */
+ * The result for one item.
+ * @param cells the first few cells that make a row unfamiliar
+ */
   public record Novelty(boolean unfamiliar, List<UnfamiliarCell> cells) {}
 
-  /** Whether this can judge the items of a model; a summary from a file may be of another one. */
+  /**
+ * Returns whether this fits the items of a model. A detector from a file may belong to another model.
+ */
   public boolean fits(ItemShape input, List<InputColumn> inputs) {
     return (columns == null || columns.fits(inputs, input))
         && (prototypes == null || prototypes.view().fits(input));
   }
 
-  /** Judges the numbers that a network receives for an item. */
+  /**
+ * Checks the features that a network receives for an item.
+ */
   public Novelty check(float[] item, List<InputColumn> inputs) {
     List<UnfamiliarCell> cells = columns == null ? List.of() : columns.outside(item, inputs);
     return new Novelty(!cells.isEmpty() || (prototypes != null && prototypes.isFar(item)), cells);
   }
 
   /**
-   * Adds the same test to a graph.
-   *
-   * @param items one row of numbers for each item, in the item's order
-   * @return a truth value for each item
-   */
+ * Adds the same check to an ONNX graph.
+ * @param items a tensor with one row of features for each item, in the item's own order
+ * @return a boolean tensor with one value for each item
+ */
   public String addTo(OnnxGraph graph, String items, List<InputColumn> inputs) {
     List<String> tests = new ArrayList<>();
     if (columns != null) {

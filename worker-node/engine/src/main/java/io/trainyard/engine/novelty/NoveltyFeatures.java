@@ -5,7 +5,9 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.graph.OnnxGraph;
 
-/** The numbers by which an item is compared with {@link Prototypes}. */
+/**
+ * Extracts the features by which an item is compared with the {@link Prototypes}.
+ */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
 @JsonSubTypes({
   @JsonSubTypes.Type(value = FeatureSlice.class, name = "part"),
@@ -16,12 +18,18 @@ public sealed interface NoveltyFeatures permits FeatureSlice, PictureSketch, Rec
 
   int size();
 
-  /** Whether this is a view of items with this shape. */
+  /**
+ * Returns whether this can be applied to items of this shape.
+ */
   boolean fits(ItemShape input);
 
-  /** Takes the numbers that a network receives, in the item's order. */
+  /**
+ * Extracts the features from an item as a network receives it, in the item's own order.
+ */
   float[] of(float[] item);
 
-  /** The same in a graph, for a tensor with one row for each item. */
+  /**
+ * Adds the same computation to an ONNX graph, for a tensor with one row for each item.
+ */
   String addTo(OnnxGraph graph, String items);
 }

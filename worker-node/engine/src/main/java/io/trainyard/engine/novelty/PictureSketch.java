@@ -7,21 +7,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A picture without an encoder: for each cell of a coarse grid, its mean colour and how much that
- * changes to the right and downwards. Unlike the pixels, this hardly depends on small shifts.
+ * The novelty features of a picture without an encoder: for each cell of a coarse grid, the mean colour and the mean horizontal and vertical gradient. Unlike pixels, they hardly change with small shifts. Model files store this record under these names.
  */
 public record PictureSketch(int rows, int columns, int channels) implements NoveltyFeatures {
 
   private static final int GRID = 4;
 
-  /** Makes edges count about as much as colours. */
+  /**
+ * This weight makes edges count about as much as colours.
+ */
   private static final float EDGE_WEIGHT = 8;
 
   public PictureSketch {
     NoveltyDetector.require(rows > GRID && columns > GRID && (channels == 1 || channels == 3));
   }
 
-  /** Empty if the items are no pictures, or too small for the grid. */
+  /**
+ * Returns empty if the items are not pictures, or are too small for the grid.
+ */
   public static Optional<PictureSketch> forShape(ItemShape shape) {
     return shape.pictureChannels() > 0 && Math.min(shape.length(0), shape.length(1)) > GRID
         ? Optional.of(new PictureSketch(shape.length(0), shape.length(1), shape.pictureChannels()))
@@ -38,7 +41,9 @@ public record PictureSketch(int rows, int columns, int channels) implements Nove
     return forShape(input).equals(Optional.of(this));
   }
 
-  /** The last row and column have no neighbours, and what does not fill a cell is left out. */
+  /**
+ * Leaves out the last row and column, which have no neighbours, and pixels that do not fill a cell.
+ */
   private static int cellSize(int length) {
     return (length - 1) / GRID;
   }

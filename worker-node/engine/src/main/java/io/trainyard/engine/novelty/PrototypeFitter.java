@@ -11,33 +11,42 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Finds {@link Prototypes}. Their limit comes from items that did not form them.
- *
- * @param cancelCheck is called after each piece of work, and may throw to end it
+ * Fits {@link Prototypes} with k-means. The distance limit is a conformal quantile over items that were not clustered.
+ * @param cancelCheck is called after each piece of work, and may throw to stop
  */
 public record PrototypeFitter(NoveltyFeatures view, Runnable cancelCheck) {
 
-  /** The share of new items from the same source that are within the limit. */
+  /**
+ * The fraction of new items from the same distribution that are within the limit.
+ */
   private static final double COVERAGE = 0.95;
 
   private static final int MAX_CENTROIDS = 64;
 
-  /** Of all means together; as many again may go to small classes. */
+  /**
+ * This limits all centroids together. Small classes may add as many floats again.
+ */
   private static final int MAX_FLOATS = 100_000;
 
   private static final int POINTS_PER_CENTROID = 8;
 
-  /** With fewer held-out items, parts of the training items take turns to be held out. */
+  /**
+ * With fewer held-out items, cross-validation on the training items supplies more distances.
+ */
   private static final int ENOUGH_DISTANCES = 100;
 
   private static final int FOLDS = 5;
   private static final float ROUNDING_TOLERANCE = 1e-5f;
 
-  /** The view of an item, with its class; all items have the same if the label is a number. */
+  /**
+ * The novelty features of an item, with its class as the group. Without classes, all items are in group 0.
+ */
   @SuppressWarnings("ArrayRecordComponent")
   public record Point(float[] features, int group) {}
 
-  /** Empty if there are too few different items. */
+  /**
+ * Returns empty if there are too few distinct items.
+ */
   public Optional<Prototypes> fit(List<Point> training, List<Point> heldOut) {
     Set<FloatBuffer> seen = new HashSet<>();
     List<Point> distinct =
@@ -51,10 +60,10 @@ public record PrototypeFitter(NoveltyFeatures view, Runnable cancelCheck) {
       distances.addAll(outOfFoldDistances(distinct, fold));
     }
     Collections.sort(distances);
-    // One odd item must not set the limit, if leaving it out marks under a tenth of new items.
+    // A single outlier must not set the limit, unless ignoring it would flag a tenth of new items.
     int maxRank = distances.size() < 20 ? distances.size() : distances.size() - 1;
     int rank = (int) Math.min(maxRank, Math.ceil(COVERAGE * (distances.size() + 1)));
-    // Items that differ very little must not fail by rounding.
+    // The tolerance keeps rounding errors from flagging nearly identical items.
     return Optional.of(
         new Prototypes(view, centroids, distances.get(rank - 1) + ROUNDING_TOLERANCE * view.size()));
   }
@@ -86,7 +95,9 @@ public record PrototypeFitter(NoveltyFeatures view, Runnable cancelCheck) {
     return all.array();
   }
 
-  /** Class by class, so that a rare class has a mean of its own; the rarest ones share a group. */
+  /**
+ * Groups the points by class, so that a rare class gets its own centroid. The rarest classes share one group.
+ */
   private static List<List<float[]>> groups(List<Point> points, int maxCentroids) {
     Map<Integer, List<float[]>> classes = new TreeMap<>();
     points.forEach(

@@ -7,12 +7,12 @@ import io.trainyard.engine.vectors.Vectors;
 import java.util.List;
 
 /**
- * Means of similar training items. An item that is far from all of them is unfamiliar.
- *
- * @param means one after the other, each as long as the view
- * @param limit the largest squared distance of a familiar item from the nearest mean
+ * The k-means centroids of the training items. An item that is far from all of them is unfamiliar. Model files store this record under these names.
+ * @param view extracts the features that are compared
+ * @param means the centroids, with the shape (centroid, feature)
+ * @param limit the largest squared distance of a familiar item from its nearest centroid
  */
-@SuppressWarnings("ArrayRecordComponent") // Up to some hundred thousand numbers.
+@SuppressWarnings("ArrayRecordComponent") // It is large, and is never compared.
 public record Prototypes(NoveltyFeatures view, float[] means, float limit) {
 
   public Prototypes {
@@ -25,7 +25,9 @@ public record Prototypes(NoveltyFeatures view, float[] means, float limit) {
     return nearest(means, view.of(item)) > limit;
   }
 
-  /** The squared distance of a point from the nearest of some means. */
+  /**
+ * Returns the squared distance of a point from the nearest centroid.
+ */
   static float nearest(float[] means, float[] point) {
     float minDistance = Float.POSITIVE_INFINITY;
     for (int offset = 0; offset < means.length; offset += point.length) {

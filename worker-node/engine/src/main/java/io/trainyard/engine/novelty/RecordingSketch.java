@@ -10,11 +10,12 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * A recording without an encoder: for each channel, its mean, and how much it changes within 1, 2,
- * 4 and more steps. Unlike the values, this hardly depends on when something happens.
+ * The novelty features of a recording without an encoder: for each channel, its mean, and its mean absolute change at lags of 1, 2, 4 and more steps. Unlike the raw values, they hardly depend on when something happens. Model files store this record under these names.
  */
 public record RecordingSketch(int channels, int steps) implements NoveltyFeatures {
-  /** Changes are compared by their logarithms; smaller ones than this are all alike. */
+  /**
+ * This is added before taking the logarithm of a change, so that all smaller changes look alike.
+ */
   private static final float MIN_CHANGE = 0.01f;
 
   public RecordingSketch {

@@ -1,4 +1,6 @@
-/** The test for items that are unlike the training data, in Java and as part of an ONNX graph. */
+/**
+ * Novelty detection, which flags items that are unlike the training data, in Java and in ONNX graphs.
+ */
 @NullMarked
 package io.trainyard.engine.novelty;
 

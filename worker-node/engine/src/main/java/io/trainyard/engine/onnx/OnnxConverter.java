@@ -27,7 +27,9 @@ import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 final class OnnxConverter {
   private OnnxConverter() {}
 
-  /** Creates the file's content. The parameters are read when it is written. */
+  /**
+ * Creates the content of the file. The parameters are not read until it is written.
+ */
   static ModelProto of(ModelParameters model, OnnxInputs inputs, WeightsSource weights)
       throws IOException {
     ModelProvenance provenance = model.provenance();
@@ -86,7 +88,9 @@ final class OnnxConverter {
     return graph.apply("Softmax", graph.apply("Div", logits, graph.scalar(temperature.floatValue())));
   }
 
-  /** Like {@link #of}, but the graph ends before the network, with the numbers that it takes. */
+  /**
+ * Works like {@link #of}, but the graph ends with the features that the network would receive.
+ */
   static ModelProto encoder(ModelProvenance provenance, OnnxInputs inputs, WeightsSource weights)
       throws IOException {
     OnnxGraph graph = OnnxGraph.forEncoders();
@@ -95,7 +99,9 @@ final class OnnxConverter {
     return graph.toModel(provenance.versions().trainyard(), Map.of());
   }
 
-  /** The class names in the order of the probabilities, and where the model comes from. */
+  /**
+ * Returns the class names in the order of the probabilities, and the id of the dataset.
+ */
   private static Map<String, String> metadata(ModelProvenance provenance) {
     Map<String, String> metadata = new LinkedHashMap<>();
     metadata.put("labels", Json.text(provenance.labels()));

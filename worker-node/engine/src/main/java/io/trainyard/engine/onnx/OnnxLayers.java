@@ -32,8 +32,7 @@ import org.nd4j.shade.protobuf.ByteString;
 import org.nd4j.shade.protobuf.UnsafeByteOperations;
 
 /**
- * Adds the layers of a DL4J network to a graph. DL4J stores all parameters in one row, layer by
- * layer, and weight matrices column by column; ONNX wants the same numbers as rows.
+ * Adds the layers of a DL4J network to an ONNX graph. DL4J stores all parameters in one vector, layer by layer, with weight matrices in column-major order. ONNX reads the same floats as the transposed matrices in row-major order.
  */
 final class OnnxLayers {
   private static final int LSTM_GATES = 4;
@@ -46,7 +45,9 @@ final class OnnxLayers {
     this.parameters = parameters.duplicate();
   }
 
-  /** Returns the output of the last layer for a tensor with items in the network's shape. */
+  /**
+ * Returns the output of the last layer for a tensor of items in the network's input shape.
+ */
   static String add(
       OnnxGraph graph, MultiLayerConfiguration network, ByteBuffer parameters, String items) {
     OnnxLayers layers = new OnnxLayers(graph, parameters);
@@ -59,7 +60,7 @@ final class OnnxLayers {
       if (layer instanceof LSTM
           && i > 0
           && network.getConf(i - 1).getLayer() instanceof Convolution1DLayer) {
-        // Convolutions have the steps last, and ONNX's LSTM wants them first.
+        // A convolution gives (batch, channel, step), and ONNX's LSTM takes (step, batch, channel).
         tensor = graph.transpose(tensor, 2, 0, 1);
       }
       tensor =
@@ -111,7 +112,9 @@ final class OnnxLayers {
     throw new IllegalArgumentException("no ONNX for " + layer.getClass().getSimpleName());
   }
 
-  /** Puts copies of each column side by side. */
+  /**
+ * Repeats each column, with its copies next to each other.
+ */
   private String repeated(String input, long columns, int copies) {
     long[] sources = LongStream.range(0, columns * copies).map(i -> i / copies).toArray();
     return graph.columns(input, sources);
@@ -145,7 +148,9 @@ final class OnnxLayers {
         OnnxAttribute.of("strides", longs(layer.getStride())));
   }
 
-  /** Unlike those for pictures, DL4J reads these weights by place, channel and filter. */
+  /**
+ * DL4J stores these weights as (kernel position, input channel, output channel), unlike those of a 2D convolution.
+ */
   private String convolution1d(Convolution1DLayer layer, String input) {
     int inputSize = (int) layer.getNIn();
     int outputSize = (int) layer.getNOut();
@@ -159,16 +164,20 @@ final class OnnxLayers {
         OnnxAttribute.of("strides", new long[] {layer.getStride()[0]}));
   }
 
-  /** Takes steps x items x numbers and gives items x units. */
+  /**
+ * Takes (step, batch, input) and returns (batch, hidden).
+ */
   private String lstmLastHiddenState(LSTM layer, String input) {
     String last = graph.addForSecondOutput("LSTM", lstmInputs(layer, input), size(layer));
     return graph.reshape(last, -1, layer.getNOut());
   }
 
-  /** Takes steps x items x numbers and gives steps x items x units. */
+  /**
+ * Takes (step, batch, input) and returns (step, batch, hidden).
+ */
   private String lstmAllHiddenStates(LSTM layer, String input) {
     String all = graph.add("LSTM", lstmInputs(layer, input), size(layer));
-    // ONNX gives steps x directions x items x units, and a 0 keeps the number of steps.
+    // ONNX gives (step, direction, batch, hidden). The 0 keeps the number of steps.
     return graph.reshape(all, 0, -1, layer.getNOut());
   }
 
@@ -176,7 +185,9 @@ final class OnnxLayers {
     return OnnxAttribute.of("hidden_size", layer.getNOut());
   }
 
-  /** The inputs of ONNX's LSTM. */
+  /**
+ * Returns the inputs X, W, R and B of ONNX's LSTM operator.
+ */
   private List<String> lstmInputs(LSTM layer, String input) {
     int inputSize = (int) layer.getNIn();
     int hiddenSize = (int) layer.getNOut();
@@ -190,7 +201,9 @@ final class OnnxLayers {
     return List.of(input, inputWeights, recurrentWeights, bothBiases);
   }
 
-  /** DL4J's gates are candidate, forget, output, input; ONNX wants them the other way round. */
+  /**
+ * Reverses the gates, which DL4J stores in the order candidate, forget, output, input.
+ */
   private ByteString nextGates(int floatsPerGate) {
     ByteString gates = ByteString.EMPTY;
     for (int gate = 0; gate < LSTM_GATES; gate++) {
@@ -225,7 +238,9 @@ final class OnnxLayers {
     throw new IllegalArgumentException("no ONNX for " + activation);
   }
 
-  /** A view, because one layer can have more weights than fit in the heap. */
+  /**
+ * Returns a view and not a copy, because one layer can have more weights than fit in the heap.
+ */
   private ByteString next(int floats) {
     ByteBuffer part = parameters.slice(parameters.position(), floats * Float.BYTES);
     parameters.position(parameters.position() + part.capacity());

@@ -1,4 +1,6 @@
-/** Writes trained models as ONNX, with the preparation of items and the class names inside. */
+/**
+ * Exports trained models to ONNX, with their preprocessing and class names inside the graph.
+ */
 @NullMarked
 package io.trainyard.engine.onnx;
 

@@ -30,7 +30,9 @@ import org.jspecify.annotations.Nullable;
  * @param picture null for MNIST, IDX files and older datasets
  */
 public record PictureKind(@Nullable PicturePreparation picture) implements ModelKind {
-  /** A worker does not know how many others there are; a local cluster has so many. */
+  /**
+ * A worker does not know how many workers there are, and assumes the number in a local cluster.
+ */
   private static final int USUAL_WORKERS = 2;
 
   @Override
@@ -94,7 +96,9 @@ public record PictureKind(@Nullable PicturePreparation picture) implements Model
     return true;
   }
 
-  /** Only embeddings: the mean of a class's pixels tells nothing. */
+  /**
+ * Only embeddings have useful centroids. The mean of a class's pixels says nothing.
+ */
   @Override
   public boolean hasClassCentroids(ItemShape input) {
     return input.rank() == 1;
@@ -111,7 +115,9 @@ public record PictureKind(@Nullable PicturePreparation picture) implements Model
         : Optional.empty();
   }
 
-  /** Without a preparation, pictures must have the size of the items already. */
+  /**
+ * Without a preparation, pictures must already have the size of the items.
+ */
   @Override
   public KindExport export(ItemShape item, Optional<Embedding> embedding) {
     PicturePreparation known =

@@ -1,4 +1,6 @@
-/** What is special about the models of pictures and of plain items. */
+/**
+ * The models of pictures and of plain arrays.
+ */
 @NullMarked
 package io.trainyard.engine.picture;
 

@@ -29,7 +29,9 @@ public record RecordingKind(SeriesPreparation series) implements ModelKind {
     return ModelAdvice.of(Approach.FIXED_EMBEDDING, ReasonCode.CHOSE_FOR_RECORDINGS);
   }
 
-  /** Recordings are often so few that a single network is much worse, whatever its type. */
+  /**
+ * Datasets of recordings are often so small that a single network of any type is much worse than an ensemble of folds.
+ */
   @Override
   public Folds folds() {
     return Folds.ALWAYS;

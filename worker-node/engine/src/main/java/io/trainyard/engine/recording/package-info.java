@@ -1,4 +1,6 @@
-/** What is special about the models of recordings. */
+/**
+ * The models of recordings, which are time series with one or more channels.
+ */
 @NullMarked
 package io.trainyard.engine.recording;
 

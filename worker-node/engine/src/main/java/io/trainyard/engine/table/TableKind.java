@@ -32,7 +32,9 @@ import java.util.stream.Collectors;
 
 /** The models of a table, which may have columns of texts. */
 public record TableKind(TablePreparation table) implements ModelKind {
-  /** For the first tables, which were stored without a preparation and have no texts. */
+  /**
+ * The kind of early tables, which were stored without a preparation and have no texts.
+ */
   public static final TableKind WITHOUT_KNOWN_COLUMNS =
       new TableKind(new TablePreparation(List.of(), List.of(), true, "label", ",", List.of()));
 
@@ -57,7 +59,9 @@ public record TableKind(TablePreparation table) implements ModelKind {
     return Folds.WHEN_CHOSEN;
   }
 
-  /** Without texts, an encoder gives an embedding whose check refuses the rows. */
+  /**
+ * If an encoder is asked for a table without texts, this returns an embedding whose check refuses the rows.
+ */
   @Override
   public Optional<Embedding> embedding(ModelType model, Hyperparameters settings, ItemShape item) {
     Optional<Encoder> encoder = Encoder.of(settings);
@@ -66,13 +70,15 @@ public record TableKind(TablePreparation table) implements ModelKind {
         : Optional.of(new TextEmbedding(encoder, table));
   }
 
-  /** Only texts are compared; the other columns have their ranges. */
+  /**
+ * Only texts are compared with prototypes. The other columns are checked by their ranges.
+ */
   @Override
   public Optional<NoveltyFeatures> noveltyFeatures(ItemShape input, Optional<Embedding> embedding) {
     if (!(embedding.orElse(null) instanceof TextEmbedding texts)) {
       return Optional.empty();
     }
-    // The row's numbers come first, then the hashed words, then the embeddings.
+    // The features of the columns come first, then the hashed words, then the embeddings.
     int from = table.itemSize() + (texts.encoder().isPresent() ? HashedWords.SIZE : 0);
     return Optional.of(new FeatureSlice(from, input.size() - from));
   }
@@ -99,7 +105,9 @@ public record TableKind(TablePreparation table) implements ModelKind {
     return table.inputs();
   }
 
-  /** The words of all texts share their inputs, so several columns of texts count as one. */
+  /**
+ * The hashed words of all texts share their inputs, so all text columns count as one.
+ */
   @Override
   public List<InputRange> inputRanges(int inputs) {
     List<InputRange> ranges = new ArrayList<>();

@@ -1,4 +1,6 @@
-/** What is special about the models of tables. */
+/**
+ * The models of tables.
+ */
 @NullMarked
 package io.trainyard.engine.table;
 

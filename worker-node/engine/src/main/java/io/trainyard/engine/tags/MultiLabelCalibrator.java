@@ -7,25 +7,30 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Finds the calibration and the threshold of each tag. A rare tag has too few items for its own, so
- * both are drawn towards values that all tags share.
+ * Fits the Platt scaling and the decision threshold of each tag. A rare tag has too few items to fit them alone, so both are shrunk towards values that all tags share.
  */
 final class MultiLabelCalibrator {
-  /** The inverse variances of slopes and offsets around the shared ones. */
+  /**
+ * The precisions (inverse variances) of the Gaussian priors around the shared slope and offset.
+ */
   private static final double SLOPE_PRECISION = 25;
 
   private static final double OFFSET_PRECISION = 2;
   private static final int NEWTON_STEPS = 12;
   private static final int MAX_SHARED_PROBABILITIES = 200_000;
 
-  /** A tag of so many items is halfway between the shared threshold and its own best. */
+  /**
+ * A tag with this many items gets a threshold halfway between the shared one and its own best.
+ */
   private static final double THRESHOLD_PRIOR_ITEMS = 1000;
 
   private static final int STEPS = 100;
 
   private MultiLabelCalibrator() {}
 
-  /** Takes at least one answer. */
+  /**
+ * Needs at least one prediction.
+ */
   static List<PlattScaling> fit(List<HeldOutPrediction> heldOut) {
     int tagCount = heldOut.get(0).outputs().length;
     List<HeldOutPrediction> sample =
@@ -36,7 +41,7 @@ final class MultiLabelCalibrator {
             .mapToObj(tag -> fitPlattScaling(heldOut, tag, tag + 1, shared, SLOPE_PRECISION))
             .toList();
 
-    // From each threshold on: how many items get each tag, and how many of them have it.
+    // These count predicted positives and true positives by (tag, threshold). The last row sums over all tags.
     double[][] predicted = new double[tagCount + 1][STEPS];
     double[][] truePositives = new double[tagCount + 1][STEPS];
     for (int tag = 0; tag < tagCount; tag++) {
@@ -53,7 +58,7 @@ final class MultiLabelCalibrator {
         truePositives[tagCount][step] += truePositives[tag][step];
       }
     }
-    // A calibrated answer adds to the F1 if its probability is above half the best F1.
+    // Predicting a tag raises the F1 if its calibrated probability is above half the best F1.
     double halfBestF1 =
         IntStream.range(0, STEPS)
                 .mapToDouble(
@@ -72,7 +77,9 @@ final class MultiLabelCalibrator {
         .toList();
   }
 
-  /** In whole percent, because users see it. */
+  /**
+ * Returns a threshold in whole percent, because users see it.
+ */
   private static float threshold(double[] predicted, double[] truePositives, double sharedThreshold) {
     double[] gain = new double[STEPS];
     Arrays.setAll(gain, step -> truePositives[step] - sharedThreshold * predicted[step]);
@@ -84,7 +91,9 @@ final class MultiLabelCalibrator {
     return Math.max(1, Math.round(ownWeight * best + (1 - ownWeight) * sharedThreshold * STEPS)) / (float) STEPS;
   }
 
-  /** Platt's logistic regression on the log odds of some tags, by Newton's method. */
+  /**
+ * Fits a logistic regression on the logits of a range of tags with Newton's method.
+ */
   private static PlattScaling fitPlattScaling(
       List<HeldOutPrediction> heldOut, int from, int to, PlattScaling prior, double slopePrecision) {
     int width = to - from;
@@ -111,7 +120,7 @@ final class MultiLabelCalibrator {
       double determinant = hessianSlope * hessianOffset - hessianMixed * hessianMixed;
       double slopeStep = (hessianOffset * gradSlope - hessianMixed * gradOffset) / determinant;
       double offsetStep = (hessianSlope * gradOffset - hessianMixed * gradSlope) / determinant;
-      // Full steps overshoot for answers that are much too sure.
+      // Full Newton steps would overshoot for very overconfident probabilities.
       double stepLength = Math.max(2 * slopeStep / slope, Math.hypot(slopeStep, offsetStep));
       slope -= slopeStep / Math.max(1, stepLength);
       offset -= offsetStep / Math.max(1, stepLength);

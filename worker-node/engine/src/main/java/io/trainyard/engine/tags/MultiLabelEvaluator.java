@@ -7,9 +7,7 @@ import io.trainyard.engine.targets.Evaluator;
 import java.util.List;
 
 /**
- * Measures the micro F1 of a network that has no thresholds yet. At one half, it would give no rare
- * tag, and all its epochs would look alike. So the threshold is the one from which its own
- * probabilities promise the best F1; no label has a say in it. Not thread-safe.
+ * Measures the micro F1 of a network that has no thresholds yet. With a threshold of 0.5, it would never predict a rare tag, and all epochs would score the same. So this uses the threshold that maximises the F1 expected from the network's own probabilities, without looking at labels. It is not thread-safe.
  */
 final class MultiLabelEvaluator implements Evaluator {
   private static final int BINS = 50;
@@ -35,7 +33,9 @@ final class MultiLabelEvaluator implements Evaluator {
     }
   }
 
-  /** Adds answers without their loss. */
+  /**
+ * Adds probabilities to the histograms without computing their loss.
+ */
   void count(Batch batch, float[] probabilities) {
     for (int i = 0; i < batch.items() * tagCount; i++) {
       int bin = Math.min(BINS - 1, (int) (probabilities[i] * BINS));

@@ -12,7 +12,9 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The outputs of a model of tags: the name of each tag that is given, and all probabilities. */
+/**
+ * Exports the outputs of a multi-label model: the names of the predicted tags, and all probabilities.
+ */
 public record MultiLabelExport(List<String> labels, Calibration calibration) implements LabelExport {
 
   @Override

@@ -24,20 +24,28 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Judges the answers of a model of tags. */
+/**
+ * Scores the predictions of a multi-label model by their micro F1.
+ */
 record MultiLabelScorer(List<String> tagNames, Calibration calibration) implements Scorer {
 
-  /** A label is doubtful if the model is so sure of a tag that the item lacks. */
+  /**
+ * A label is doubtful if it lacks a tag that has at least this probability.
+ */
   private static final double MIN_DOUBTFUL_PROBABILITY = 0.97;
 
-  /** A tag of fewer items is missed by chance, or is a slip that the preview has named. */
+  /**
+ * A tag with fewer items may be missed by chance, or is a typo that the preview has reported.
+ */
   private static final int MIN_ITEMS_OF_MISSED_TAG = 5;
 
-  @SuppressWarnings("ArrayRecordComponent") // Answers are never compared.
+  @SuppressWarnings("ArrayRecordComponent") // They are never compared.
   record TagPrediction(ItemPosition position, BitSet actual, BitSet predicted, float[] probabilities)
       implements ScoredPrediction {
 
-    /** What the F1 of this item lacks. */
+    /**
+ * Returns 1 minus the F1 of this item.
+ */
     @Override
     public double error() {
       return errorOf(actual, predicted);
@@ -61,7 +69,9 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
       return actual.cardinality() + predicted.cardinality();
     }
 
-    /** How far all probabilities are from the label. */
+    /**
+ * Returns the sum of the squared differences between the probabilities and the label.
+ */
     double brierScore() {
       return IntStream.range(0, probabilities.length)
           .mapToDouble(tag -> Math.pow(probabilities[tag] - (actual.get(tag) ? 1 : 0), 2))
@@ -92,7 +102,9 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
     return errorOf(setOf(label), setOf(second));
   }
 
-  /** The tags of an item depend on each other, so the variance is that of a ratio over items. */
+  /**
+ * The tags of one item are correlated, so the confidence interval uses the variance of a ratio of sums over items.
+ */
   @Override
   public Estimate estimate(List<ScoredPrediction> predictions, double effectiveSampleSize) {
     double truePositives = sum(predictions, TagPrediction::truePositives);
@@ -127,13 +139,17 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
     return new Gain(error - score(position, label, Vectors.mean(memberOutputs)).error(), 1);
   }
 
-  /** A tag of nearly all items lifts the baseline, however well the others are told. */
+  /**
+ * Tests each tag alone, because one tag that nearly all items have raises the baseline of the micro F1, however well the others are predicted.
+ */
   @Override
   public boolean beatsChance(List<ScoredPrediction> predictions) {
     return classMetrics(predictions).stream().anyMatch(tag -> tagBeatsChance(tag, predictions.size()));
   }
 
-  /** Four deviations, because one of many tags is lucky. */
+  /**
+ * Requires four standard deviations, because one of many tags can be lucky.
+ */
   private static boolean tagBeatsChance(ClassFigures tag, double items) {
     double prevalence = tag.items() / items;
     double variance = tag.predicted() * prevalence * (1 - prevalence) * (1 - tag.predicted() / items);
@@ -145,7 +161,9 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
     return largestFirst(asTagPredictions(predictions).filter(prediction -> prediction.error() > 0), TagPrediction::brierScore);
   }
 
-  /** People forget tags far more often than they add wrong ones. */
+  /**
+ * Looks only for missing tags, because people forget tags far more often than they add wrong ones.
+ */
   @Override
   public Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> predictions, List<ScoredPrediction> heldOut) {
     return largestFirst(
@@ -171,7 +189,9 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
                 (int) Math.round(100 * (1 - heldOutError))));
   }
 
-  /** The most frequent of the tags that are never found. */
+  /**
+ * Reports the most frequent tag that is never found.
+ */
   @Override
   public Optional<Finding> rareLabelMissed(List<ScoredPrediction> predictions, Estimate estimate) {
     return classMetrics(predictions).stream()

@@ -26,10 +26,8 @@ import org.nd4j.linalg.activations.Activation;
 import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
 
 /**
- * Any number of tags. The answer is a probability for each, and the loss the sum of their binary
- * cross-entropies.
- *
- * @param outputs the number of tags
+ * Multi-label classification: each tag has a sigmoid output, and the loss is the sum of their {@link BinaryCrossEntropy binary cross-entropies}.
+ * @param outputSize the number of tags
  */
 public record MultiLabelTarget(int outputSize) implements Target {
 
@@ -39,7 +37,9 @@ public record MultiLabelTarget(int outputSize) implements Target {
   /** Products of smaller errors would be subnormal numbers, which are slow. */
   private static final float MIN_ERROR = 1e-12f;
 
-  /** The tags that a calibrated answer gives. */
+  /**
+ * Returns the tags whose calibrated probabilities reach their thresholds.
+ */
   public static PredictedTags prediction(
       float[] probabilities, List<String> tagNames, Calibration calibration) {
     List<String> predicted = new ArrayList<>();
@@ -119,7 +119,9 @@ public record MultiLabelTarget(int outputSize) implements Target {
     return 0;
   }
 
-  /** The rarest tag of each item, because that is the one that a fold could miss. */
+  /**
+ * Stratifies by the rarest tag of each item, because that is the one that a fold could lack.
+ */
   @Override
   public int[] strata(int items, IntFunction<double[]> labelOf) {
     int[] counts = new int[outputSize];
@@ -141,7 +143,9 @@ public record MultiLabelTarget(int outputSize) implements Target {
     return false;
   }
 
-  /** The test items of one network give the estimate, so they choose thresholds only if alone. */
+  /**
+ * Uses test items only if there are no others, because thresholds that were fitted on them would bias the estimate.
+ */
   @Override
   public Calibration calibrate(List<HeldOutPrediction> heldOut) {
     List<HeldOutPrediction> notTested =
@@ -159,7 +163,9 @@ public record MultiLabelTarget(int outputSize) implements Target {
     return new MultiLabelScorer(tagNames, calibration);
   }
 
-  /** With the model's own thresholds. */
+  /**
+ * Computes the micro F1 at the fitted thresholds.
+ */
   @Override
   public EvaluationResult calibratedTestResult(
       EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration calibration) {

@@ -1,4 +1,6 @@
-/** Labels that are any number of tags: how they are learned, calibrated, judged and exported. */
+/**
+ * Multi-label classification, in which an item has any number of tags: its loss, calibration, metrics and export.
+ */
 @NullMarked
 package io.trainyard.engine.tags;
 

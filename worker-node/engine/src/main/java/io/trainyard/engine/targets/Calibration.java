@@ -4,12 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a model stores so that its answers say how sure they are.
- *
- * @param temperature see {@link TemperatureScaling}; null unless the answers are those of classes
- * @param margin see {@link EvaluationResult#margin()}; null if they have no range
- * @param tags one for each tag; null for other labels
- * @param shift is added to the answer, so that expected values add up; null for other answers
+ * The corrections that a model applies to the outputs of its networks. They are fitted on held-out predictions after the training.
+ * @param temperature the temperature of {@link TemperatureScaling}; null unless the model is a classifier
+ * @param margin the half-width of the prediction interval, see {@link EvaluationResult#margin()}; null unless the model is a regressor
+ * @param tags the Platt scaling of each tag; null unless the model is multi-label
+ * @param shift the bias correction that is added to a regression output, so that the predictions add up to the total of the labels; null if there is none
  */
 public record Calibration(
     @Nullable Double temperature,
@@ -25,7 +24,9 @@ public record Calibration(
     this(temperature, margin, tags, null);
   }
 
-  /** Turns the mean answer of the networks into that of the model. */
+  /**
+ * Turns the mean outputs of the networks into the calibrated outputs of the model.
+ */
   public float[] apply(float[] outputs) {
     if (shift != null) {
       return new float[] {outputs[0] + shift.floatValue()};

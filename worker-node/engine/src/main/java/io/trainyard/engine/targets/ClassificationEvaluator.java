@@ -5,7 +5,9 @@ import io.trainyard.data.item.Batch;
 import java.util.Arrays;
 import java.util.List;
 
-/** Counts which class the network takes each item for. Not thread-safe. */
+/**
+ * Accumulates the accuracy, the cross-entropy and the confusion matrix. It is not thread-safe.
+ */
 final class ClassificationEvaluator implements Evaluator {
   private final ClassificationTarget target;
   private final int[][] confusionMatrix;

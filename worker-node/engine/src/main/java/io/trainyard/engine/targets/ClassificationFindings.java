@@ -14,16 +14,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Findings about single classes. */
+/**
+ * The findings about single classes: a rare class that is missed, or two that are confused.
+ */
 record ClassificationFindings(List<ClassFigures> classes, List<ScoredPrediction.ClassPrediction> predictions) {
 
   private static final int MIN_RARE_ITEMS = 5;
   private static final int MIN_CONFUSIONS = 8;
 
   /**
-   * Whether more answers are right than if the same answers were dealt out at random: Cohen's kappa
-   * against its noise.
-   */
+ * Returns whether significantly more predictions are correct than if they were shuffled among the items. This tests Cohen's kappa against its standard error.
+ */
   boolean beatsChance() {
     double items = predictions.size();
     double chanceAccuracy = 0;
@@ -38,7 +39,9 @@ record ClassificationFindings(List<ClassFigures> classes, List<ScoredPrediction.
     return accuracy - chanceAccuracy > 3 * standardError + 1 / items;
   }
 
-  /** Whether a class has at most a third of the usual items: of two, at most 22 %. */
+  /**
+ * Returns whether a class has at most a third as many items as the class of an average item. With two classes, that is at most 22 % of the items.
+ */
   boolean isRare(ClassFigures figures) {
     double sumOfSquares = classes.stream().mapToDouble(other -> (double) other.items() * other.items()).sum();
     return figures.items() >= MIN_RARE_ITEMS && 3.0 * figures.items() * predictions.size() <= sumOfSquares;
@@ -48,7 +51,9 @@ record ClassificationFindings(List<ClassFigures> classes, List<ScoredPrediction.
     return 2 * figures.correct() < figures.items();
   }
 
-  /** The largest rare class that is mostly missed, with the remedy that costs the least. */
+  /**
+ * Reports the rare class with the most misses, if its recall is below one half. The remedy is a threshold where one would help, and class weights otherwise.
+ */
   Optional<Finding> rareClassMissed(Estimate estimate) {
     Double threshold = estimate.rare() == null ? null : estimate.rare().threshold();
     return classes.stream()
@@ -76,7 +81,9 @@ record ClassificationFindings(List<ClassFigures> classes, List<ScoredPrediction.
     return Interval.ofShare(recall, (double) figures.items()).high() < overall.value();
   }
 
-  /** A pair that mixes up a fifth of its items, and has far more than its share of the mistakes. */
+  /**
+ * Reports a pair of classes that are confused in a fifth of their items, and that cause far more mistakes than an average pair.
+ */
   Optional<Finding> classesConfused() {
     int classCount = classes.size();
     Map<Integer, Integer> confusionsByPair = new TreeMap<>();

@@ -30,12 +30,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the answers of a classifier.
- *
+ * Scores the predictions of a classifier by their accuracy.
  * @param calibration turns the outputs of the networks into the probabilities of the model
  */
 record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> calibration) implements Scorer {
-  /** A label is only doubtful if another class is so many times as probable. */
+  /**
+ * A label is doubtful only if another class is at least this many times as probable.
+ */
   private static final double MIN_DOUBTFUL_ODDS = 2;
 
   private static final Comparator<ClassPrediction> MOST_CONFIDENT_FIRST =
@@ -69,8 +70,8 @@ record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> cali
   }
 
   /**
-   * Counting right answers would be mostly noise; calibrated probabilities give their expectation.
-   */
+ * Compares the expected accuracies under the calibrated probabilities, because counts of correct predictions would be mostly noise.
+ */
   @Override
   public Gain ensembleGain(ItemPosition position, double[] label, List<float[]> memberOutputs) {
     float[] mean = Vectors.mean(memberOutputs);
@@ -89,9 +90,8 @@ record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> cali
   }
 
   /**
-   * The pairs of actual and predicted class take turns, so that the first show each kind of
-   * mistake.
-   */
+ * The cells of the confusion matrix take turns, so that the list begins with one example of each kind of mistake.
+ */
   @Override
   public Stream<ScoredPrediction> worstMistakes(List<ScoredPrediction> predictions) {
     Map<List<Integer>, Integer> seen = new HashMap<>();

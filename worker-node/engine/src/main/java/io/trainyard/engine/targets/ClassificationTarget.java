@@ -17,9 +17,8 @@ import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
 import org.nd4j.linalg.lossfunctions.impl.LossMCXENT;
 
 /**
- * One of several classes. The answer is a probability for each, and the loss the cross-entropy.
- *
- * @param labelSmoothing the share of a label that all classes get in training, but not in evaluations
+ * Single-label classification: the outputs are a softmax over the classes, and the loss is the {@link CrossEntropy}.
+ * @param labelSmoothing the fraction of each target that is spread evenly over all classes; it applies to training, but not to evaluation
  */
 public record ClassificationTarget(int classCount, float labelSmoothing) implements Target {
   /** As in DL4J. Keeps the loss finite if the actual class has probability 0. */
@@ -65,7 +64,9 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
     }
   }
 
-  /** The loss of the last layer if items count as much as their classes' weights say. */
+  /**
+ * Returns DL4J's cross-entropy with a weight for each class.
+ */
   public ILossFunction weightedLoss(float[] classWeights) {
     return new LossMCXENT(Nd4j.createFromArray(classWeights));
   }

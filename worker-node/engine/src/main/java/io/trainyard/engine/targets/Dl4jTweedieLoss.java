@@ -7,8 +7,7 @@ import org.nd4j.linalg.factory.Nd4j;
 import org.nd4j.linalg.lossfunctions.impl.LossL2;
 
 /**
- * The loss for training with DL4J's own layers. It must not get into a file, which plain DL4J could
- * not load.
+ * Adapts {@link TweedieDeviance} for training with DL4J's own layers. It must never be written to a model file, because plain DL4J could not load that file.
  */
 public final class Dl4jTweedieLoss extends LossL2 {
   private final TweedieDeviance deviance;

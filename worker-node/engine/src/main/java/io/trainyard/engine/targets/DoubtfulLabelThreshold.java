@@ -5,27 +5,31 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Tells the mistakes of overlapping classes from wrong labels. The first gather where the model is
- * unsure. The second are as frequent among its surest answers as among all others.
+ * Distinguishes label noise from the mistakes that overlapping classes cause. Mistakes from overlap are concentrated where the model has low confidence, whereas wrong labels are equally frequent at every confidence.
  */
 final class DoubtfulLabelThreshold {
-  /** Classes are well separated if the model leaves at most this share of the error of guessing. */
+  /**
+ * Classes count as well separated if the error rate is at most this fraction of the baseline's.
+ */
   private static final double MAX_RELATIVE_ERROR = 1 / 3.0;
 
-  /** They are, too, if their overlap alone leaves this share, and most labels agree. */
+  /**
+ * They also count as well separated if overlap alone causes at most this fraction of the baseline's error rate, and most labels agree with the model.
+ */
   private static final double MAX_RELATIVE_OVERLAP = 0.1;
 
   private static final double MAX_LABEL_NOISE = 1 / 6.0;
 
-  /** The mistakes of overlap spread over about so many times as many answers. */
+  /**
+ * For each mistake from overlap, about this many of the least confident predictions are ignored.
+ */
   private static final int UNSURE_PER_MISTAKE = 3;
 
   private DoubtfulLabelThreshold() {}
 
   /**
-   * The probability from which an answer speaks against its label. Infinite if the outcome is
-   * uncertain: then even sure answers are often wrong about right labels.
-   */
+ * Returns the probability from which a wrong prediction suggests a wrong label. It is infinite if the classes overlap much, because then even confident predictions often miss correct labels.
+ */
   static double minConfidence(List<ClassPrediction> heldOut, double baselineError) {
     List<ClassPrediction> byConfidence =
         heldOut.stream().sorted(Comparator.comparingDouble(ClassPrediction::ofPredicted)).toList();

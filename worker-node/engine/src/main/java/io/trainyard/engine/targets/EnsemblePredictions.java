@@ -4,10 +4,8 @@ import io.trainyard.engine.vectors.Vectors;
 import java.util.List;
 
 /**
- * How each network of a model answers some test items. Held-out answers come from one network each,
- * and this shows how their mean differs. No label is used.
- *
- * @param items for each item the answer of each network
+ * The outputs of every network of an ensemble for some test items, without labels. Each out-of-fold prediction comes from a single network, so calibration needs these outputs to see how the ensemble's mean differs from one network.
+ * @param items for each item, the outputs of each network
  */
 public record EnsemblePredictions(List<List<float[]>> items) {
 
@@ -19,7 +17,9 @@ public record EnsemblePredictions(List<List<float[]>> items) {
     return items.stream().map(Vectors::mean).toList();
   }
 
-  /** For a number: how far a network is from the mean of all, on average. */
+  /**
+ * Returns the mean absolute deviation of the networks' regression outputs from their mean.
+ */
   double spread() {
     double sum = 0;
     for (List<float[]> memberOutputs : items) {

@@ -7,11 +7,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of evaluating a network on a split. The loss is the mean over its items; the confusion
- * matrix counts items by [actual class][predicted class].
- *
- * @param errors null for classes
- * @param margin nine in ten answers are at most so far from their targets; null for classes
+ * The result of evaluating a network on a split. Checkpoints store it under these names.
+ * @param loss the mean loss of the items
+ * @param confusion the confusion matrix, indexed by [actual class][predicted class]
+ * @param errors the regression metrics; null for other targets
+ * @param margin the half-width of the 90 % prediction interval, on the scale of {@link RegressionLoss#residual}; null for other targets
  */
 public record EvaluationResult(
     long items,
@@ -27,12 +27,16 @@ public record EvaluationResult(
     confusion = confusion.stream().map(List::copyOf).toList();
   }
 
-  /** The same without the confusion matrix and the errors of numbers. */
+  /**
+ * Returns a copy without the confusion matrix and the regression metrics.
+ */
   public EvaluationResult withoutDetails() {
     return new EvaluationResult(items, score, loss, List.of(), null, margin);
   }
 
-  /** Whether the loss is NaN or infinite. */
+  /**
+ * Returns whether the loss is NaN or infinite.
+ */
   public boolean hasDiverged() {
     return !Double.isFinite(loss);
   }

@@ -2,13 +2,14 @@ package io.trainyard.engine.targets;
 
 import io.trainyard.data.item.Batch;
 
-/** Compares the answers of a network with the labels, batch by batch. Not thread-safe. */
+/**
+ * Accumulates the loss and the metric of a network batch by batch. It is not thread-safe.
+ */
 public interface Evaluator {
   /**
-   * Adds the answers for a batch.
-   *
-   * @param outputs {@link Target#outputSize} numbers for each item, item by item
-   */
+ * Adds the outputs for a batch.
+ * @param outputs the activated outputs of the network, with the shape (item, {@link Target#outputSize})
+ */
   void add(Batch batch, float[] outputs);
 
   EvaluationResult result();

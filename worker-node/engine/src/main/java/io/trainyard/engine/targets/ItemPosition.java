@@ -5,7 +5,9 @@ import io.trainyard.data.item.Split;
 import java.util.Comparator;
 import java.util.Locale;
 
-/** Where an item is stored. */
+/**
+ * The position of an item in its dataset. It is stored as JSON under these names.
+ */
 public record ItemPosition(Split split, long index) {
 
   public static final Comparator<ItemPosition> IN_ORDER =

@@ -1,17 +1,19 @@
 package io.trainyard.engine.targets;
 
 /**
- * The calibration of one tag (Platt, 1999): the model's log odds are {@code slope} times those of
- * its networks plus {@code offset}.
- *
- * @param threshold the calibrated probability from which the tag is given
+ * The calibration of one tag (Platt, 1999): {@code sigmoid(slope * logit(p) + offset)}, where p is the probability from the networks. Model files store it under these names.
+ * @param threshold the calibrated probability from which the tag is predicted
  */
 public record PlattScaling(float slope, float offset, float threshold) {
 
-  /** For checkpoints, and for models without held-out answers. */
+  /**
+ * The identity, for checkpoints and for models without held-out predictions.
+ */
   public static final PlattScaling NONE = new PlattScaling(1, 0, 0.5f);
 
-  /** Nearer to 1, a float has too few digits for odds that other runtimes would agree on. */
+  /**
+ * Probabilities are clipped this far from 0 and 1. Closer to 1, a float has too few digits for other runtimes to compute the same logit.
+ */
   public static final float MIN_PROBABILITY = 1e-4f;
 
   public PlattScaling {
@@ -29,7 +31,9 @@ public record PlattScaling(float slope, float offset, float threshold) {
     return StrictMath.log(clipped / (1 - clipped));
   }
 
-  /** StrictMath gives the same bits on every computer. */
+  /**
+ * Uses StrictMath, which gives the same bits on every computer.
+ */
   public static double sigmoid(double logit) {
     return 1 / (1 + StrictMath.exp(-logit));
   }

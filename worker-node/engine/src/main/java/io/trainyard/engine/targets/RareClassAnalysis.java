@@ -9,18 +9,23 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says how well a model finds its one rare class.
- *
- * @param groupOf the same number for items that are not independent
+ * Measures the recall and precision of a classifier's only rare class.
+ * @param groupOf gives items that are not independent the same number
  */
 record RareClassAnalysis(ClassificationFindings findings, ToIntFunction<ItemPosition> groupOf) {
-  /** With fewer items, tenths would be made up. */
+  /**
+ * With fewer items, a recall cannot be stated even in tenths.
+ */
   private static final int MIN_ITEMS = 10;
 
-  /** In standard errors of the ROC area of guessing. */
+  /**
+ * The ROC AUC must exceed 0.5 by this many standard errors.
+ */
   private static final double MIN_Z_SCORE = 3;
 
-  /** Null without such a class, or if the answers do not clearly tell it from the others. */
+  /**
+ * Returns null unless exactly one class is rare and the model does significantly better than chance.
+ */
   @Nullable RareClass find() {
     int[] rare =
         IntStream.range(0, findings.classes().size())
@@ -44,7 +49,9 @@ record RareClassAnalysis(ClassificationFindings findings, ToIntFunction<ItemPosi
         : withoutThreshold;
   }
 
-  /** The Mann-Whitney test, in which each group counts once. */
+  /**
+ * Runs the Mann-Whitney U test, in which each group of items counts once.
+ */
   private boolean ranksBetterThanChance(double rocAuc) {
     double firstGroups = groupCount(0);
     double secondGroups = groupCount(1);

@@ -8,7 +8,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
-/** Measures how far the predicted numbers are from the true ones. Not thread-safe. */
+/**
+ * Accumulates the mean absolute error, RMSE, R² and the margin of the prediction interval. It is not thread-safe.
+ */
 final class RegressionEvaluator implements Evaluator {
   /** The 95th percentile of Student's t for one to eight degrees of freedom. */
   private static final double[] STUDENT = {6.31, 2.92, 2.35, 2.13, 2.02, 1.94, 1.89, 1.86};
@@ -48,13 +50,15 @@ final class RegressionEvaluator implements Evaluator {
     double deviation = actual - labelMean;
     labelMean += deviation / items;
     labelSumOfSquares += deviation * (actual - labelMean);
-    // Stored splits are interleaved, so their first items come from all parts.
+    // Stored splits are interleaved, so their first items are a fair sample.
     if (points.size() < NumberErrors.MAX_POINTS) {
       points.add(new NumberErrors.Point(actual, predicted));
     }
   }
 
-  /** Can be called once. */
+  /**
+ * This can be called only once.
+ */
   @Override
   public EvaluationResult result() {
     long count = Math.max(1, items);

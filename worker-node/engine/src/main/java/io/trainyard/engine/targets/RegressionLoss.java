@@ -4,46 +4,68 @@ import io.trainyard.contract.dataset.NumberLabel;
 import java.util.List;
 
 /**
- * How a number is learned: it decides whether answers are typical or expected values. Immutable.
+ * The loss of a regression. It decides whether predictions are typical values (near the median) or expected values (the mean). Implementations are immutable.
+ *
+ * <p>A <i>value</i> is in the unit of the label, an <i>output</i> is what the network computes, and a <i>target</i> is a true value as the loss takes it.
  */
 public sealed interface RegressionLoss permits SquaredErrorLoss, TweedieDeviance {
-  /** An end of a range: the value of the answer plus a shift, times a factor. */
+  /**
+ * One bound of a prediction interval, which is {@code factor * valueOf(output + shift)}.
+ */
   record IntervalBound(double shift, double factor) {}
 
-  /** Turns answers into values. */
+  /**
+ * Returns the conversion between outputs and values.
+ */
   NumberLabel.Targets scaling();
 
-  /** The value that is learned in place of a true one: itself, unless it is an outlier. */
+  /**
+ * Clips an outlier to the range that the network is trained on.
+ */
   default double clipLabel(double value) {
     return Math.max(scaling().lowest(), Math.min(scaling().highest(), value));
   }
 
-  /** A true value as {@link #loss} and {@link #gradient} take it. */
+  /**
+ * Turns a true value into the target that {@link #loss} and {@link #gradient} take.
+ */
   double encode(double value);
 
   double loss(double output, double target);
 
-  /** Of the loss, by the answer. */
+  /**
+ * Returns the derivative of the loss with respect to the output.
+ */
   double gradient(double output, double target);
 
-  /** The shift with which these answers add up to their labels, as those are learned. */
+  /**
+ * Returns the shift of the outputs that makes these predictions add up to their clipped labels.
+ */
   double biasCorrection(List<HeldOutPrediction> heldOut);
 
-  /** See {@link Target#baselineLoss}. */
+  /**
+ * See {@link Target#baselineLoss}.
+ */
   double baselineLoss();
 
-  /** The smallest margin whose range holds a true value. */
+  /**
+ * Returns the nonconformity score: the smallest margin whose interval contains the true value.
+ */
   double residual(double output, double value);
 
-  /** The low end for a negative margin, the high end for a positive one. */
+  /**
+ * Returns the lower bound for a negative margin, and the upper bound for a positive one.
+ */
   IntervalBound intervalBound(double margin);
 
   /**
-   * Of a predicted value from a true one, on a scale on which small and large values scatter alike.
-   */
+ * Returns the distance between a predicted and a true value, on a scale on which small and large values have the same variance.
+ */
   double distance(double predicted, double value);
 
-  /** The nearest answer that a model can give. */
+  /**
+ * Clips an output to the range that a model may predict.
+ */
   default double clipOutput(double output) {
     return Math.max(scaling().least(), Math.min(scaling().most(), output));
   }

@@ -18,18 +18,21 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Judges the answers of a model that predicts a number. */
+/**
+ * Scores the predictions of a regressor by their mean absolute error.
+ */
 record RegressionScorer(RegressionTarget target, Calibration calibration) implements Scorer {
 
   private static final int MAX_POINTS = 500;
 
   /**
-   * A label is doubtful if its residual is so many times the one that a tenth exceed: five
-   * deviations of normal errors. The median would be near 0 for a label that mostly is.
-   */
+ * A label is doubtful if its residual is this many times the 90th percentile of all residuals. For normal errors, that is five standard deviations. The median would not do, because it is near 0 for a label that is mostly 0.
+ */
   private static final double DOUBTFUL_RESIDUAL_FACTOR = 3;
 
-  /** The model can tell a label if it leaves at most this share of the residual of guessing. */
+  /**
+ * A label counts as predictable if the residuals are at most this fraction of the baseline's.
+ */
   private static final double MAX_RELATIVE_RESIDUAL = 0.5;
 
   @Override
@@ -43,7 +46,9 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
     return Math.abs(other[0] - label[0]);
   }
 
-  /** The mean absolute error, RMSE and R². The baseline always answers with the {@link #baselinePrediction}. */
+  /**
+ * Computes the mean absolute error, RMSE and R², and the error of {@link #baselinePrediction}.
+ */
   @Override
   public Estimate estimate(List<ScoredPrediction> predictions, double effectiveSampleSize) {
     List<NumberPrediction> all = asNumberPredictions(predictions);
@@ -74,7 +79,9 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
     return new Gain(error - score(position, label, Vectors.mean(memberOutputs)).error(), error);
   }
 
-  /** A paired test against the {@link #baselinePrediction}. */
+  /**
+ * Runs a paired test against {@link #baselinePrediction}.
+ */
   @Override
   public boolean beatsChance(List<ScoredPrediction> predictions) {
     double baseline = baselinePrediction(predictions);
@@ -101,7 +108,7 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
             <= MAX_RELATIVE_RESIDUAL
                 * upperQuantile(
                     10, heldOut, item -> target.loss().distance(baseline, item.actual()));
-    // An uncertain outcome can have a long tail, so only a number far beyond that tail counts.
+    // A label that is hard to predict can have a long tail, so only values far beyond it count.
     double limit =
         DOUBTFUL_RESIDUAL_FACTOR * (predictable ? usualResidual : upperQuantile(100, heldOut, NumberPrediction::residual));
     return largestFirst(predictions, NumberPrediction::residual)
@@ -109,6 +116,10 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
         .map(ScoredPrediction.class::cast);
   }
 
+
+/**
+ * Returns the magnitude that one in {@code oneIn} predictions exceeds.
+ */
   private static double upperQuantile(
       int oneIn, List<ScoredPrediction> predictions, ToDoubleFunction<NumberPrediction> magnitude) {
     double[] magnitudes = asNumberPredictions(predictions).stream().mapToDouble(magnitude).sorted().toArray();
@@ -130,7 +141,9 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
             remedy, twoDigits(trainingError), twoDigits(heldOutError)));
   }
 
-  /** Evenly drawn. */
+  /**
+ * Samples the predictions at even intervals.
+ */
   @Override
   public List<NumberErrors.Point> scatterPoints(List<ScoredPrediction> predictions) {
     List<NumberPrediction> all = asNumberPredictions(predictions);
@@ -141,7 +154,9 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
         .toList();
   }
 
-  /** The median of the training, or the mean as the only guess that also adds up. */
+  /**
+ * Returns the median of the training labels. A model of expected values is compared with the mean instead, which is the only constant that adds up to the right total.
+ */
   private double baselinePrediction(List<ScoredPrediction> predictions) {
     return target.deviance().isPresent()
         ? average(asNumberPredictions(predictions), NumberPrediction::actual)

@@ -19,15 +19,18 @@ import org.nd4j.linalg.activations.Activation;
 import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
 
 /**
- * A number. Its loss says on which scale the answer is.
- *
- * @param biasCorrected whether one shift makes the held-out answers add up
+ * Regression: the network has one linear output, whose scale the loss decides.
+ * @param biasCorrected whether calibration shifts the outputs so that the held-out predictions add up to the total of their labels
  */
 public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean biasCorrected) implements Target {
-  /** Holds nine in ten normally distributed targets; for a network that was not validated. */
+  /**
+ * The margin of a network that was not validated. It covers 90 % of standard normal targets.
+ */
   public static final double BASELINE_MARGIN = 1.645;
 
-  /** Nine in ten normally distributed errors are within so many times their mean size. */
+  /**
+ * For normal errors, the 90 % margin is this many times the mean absolute error.
+ */
   private static final double MARGIN_PER_MEAN_ERROR = 2.06;
 
   private static final double MIN_ENSEMBLE_MARGIN_FRACTION = 0.9;
@@ -36,7 +39,9 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
     this(label, new SquaredErrorLoss(label.targets()), false);
   }
 
-  /** Takes a value of the hyperparameter answer. */
+  /**
+ * Chooses the loss for a value of the hyperparameter {@code answer}.
+ */
   public static RegressionTarget of(NumberLabel label, String output) {
     boolean expected = output.equals(Sums.EXPECTED);
     return expected && TweedieDeviance.suits(label)
@@ -49,7 +54,9 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
     return loss instanceof TweedieDeviance tweedie ? Optional.of(tweedie) : Optional.empty();
   }
 
-  /** What the answers stand for, as {@link Sums#answer} says it. */
+  /**
+ * Returns whether predictions are expected, typical or mean values, as {@link Sums#answer} does.
+ */
   public String predictionType() {
     if (deviance().isPresent()) {
       return Sums.EXPECTED;
@@ -72,7 +79,9 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
     return loss.baselineLoss();
   }
 
-  /** Without weights, the first answer is the mean, however large the inputs are. */
+  /**
+ * The weights start at zero, so that the first prediction is the mean for any input.
+ */
   @Override
   public OutputLayer.Builder outputLayer() {
     return new OutputLayer.Builder(LossFunction.MSE)
@@ -90,7 +99,7 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
 
   @Override
   public void activate(float[] outputs, int offset) {
-    // The sum is the answer.
+    // The activation is the identity.
   }
 
   @Override
@@ -150,9 +159,8 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   }
 
   /**
-   * The squared error of one network is that of the mean plus their squared spread. That is exact
-   * only for averages, so the margin shrinks by a tenth at most.
-   */
+ * Shrinks the margin of a single network, whose squared error is that of the ensemble plus the variance between the networks. That holds only on average, so the margin shrinks by at most a tenth.
+ */
   @Override
   public Calibration calibrateEnsemble(List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble) {
     if (biasCorrected) {
@@ -171,10 +179,9 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   }
 
   /**
-   * Turns an answer into the unit of the label.
-   *
-   * @param margin see {@link EvaluationResult#margin()}
-   */
+ * Turns an output into a value with its prediction interval, in the unit of the label.
+ * @param margin see {@link EvaluationResult#margin()}
+ */
   public PredictedNumber prediction(float output, double margin) {
     return new PredictedNumber(
         valueAt(output, 0), valueAt(output, -margin), valueAt(output, margin));

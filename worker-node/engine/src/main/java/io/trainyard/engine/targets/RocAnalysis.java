@@ -11,17 +11,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ROC and precision-recall curves and the proposed threshold of a model with two classes, from
- * the probabilities of the second one.
+ * Computes the ROC curve, the precision-recall curve and a proposed threshold of a binary classifier. The score of an item is its probability of the second class, and the smaller class counts as positive.
  */
 final class RocAnalysis {
 
   private static final int STEPS = 100;
 
-  /** Java would write a smaller one with an exponent. */
+  /**
+ * Java would print a smaller threshold with an exponent.
+ */
   private static final double MIN_PROPOSED_THRESHOLD = 0.001;
 
-  /** Ascending, for the items of the first class and for those of the second. */
+  /**
+ * The scores of the items of each class, in ascending order.
+ */
   private final double[] firstClassScores;
 
   private final double[] secondClassScores;
@@ -43,7 +46,9 @@ final class RocAnalysis {
     this.secondIsPositive = secondClassScores.length <= firstClassScores.length;
   }
 
-  /** Null unless the model has two classes, and the answers have items of both. */
+  /**
+ * Returns null unless the model has two classes and both occur among the labels.
+ */
   static @Nullable ThresholdCurve curve(List<ScoredPrediction.ClassPrediction> predictions, List<String> classNames) {
     RocAnalysis roc = new RocAnalysis(predictions);
     if (classNames.size() != 2 || roc.firstClassScores.length == 0 || roc.secondClassScores.length == 0) {
@@ -57,7 +62,9 @@ final class RocAnalysis {
         roc.thresholds().mapToObj(roc::at).toList());
   }
 
-  /** Even steps suit a slider; quantiles draw the curve where the probabilities crowd. */
+  /**
+ * Combines even steps, which suit a slider, with quantiles, which add detail where scores are dense.
+ */
   private DoubleStream thresholds() {
     DoubleStream even = IntStream.rangeClosed(0, STEPS).mapToDouble(step -> (double) step / STEPS);
     DoubleStream quantiles =
@@ -73,9 +80,8 @@ final class RocAnalysis {
   }
 
   /**
-   * The mean probability. If the answers are calibrated, it is the share of the class, and gives
-   * the best balanced accuracy. No label chooses it, so its figures are not flattered.
-   */
+ * Returns the mean score. For calibrated probabilities, it equals the frequency of the second class and maximises the balanced accuracy. It does not depend on labels, so the metrics at this threshold are unbiased.
+ */
   double proposedThreshold() {
     double mean =
         DoubleStream.concat(Arrays.stream(firstClassScores), Arrays.stream(secondClassScores))
@@ -84,7 +90,9 @@ final class RocAnalysis {
     return rounded(Math.max(MIN_PROPOSED_THRESHOLD, Math.min(1 - MIN_PROPOSED_THRESHOLD, mean)));
   }
 
-  /** Two digits of the distance from 0 or 1, so that a user can type it: 0.045, or 0.955. */
+  /**
+ * Rounds the distance from 0 or 1 to two digits that a user can type, such as 0.045 or 0.955.
+ */
   private static double rounded(double threshold) {
     BigDecimal distance =
         BigDecimal.valueOf(Math.min(threshold, 1 - threshold)).round(new MathContext(2));
@@ -105,7 +113,9 @@ final class RocAnalysis {
         (correctFirst + correctSecond) / (firstClassScores.length + secondClassScores.length));
   }
 
-  /** The share of all pairs that are in the right order; a tie counts half. */
+  /**
+ * Returns the fraction of pairs of items from both classes that are ranked correctly. A tie counts as half.
+ */
   double rocAuc() {
     return Arrays.stream(secondClassScores)
             .map(score -> (countBelow(firstClassScores, score) + countBelow(firstClassScores, Math.nextUp(score))) / 2.0)
@@ -114,7 +124,9 @@ final class RocAnalysis {
         / secondClassScores.length;
   }
 
-  /** The mean precision at the threshold that just finds each positive item. */
+  /**
+ * Averages the precision at the highest threshold that still finds each positive item.
+ */
   private double averagePrecision() {
     DoubleStream thresholds =
         secondIsPositive ? Arrays.stream(secondClassScores) : Arrays.stream(firstClassScores).map(Math::nextUp);

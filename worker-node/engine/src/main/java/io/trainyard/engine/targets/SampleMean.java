@@ -4,7 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
-/** The mean of some values, with its standard error. */
+/**
+ * The mean of a sample with its standard error.
+ */
 public record SampleMean(double value, double standardError) {
 
   public static SampleMean of(DoubleStream stream) {
@@ -19,17 +21,23 @@ public record SampleMean(double value, double standardError) {
     return of(predictions.stream().mapToDouble(ScoredPrediction::error));
   }
 
-  /** Whether chance alone would hardly put the mean so far above 0. */
+  /**
+ * Returns whether the mean is more than two standard errors above 0.
+ */
   public boolean isSignificantlyPositive() {
     return value > 2 * standardError;
   }
 
-  /** The same for both directions. */
+  /**
+ * Returns whether the mean is more than two standard errors away from 0.
+ */
   public boolean isSignificantlyNonZero() {
     return Math.abs(value) > 2 * standardError;
   }
 
-  /** For means of different items. */
+  /**
+ * Returns the difference between the means of two independent samples.
+ */
   public SampleMean minus(SampleMean other) {
     return new SampleMean(value - other.value, Math.hypot(standardError, other.standardError));
   }

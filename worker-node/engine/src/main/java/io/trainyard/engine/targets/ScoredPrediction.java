@@ -2,21 +2,33 @@ package io.trainyard.engine.targets;
 
 import java.util.List;
 
-/** An answer beside the label of its item, as a {@link Scorer} makes it. */
+/**
+ * A prediction together with the label of its item, as a {@link Scorer} creates it.
+ */
 public interface ScoredPrediction {
 
   ItemPosition position();
 
-  /** 0 for a right answer; at most 1, or the distance from the true number. */
+  /**
+ * Returns 0 for a correct prediction. A wrong one has at most 1 for classes and tags, and its absolute error for a regression.
+ */
   double error();
 
-  /** The label as the index of its class, the indices of its tags, or its number. */
+  /**
+ * Returns the label as the index of its class, the indices of its tags, or its number.
+ */
   List<Double> labelValues();
 
-  /** The answer in the same form. */
+  /**
+ * Returns the prediction in the form of {@link #labelValues}.
+ */
   List<Double> predictedValues();
 
-  /** With the calibrated probabilities of the predicted and of the actual class. */
+  /**
+ * The prediction of a classifier. It is stored as JSON under these names.
+ * @param ofPredicted the calibrated probability of the predicted class
+ * @param ofActual the calibrated probability of the actual class
+ */
   record ClassPrediction(ItemPosition position, int actual, int predicted, float ofPredicted, float ofActual)
       implements ScoredPrediction {
 
@@ -36,7 +48,10 @@ public interface ScoredPrediction {
     }
   }
 
-  /** The residual is the error on the scale that the network learned, which may be logarithmic. */
+  /**
+ * The prediction of a regressor, in the unit of the label.
+ * @param residual the absolute error on the scale of the loss, which may be logarithmic
+ */
   record NumberPrediction(ItemPosition position, double actual, double predicted, double residual)
       implements ScoredPrediction {
 

@@ -16,75 +16,99 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the answers of one model: all that an assessment must know about its kind of label. The
- * methods with a default are extras that a kind need not offer. Immutable.
+ * Scores the predictions of one trained model for its assessment. Classification, regression and multi-label classification each implement it; the default methods are analyses that not all of them offer. Implementations are immutable.
+ *
+ * <p>An {@link Evaluator} measures a network during the training. A scorer works afterwards, on calibrated predictions that it keeps item by item.
  */
 public interface Scorer {
-  /** A smaller difference between the shares of right answers is not worth a finding. */
+  /**
+ * A smaller gap between the training and the held-out score is not reported as overfitting.
+ */
   double MIN_OVERFITTING_GAP = 0.1;
 
   /**
-   * What the mean of several networks gains on one item.
-   *
-   * @param whole what the gain is a share of
-   */
+ * What averaging several networks gains on one item. The gain of many items is the sum of their improvements divided by the sum of their scales.
+ */
   record Gain(double improvement, double scale) {}
 
   /**
-   * Puts an answer beside its label. The other methods take only such answers.
-   *
-   * @param outputs of the model's networks, not calibrated
-   */
+ * Pairs a prediction with its label. The other methods accept only results of this method.
+ * @param outputs the outputs of the model's networks before calibration
+ */
   ScoredPrediction score(ItemPosition position, double[] label, float[] outputs);
 
-  /** The error of answering with one label where the other is right. */
+  /**
+ * Returns the error of predicting one label where the other is correct.
+ */
   double labelDistance(double[] label, double[] other);
 
-  /** With the baseline, and the interval of so many independent items. Needs an answer. */
+  /**
+ * Returns the score with its baseline and its confidence interval. It needs at least one prediction.
+ */
   Estimate estimate(List<ScoredPrediction> predictions, double effectiveSampleSize);
 
-  /** The square of the error that a bad item has, among items with this mean error. */
+  /**
+ * Returns the squared error of a typical mistake among items with this mean error.
+ */
   double squaredErrorOfMistake(double meanError);
 
-  /** Takes the outputs of each network for one item. */
+  /**
+ * Compares the mean of the networks with the single networks on one item.
+ */
   Gain ensembleGain(ItemPosition position, double[] label, List<float[]> memberOutputs);
 
-  /** Whether the answers clearly tell more than guessing, whatever the estimate says. */
+  /**
+ * Returns whether the predictions are significantly related to the labels. That can be so even if the score does not beat the baseline.
+ */
   boolean beatsChance(List<ScoredPrediction> predictions);
 
-  /** The mistakes in the order in which users see them. */
+  /**
+ * Returns the mistakes in the order in which users see them.
+ */
   Stream<ScoredPrediction> worstMistakes(List<ScoredPrediction> predictions);
 
   /**
-   * The answers that contradict their labels firmly, the firmest first.
-   *
-   * @param heldOut those of them that show which mistakes are usual; at least one
-   */
+ * Returns the predictions that suggest a wrong label, the most confident first.
+ * @param heldOut the held-out ones among the predictions, which show what mistakes are usual; at least one
+ */
   Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> predictions, List<ScoredPrediction> heldOut);
 
-  /** The answer in the words and digits that users see. */
+  /**
+ * Formats a prediction and its label for users.
+ */
   AssessedItem describe(ScoredPrediction prediction, List<AssessedItem.Place> similar);
 
-  /** The finding for a model that does much better on learned items, if that is worth telling. */
+  /**
+ * Reports that the error on training items is much lower, unless the gap is too small to matter.
+ */
   Optional<Finding> overfitting(Remedy remedy, double trainingError, double heldOutError);
 
-  /** A finding about a label that is too rare to be learned. */
+  /**
+ * Reports a class or tag that is so rare that the model misses it.
+ */
   default Optional<Finding> rareLabelMissed(List<ScoredPrediction> predictions, Estimate estimate) {
     return Optional.empty();
   }
 
-  /** For the verdict; the items of one group are not independent. */
+  /**
+ * Returns the recall and precision of a single rare class for the verdict, or null.
+ * @param groupOf gives items that are not independent the same number
+ */
   default @Nullable RareClass rareClass(
       List<ScoredPrediction> predictions, ToIntFunction<ItemPosition> groupOf) {
     return null;
   }
 
-  /** A finding about labels that the model cannot tell apart. */
+  /**
+ * Reports two classes that the model cannot tell apart.
+ */
   default Optional<Finding> labelsConfused(List<ScoredPrediction> predictions) {
     return Optional.empty();
   }
 
-  /** Precision and recall of each class. */
+  /**
+ * Returns the precision and recall of each class or tag.
+ */
   default List<ClassFigures> classMetrics(List<ScoredPrediction> predictions) {
     return List.of();
   }
@@ -97,7 +121,9 @@ public interface Scorer {
     return null;
   }
 
-  /** True and predicted numbers of some items. */
+  /**
+ * Returns the actual and predicted values of some items for a scatter plot.
+ */
   default List<NumberErrors.Point> scatterPoints(List<ScoredPrediction> predictions) {
     return List.of();
   }

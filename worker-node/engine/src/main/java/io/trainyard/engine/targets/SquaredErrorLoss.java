@@ -3,7 +3,9 @@ package io.trainyard.engine.targets;
 import io.trainyard.contract.dataset.NumberLabel;
 import java.util.List;
 
-/** Learns the mean of the targets. If these are logarithms, that gives a typical value. */
+/**
+ * The mean squared error. It fits the mean of the targets, which is a typical value if the targets are logarithms.
+ */
 record SquaredErrorLoss(NumberLabel.Targets scaling) implements RegressionLoss {
   @Override
   public double encode(double value) {
@@ -20,7 +22,9 @@ record SquaredErrorLoss(NumberLabel.Targets scaling) implements RegressionLoss {
     return 2 * (output - target);
   }
 
-  /** Only for targets that are no logarithms. */
+  /**
+ * This is correct only for targets that are not logarithms.
+ */
   @Override
   public double biasCorrection(List<HeldOutPrediction> heldOut) {
     return heldOut.stream()

@@ -13,8 +13,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.util.Map;
 
 /**
- * Stores a score as released checkpoints have it: as a number in the field "accuracy". Another is
- * an object in that field, so that no version takes it for an accuracy.
+ * Stores a score in the JSON field "accuracy", as released checkpoints do. An accuracy is a plain number. Any other metric is an object, so that no version mistakes it for an accuracy.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @JacksonAnnotationsInside
@@ -22,7 +21,9 @@ import java.util.Map;
 @JsonSerialize(converter = StoredScore.Writer.class)
 @JsonDeserialize(converter = StoredScore.Reader.class)
 public @interface StoredScore {
-  /** Refuses metrics that no target has. */
+  /**
+ * Writes a score, and refuses a metric that no target uses.
+ */
   final class Writer extends StdConverter<Score, Object> {
     @Override
     public Object convert(Score score) {
@@ -34,7 +35,9 @@ public @interface StoredScore {
     }
   }
 
-  /** Refuses what is no score of a target. */
+  /**
+ * Reads a score, and refuses a value outside the range of its metric.
+ */
   final class Reader extends StdConverter<JsonNode, Score> {
     @Override
     public Score convert(JsonNode stored) {

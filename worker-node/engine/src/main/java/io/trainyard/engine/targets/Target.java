@@ -9,80 +9,98 @@ import java.util.function.IntFunction;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 
 /**
- * What a network predicts. It decides how labels are encoded, which layer and loss end the network,
- * and how answers are scored; the rest of the engine only passes numbers and scores on. Immutable.
+ * The task of a network: classification, regression or multi-label classification. It decides how labels become targets, which output layer and loss the network has, and how predictions are calibrated and scored. The rest of the engine does not depend on the task. Implementations are immutable.
  */
 public interface Target {
-  /** The numbers in the network's answer for one item. */
+  /**
+ * Returns the number of outputs for one item.
+ */
   int outputSize();
 
-  /** What scores measure. */
   ScoreMetric metric();
 
-  /** The loss of a network that knows nothing and says so. */
+  /**
+ * Returns the loss of a network that has no information, such as uniform probabilities.
+ */
   double baselineLoss();
 
   /**
-   * Present if answers are expected values of a skewed amount. Only this loss can then choose among
-   * them: the score favours typical values.
-   */
+ * Returns the Tweedie deviance if predictions are expected values of a skewed amount. Models must then be compared by this loss, because the mean absolute error favours the median.
+ */
   default Optional<TweedieDeviance> deviance() {
     return Optional.empty();
   }
 
-  /** The last layer, with its activation and loss. */
+  /**
+ * Returns DL4J's output layer with its activation and loss.
+ */
   OutputLayer.Builder outputLayer();
 
   /**
-   * Encodes the labels of a batch.
-   *
-   * @param outputs receives the perfect answers or what the {@link #deviance} takes, item by item
-   */
+ * Encodes the labels of a batch as the targets of the loss.
+ * @param targets receives them with the shape (item, {@link #outputSize})
+ */
   void encodeTargets(Batch batch, float[] outputs);
 
   /**
-   * Does what the activation of the last layer does: turns an item's sums into its answer, in
-   * place.
-   */
+ * Applies the output activation in place to the logits of one item, which start at the offset.
+ */
   void activate(float[] logits, int offset);
 
   /**
-   * Returns the loss of an item, and turns its answer into the error of the last layer's sums.
-   *
-   * @param weight multiplies both
-   */
+ * Returns the loss of one item, and replaces its activated outputs with the gradient of that loss with respect to the logits.
+ * @param weight multiplies both the loss and the gradient
+ */
   double lossAndGradient(Batch batch, int item, float weight, float[] outputs);
 
-  /** The score of one batch. */
+  /**
+ * Returns the metric of one batch, whose outputs have the shape (item, {@link #outputSize}).
+ */
   Score score(Batch batch, float[] outputs);
 
   Evaluator newEvaluator();
 
-  /** Of how many classes each label is exactly one; 0 if labels are something else. */
+  /**
+ * Returns the number of classes for single-label classification, and 0 for other tasks.
+ */
   int classCount();
 
-  /** For each item its stratum, of which each fold gets an even part. */
+  /**
+ * Returns the stratum of each item for stratified folds.
+ */
   int[] strata(int items, IntFunction<double[]> labelOf);
 
-  /** Whether neighbouring strata are alike. */
+  /**
+ * Returns whether strata with neighbouring numbers are similar, as the ranks of a number are.
+ */
   boolean hasOrderedStrata();
 
-  /** Calibrates the network, or the mean of networks, that gave these answers; at least one. */
+  /**
+ * Fits a calibration for the model that made these predictions. It needs at least one.
+ */
   Calibration calibrate(List<HeldOutPrediction> heldOut);
 
-  /** Calibrates the mean of several networks by the answers of single ones. */
+  /**
+ * Fits a calibration for the mean of several networks from their out-of-fold predictions.
+ */
   Calibration calibrateEnsemble(List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble);
 
-  /** The judge of the answers of a model with this calibration. */
+  /**
+ * Returns the scorer for a model with this calibration.
+ */
   Scorer scorer(List<String> classNames, Calibration calibration);
 
-  /** The result of the finished model on the test split, if its calibration can change that. */
+  /**
+ * Returns the result on the test split after calibration, which changes it for some tasks.
+ */
   default EvaluationResult calibratedTestResult(
       EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration calibration) {
     return test;
   }
 
-  /** What {@link #encodeTargets} gives for a label of one value. */
+  /**
+ * Returns the targets for a label that consists of one value.
+ */
   default float[] targetsFor(double label) {
     Batch item = new Batch(1, new int[0]);
     item.add(new float[0]);
@@ -92,7 +110,6 @@ public interface Target {
     return outputs;
   }
 
-  /** Evaluates answers that were kept with their labels. */
   default EvaluationResult evaluate(List<HeldOutPrediction> outputs) {
     Evaluator evaluator = newEvaluator();
     Batch label = new Batch(1, new int[0]);

@@ -4,9 +4,7 @@ import io.trainyard.engine.vectors.Vectors;
 import java.util.List;
 
 /**
- * Finds the temperature (see {@link TemperatureScaling}) with which answers are on average as sure
- * as they are right. Unlike the least cross-entropy, this does not depend on how sure a few
- * mistakes were.
+ * Fits the temperature of {@link TemperatureScaling} so that the mean confidence equals the accuracy. Unlike minimising the cross-entropy, this is robust against a few very confident mistakes.
  */
 final class TemperatureFitter {
 
@@ -17,9 +15,8 @@ final class TemperatureFitter {
   private TemperatureFitter() {}
 
   /**
-   * Takes at least one answer. One right and one wrong one are added, after Laplace's rule: a few
-   * answers without a mistake do not show that there will be none.
-   */
+ * Needs at least one prediction. The accuracy is smoothed with one correct and one wrong prediction (Laplace's rule), because a few items without a mistake do not prove an accuracy of 100 %.
+ */
   static double fit(List<HeldOutPrediction> heldOut) {
     long correct =
         heldOut.stream()
@@ -30,14 +27,15 @@ final class TemperatureFitter {
   }
 
   /**
-   * The mean of several networks is less sure than each of them, but not less right. This returns
-   * the temperature that makes it as sure as they are with theirs.
-   */
+ * Returns the temperature that makes an ensemble as confident as its calibrated members. Averaging lowers the confidence, but not the accuracy.
+ */
   static double fitEnsemble(double singleTemperature, EnsemblePredictions predictions) {
     return temperatureFor(meanConfidence(predictions.single(), singleTemperature), predictions.means());
   }
 
-  /** Confidence falls as the temperature rises. */
+  /**
+ * Bisects on a logarithmic scale. The confidence falls as the temperature rises.
+ */
   private static double temperatureFor(double meanConfidence, List<float[]> predictions) {
     double low = TemperatureScaling.MIN_TEMPERATURE;
     double high = TemperatureScaling.MAX_TEMPERATURE;
@@ -52,7 +50,9 @@ final class TemperatureFitter {
     return Math.sqrt(low * high);
   }
 
-  /** The mean probability of the best class, of evenly drawn answers if there are very many. */
+  /**
+ * Returns the mean probability of the predicted class. Large inputs are sampled evenly.
+ */
   private static double meanConfidence(List<float[]> predictions, double temperature) {
     int count =
         Math.min(predictions.size(), Math.max(MIN_SAMPLE_SIZE, MAX_PROBABILITIES / predictions.get(0).length));

@@ -1,12 +1,16 @@
 package io.trainyard.engine.targets;
 
-/** Makes probabilities more or less confident, as dividing the logits would (Guo et al., 2017). */
+/**
+ * Temperature scaling (Guo et al., 2017): {@code softmax(log(probabilities) / temperature)}.
+ */
 public final class TemperatureScaling {
 
   public static final double MIN_TEMPERATURE = 0.1;
   public static final double MAX_TEMPERATURE = 20;
 
-  /** Keeps logarithms finite, and clear of subnormal floats. */
+  /**
+ * This lower limit keeps logarithms finite and avoids subnormal floats.
+ */
   public static final float MIN_PROBABILITY = 1e-30f;
 
   private TemperatureScaling() {}
@@ -15,7 +19,9 @@ public final class TemperatureScaling {
     return temperature >= MIN_TEMPERATURE && temperature <= MAX_TEMPERATURE;
   }
 
-  /** Returns new probabilities, which are surer if the temperature is below 1. */
+  /**
+ * Returns new probabilities, which are more confident if the temperature is below 1.
+ */
   public static float[] apply(float[] probabilities, double temperature) {
     float[] logits = new float[probabilities.length];
     for (int i = 0; i < logits.length; i++) {

@@ -2,9 +2,13 @@ package io.trainyard.engine.trees;
 
 import java.util.Arrays;
 
-/** A column whose values are sorted into at most 256 bins with about equally many rows. */
+/**
+ * A feature whose values are sorted into at most 256 quantile bins, for the histograms of the split search.
+ */
 final class BinnedColumn {
-  /** Not a half: a new row often lies exactly there, and rounding would choose its side. */
+  /**
+ * A threshold lies at this fraction of the gap between two values. It is not one half, because new rows often lie exactly there, and rounding would then decide their side.
+ */
   private static final double THRESHOLD_POSITION = 0.4937;
 
   private final float[] thresholds;
@@ -19,7 +23,9 @@ final class BinnedColumn {
     }
   }
 
-  /** A frequent value takes one bin, and leaves the others to the remaining rows. */
+  /**
+ * Chooses bins with about equally many rows. A frequent value takes only one bin.
+ */
   private static float[] thresholds(float[] values, int maxBins) {
     float[] sorted = values.clone();
     Arrays.sort(sorted);
@@ -47,10 +53,12 @@ final class BinnedColumn {
     return gaps;
   }
 
-  /** Away from both values, which an export may compute with other last bits. */
+  /**
+ * Returns a threshold away from both values, because an export may round them differently.
+ */
   private static float between(float lower, float higher) {
     double threshold = lower + THRESHOLD_POSITION * (higher - (double) lower);
-    // Adding zero turns -0 into 0, which a binary search tells apart.
+    // Adding zero turns -0 into 0, which a binary search would treat as different values.
     return Math.max(Math.nextUp(lower), (float) threshold) + 0f;
   }
 
@@ -62,7 +70,9 @@ final class BinnedColumn {
     return bins[row] & 0xFF;
   }
 
-  /** Values below it are in this bin or a lower one. */
+  /**
+ * Returns the threshold below which values are in this bin or a lower one.
+ */
   float thresholdAfter(int bin) {
     return thresholds[bin];
   }

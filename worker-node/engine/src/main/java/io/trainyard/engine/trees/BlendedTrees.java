@@ -5,7 +5,9 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** The trees that answer together with one network, which has the rest of the weight. */
+/**
+ * The tree ensembles that are blended with one network. The network has the remaining weight.
+ */
 public record BlendedTrees(Map<TreeKind, TreeEnsemble> byKind) {
   public static final BlendedTrees NONE = new BlendedTrees(Map.of());
 
@@ -23,7 +25,9 @@ public record BlendedTrees(Map<TreeKind, TreeEnsemble> byKind) {
     return Math.max(0, rest);
   }
 
-  /** Turns the network's answers for a batch into the weighted mean with the trees, in place. */
+  /**
+ * Replaces the network's outputs, with the shape (item, output), by their weighted mean with those of the trees.
+ */
   public float[] blendInto(float[] outputs, Batch batch) {
     if (byKind.isEmpty()) {
       return outputs;

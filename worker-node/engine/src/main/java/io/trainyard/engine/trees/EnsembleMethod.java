@@ -2,25 +2,39 @@ package io.trainyard.engine.trees;
 
 import java.util.function.IntPredicate;
 
-/** What the trees of one {@link TreeKind} fit. For one thread. */
+/**
+ * What differs between gradient boosting and a random forest while their trees are built. It is not thread-safe.
+ */
 sealed interface EnsembleMethod permits GradientBoosting, RandomForest {
-  /** The sums before the first tree. */
+  /**
+ * Returns the raw scores before the first tree.
+ */
   float[] initialScores();
 
-  /** Whether the sums go through a softmax. */
+  /**
+ * Returns whether the raw scores are logits that go through a softmax.
+ */
   boolean hasSoftmax();
 
-  /** Sets the gradients for the next tree, and returns the rows that it may use. */
+  /**
+ * Sets the gradients and hessians for the next tree, and returns which rows it may use.
+ */
   IntPredicate prepareTree(GradientsAndHessians gradients);
 
-  /** The value of a leaf from the sums of its rows: a step of Newton's method. */
+  /**
+ * Returns the value of a leaf, a Newton step, from the sums of its gradients and hessians.
+ */
   default double leafValue(double gradient, double hessian, TreeHyperparameters.Growth growth) {
     return -growth.learningRate() * gradient / (hessian + growth.lambdaL2());
   }
 
-  /** Follows each tree, once its leaves have their values. */
+  /**
+ * Is called after each tree, once its leaves have their values.
+ */
   default void add(TreeNode root, BinnedColumn[] columns) {}
 
-  /** The value of the second of two classes in a leaf. */
+  /**
+ * Returns a leaf's value for the second of two classes, which follows from that for the first.
+ */
   float secondClassValue(float firstClassValue);
 }

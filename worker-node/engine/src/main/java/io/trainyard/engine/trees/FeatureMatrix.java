@@ -15,8 +15,7 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
 /**
- * The first items of a split as a matrix. Its columns are the plain inputs, and then the means of
- * the categories. Stored splits are interleaved, so the first items are a fair sample.
+ * The training rows of the trees, with the shape (row, column). The columns are the plain inputs, followed by the target encodings of the categories. A large split is cut off, which leaves a fair sample because stored splits are interleaved.
  */
 final class FeatureMatrix {
   private static final int MAX_ROWS = 500_000;
@@ -46,7 +45,9 @@ final class FeatureMatrix {
     this.targets = new float[rows * outputSize];
   }
 
-  /** Empty if stopped. */
+  /**
+ * Returns empty if it was stopped.
+ */
   static Optional<FeatureMatrix> of(
       SplitData split, int inputSize, Target target, int folds, BooleanSupplier stopped)
       throws IOException {
@@ -91,7 +92,9 @@ final class FeatureMatrix {
     };
   }
 
-  /** The share of one of two classes says all; many classes share the bits of their numbers. */
+  /**
+ * Two classes need only one encoding. Many classes get one for each bit of the class index.
+ */
   private int encodingsPerCategory() {
     if (outputSize > MAX_ENCODINGS_PER_CATEGORY) {
       return Integer.SIZE - Integer.numberOfLeadingZeros(outputSize - 1);
@@ -99,7 +102,9 @@ final class FeatureMatrix {
     return outputSize == 2 ? 1 : outputSize;
   }
 
-  /** What one mean of a category averages, for each row. */
+  /**
+ * Returns for each row the value that one target encoding averages.
+ */
   private double[] encodingTargets(int encoding) {
     double[] values = new double[rows];
     for (int i = 0; i < targets.length; i++) {
@@ -131,7 +136,9 @@ final class FeatureMatrix {
     return width;
   }
 
-  /** Empty if stopped. */
+  /**
+ * Returns empty if it was stopped.
+ */
   Optional<BinnedColumn[]> binned(int bins, BooleanSupplier stopped) {
     BinnedColumn[] columns = new BinnedColumn[width];
     float[] values = new float[rows];
@@ -147,12 +154,16 @@ final class FeatureMatrix {
     return Optional.of(columns);
   }
 
-  /** The right outputs, row by row. */
+  /**
+ * Returns the targets with the shape (row, output).
+ */
   float[] targets() {
     return targets;
   }
 
-  /** The mean of a function of the right outputs. */
+  /**
+ * Returns the mean of a function of the targets.
+ */
   double meanOf(DoubleUnaryOperator function) {
     return IntStream.range(0, targets.length)
         .mapToDouble(i -> targets[i])
@@ -177,7 +188,9 @@ final class FeatureMatrix {
     return encodings;
   }
 
-  /** The input of {@link TreeEnsemble} that a column is. */
+  /**
+ * Returns the index that a column has among the inputs of a {@link TreeEnsemble}.
+ */
   int inputOf(int column) {
     return column < plainInputs.length ? plainInputs[column] : inputSize + column - plainInputs.length;
   }

@@ -5,8 +5,7 @@ import io.trainyard.engine.targets.TweedieDeviance;
 import java.util.function.IntPredicate;
 
 /**
- * Each tree fits what those before it left: of the squared error, the Tweedie deviance or the
- * cross-entropy.
+ * Gradient boosting: each tree takes a Newton step on the loss that the earlier trees have left. The loss is the squared error, the Tweedie deviance or the cross-entropy.
  */
 final class GradientBoosting implements EnsembleMethod {
   private final Target target;
@@ -15,6 +14,10 @@ final class GradientBoosting implements EnsembleMethod {
   private final float[] initialScores;
   private final boolean balanced;
   private final boolean tweedie;
+
+/**
+ * The sum of all trees so far, before any softmax, with the shape (row, output).
+ */
   private final float[] rawScores;
 
   GradientBoosting(FeatureMatrix matrix, Target target, boolean balanced) {
@@ -40,9 +43,8 @@ final class GradientBoosting implements EnsembleMethod {
   }
 
   /**
-   * Without their start, the trees answer as if all classes were equally frequent. Weights would
-   * make them memorise the few rare rows.
-   */
+ * A balanced model drops the log priors, so it predicts as if all classes were equally frequent. Class weights would instead make the trees overfit the few rare rows.
+ */
   @Override
   public float[] initialScores() {
     return balanced ? new float[outputSize] : initialScores.clone();
@@ -62,7 +64,9 @@ final class GradientBoosting implements EnsembleMethod {
     return row -> true;
   }
 
-  /** The hessian of the softmax is doubled, because all its inputs move at once. */
+  /**
+ * The hessian of the cross-entropy is doubled, because all logits move at once.
+ */
   private void setGradients(int row, float[] outputs, GradientsAndHessians gradients) {
     if (tweedie) {
       double root = TweedieDeviance.sqrtMean(rawScores[row]);

@@ -1,8 +1,7 @@
 package io.trainyard.engine.trees;
 
 /**
- * What the next tree fits: for each row and output, the gradient and the hessian of the loss. Of
- * two classes it keeps only the first, because the second mirrors it. For one thread.
+ * The gradient and the hessian of the loss, which the next tree fits, with the shape (row, output, 2). With two classes it stores only the first, because the second follows from it. It is not thread-safe.
  */
 final class GradientsAndHessians {
   /** A hessian of zero would mark a bin as empty. */
@@ -16,12 +15,16 @@ final class GradientsAndHessians {
     this.pairs = new float[rows * stride];
   }
 
-  /** The outputs that it keeps. */
+  /**
+ * Returns the number of outputs that are stored.
+ */
   int outputs() {
     return stride / 2;
   }
 
-  /** The numbers of a row, of a bin, and of a node. */
+  /**
+ * Returns the number of values for one row, one bin of a histogram, or one node.
+ */
   int stride() {
     return stride;
   }
@@ -39,6 +42,10 @@ final class GradientsAndHessians {
     return sums;
   }
 
+
+/**
+ * Adds a range of rows to a histogram with the shape (bin, output, 2).
+ */
   void addByBin(int[] rows, int from, int to, BinnedColumn column, double[] histogram) {
     if (stride == 2) {
       addPairsByBin(rows, from, to, column, histogram);
@@ -49,7 +56,9 @@ final class GradientsAndHessians {
     }
   }
 
-  /** The usual case, and the innermost loop. */
+  /**
+ * Handles the usual case of one stored output. This is the innermost loop of the training.
+ */
   private void addPairsByBin(
       int[] rows, int from, int to, BinnedColumn column, double[] histogram) {
     for (int i = from; i < to; i++) {

@@ -5,12 +5,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the split of a node that lowers the loss most, in its second-order approximation (Chen and
- * Guestrin, 2016). Each column takes one pass over the rows into a histogram, and one over its
- * bins. For one thread.
+ * Finds the split of a node that lowers the second-order approximation of the loss most (Chen and Guestrin, 2016). For each column, one pass over the rows fills a histogram of gradients and hessians, and one pass over its bins scores the splits. It is not thread-safe.
  */
 final class HistogramSplitFinder {
-  /** Smaller gains are rounding errors. */
+  /**
+ * A smaller gain is only a rounding error.
+ */
   private static final double MIN_GAIN = 1e-6;
 
   private final BinnedColumn[] columns;
@@ -30,7 +30,9 @@ final class HistogramSplitFinder {
     this.leftSums = new double[stride];
   }
 
-  /** Null if no split of the first {@code count} candidate columns gains anything. */
+  /**
+ * Returns null if no split on the first {@code count} candidate columns lowers the loss.
+ */
   @Nullable Split best(TreeNode node, int[] rows, int[] candidates, int count) {
     bestScore = MIN_GAIN;
     for (int i = 0; i < stride; i += 2) {
@@ -46,14 +48,16 @@ final class HistogramSplitFinder {
     return best;
   }
 
-  /** Returns -1 if no split beats the best one. Leaves the histogram empty. */
+  /**
+ * Returns the bin of a split that beats the best one so far, or -1. It also clears the histogram.
+ */
   private int betterBin(int bins, double[] nodeSums) {
     Arrays.fill(leftSums, 0);
     int better = -1;
     for (int bin = 0, previous = -1; bin < bins; bin++) {
       if (histogram[bin * stride + 1] != 0) {
         if (previous >= 0 && isBest(nodeSums)) {
-          // In the middle of the bins that have no row of this node.
+          // The split lies in the middle of the bins that are empty in this node.
           better = (previous + bin - 1) / 2;
         }
         moveBinToLeft(bin * stride);

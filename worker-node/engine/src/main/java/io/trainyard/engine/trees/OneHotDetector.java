@@ -9,21 +9,26 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the categories among the inputs: neighbours that are 0 or 1, of which no row has two. So it
- * needs no description of the table, which the first datasets lack.
+ * Finds one-hot encoded categories among the inputs: adjacent inputs that are always 0 or 1, and of which no row has two set. It needs no description of the table, which early datasets lack.
  */
 final class OneHotDetector {
-  /** A tree can take a category with fewer values apart by itself. */
+  /**
+ * A tree can split a category with fewer values without target encoding.
+ */
   private static final int MIN_VALUES = 5;
 
-  /** A value of a category stays an input of its own if one row in so many has it. */
+  /**
+ * A value of a category remains a feature of its own if one row in this many has it.
+ */
   private static final int FREQUENT_ONE_IN = 20;
 
   private final List<BitSet> rowsWithOne;
   private final BitSet nonBinary = new BitSet();
   private int rows;
 
-  /** The inputs from {@code first} to before {@code end}. */
+  /**
+ * A category whose one-hot inputs range from {@code first} to {@code end}, exclusive.
+ */
   record Category(int first, int end) {}
 
   OneHotDetector(int inputSize) {
@@ -64,7 +69,9 @@ final class OneHotDetector {
     return end;
   }
 
-  /** The inputs that trees get as they are: all but the rare values of categories. */
+  /**
+ * Returns the inputs that trees get unchanged, which are all but the rare values of categories.
+ */
   int[] plainInputs() {
     BitSet rare = new BitSet();
     categories().stream()
@@ -74,7 +81,9 @@ final class OneHotDetector {
     return IntStream.range(0, rowsWithOne.size()).filter(input -> !rare.get(input)).toArray();
   }
 
-  /** The value of each of the first rows, from 0; -1 if it has none. */
+  /**
+ * Returns the index of the category's value in each of the first rows, or -1 if a row has none.
+ */
   int[] valuesOf(Category category, int firstRows) {
     int[] values = new int[firstRows];
     Arrays.fill(values, -1);

@@ -9,11 +9,15 @@ import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** Adds trees to an ONNX graph. */
+/**
+ * Adds tree ensembles to an ONNX graph as TreeEnsembleRegressor operators.
+ */
 public final class OnnxTrees {
   private final TreeEnsemble trees;
 
-  /** For each node of all trees: where it begins, its tree, and its number in that tree. */
+  /**
+ * For each node of all trees, these hold its offset in the array, its tree, and its index in that tree.
+ */
   private final int[] nodeOffsets;
 
   private final int[] treeIds;
@@ -33,7 +37,9 @@ public final class OnnxTrees {
     }
   }
 
-  /** Returns the weighted mean of a network's answers and those of the trees for flat items. */
+  /**
+ * Returns the weighted mean of a network's outputs and those of the trees. The items must be flat.
+ */
   public static String blend(OnnxGraph graph, BlendedTrees blended, String items, String outputs) {
     if (blended.byKind().isEmpty()) {
       return outputs;

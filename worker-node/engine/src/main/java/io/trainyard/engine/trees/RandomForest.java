@@ -5,9 +5,13 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
 
-/** Each tree fits the squared error from 0, so a leaf is the mean of its rows' right outputs. */
+/**
+ * A random forest. Each tree fits the squared error from a prediction of 0, so the value of a leaf is the mean target of its rows.
+ */
 final class RandomForest implements EnsembleMethod {
-  /** A tiny class is repeated, or it would leave the trees hardly any rows of the others. */
+  /**
+ * A smaller class is oversampled, or the trees would get hardly any rows of the other classes.
+ */
   private static final int MIN_ROWS_PER_CLASS = 30;
 
   private final FeatureMatrix matrix;
@@ -15,7 +19,9 @@ final class RandomForest implements EnsembleMethod {
   private final float treeWeight;
   private final SplittableRandom random;
 
-  /** How often a tree gets a row of each class, in the mean; empty for once. */
+  /**
+ * How often a tree gets a row of each class on average. It is empty if every row counts once.
+ */
   private final float[] samplingRates;
 
   private final boolean logLink;
@@ -33,9 +39,8 @@ final class RandomForest implements EnsembleMethod {
   }
 
   /**
-   * A balanced random forest (Chen, Liaw and Breiman, 2004): each tree gets about as many rows of
-   * each class. Weights alone would not act, because deep trees have pure leaves.
-   */
+ * Gives each tree about equally many rows of each class (Chen, Liaw and Breiman, 2004). Class weights alone would have no effect, because deep trees have pure leaves.
+ */
   private static float[] balancedSamplingRates(int[] counts) {
     int smallest = Arrays.stream(counts).filter(count -> count > 0).min().orElseThrow();
     float[] samplingRates = new float[counts.length];
@@ -66,7 +71,9 @@ final class RandomForest implements EnsembleMethod {
     return row -> random.nextDouble() < samplingRate(row);
   }
 
-  /** A leaf of zeros has no logarithm, so each gets up to one row of the usual size. */
+  /**
+ * With a log link, each leaf gets a prior of up to one average row, because a mean of 0 has no logarithm.
+ */
   @Override
   public double leafValue(double gradient, double hessian, TreeHyperparameters.Growth growth) {
     double prior = zeroFraction + growth.lambdaL2();

@@ -5,11 +5,12 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Target encoding (Micci-Barreca, 2001): for each value of a category, how far the mean of one
- * output is from that of all rows. A tree could otherwise split off only one value at a time.
+ * Target encoding (Micci-Barreca, 2001): each value of a category becomes the difference between its mean target and that of all rows. Without it, a tree could split off only one value at a time.
  */
 final class TargetEncoding {
-  /** A value counts as if it also had at most so many average rows. */
+  /**
+ * The mean of a value is shrunk as if it also had at most this many average rows.
+ */
   private static final float MAX_SMOOTHING = 3;
 
   private static final float MIN_SMOOTHING = 0.1f;
@@ -22,10 +23,11 @@ final class TargetEncoding {
   private final double smoothing;
 
   /**
-   * @param firstInput the input of the first value
-   * @param valueOfRow of each row; -1 if it has none
-   * @param targets the right output of each row
-   */
+ * Fits the encoding.
+ * @param firstInput the index of the category's first one-hot input
+ * @param valueOfRow the index of the value in each row, or -1 if it has none
+ * @param targets the target of each row
+ */
   TargetEncoding(int firstInput, int valueCount, int[] valueOfRow, double[] targets) {
     this.firstInput = firstInput;
     this.valueOfRow = valueOfRow;
@@ -42,9 +44,8 @@ final class TargetEncoding {
   }
 
   /**
-   * Empirical Bayes: the variance within values over that between them. Where a store decides the
-   * label, two of its rows tell more than the mean of all.
-   */
+ * Returns the empirical Bayes smoothing: the variance within values divided by that between them. If the category largely decides the label, two rows of a value say more than the overall mean.
+ */
   private double smoothing(double[] deviations) {
     double totalVariance =
         Arrays.stream(deviations).map(deviation -> deviation * deviation).average().orElseThrow();
@@ -62,12 +63,16 @@ final class TargetEncoding {
         : Math.max(MIN_SMOOTHING, Math.min(MAX_SMOOTHING, withinVariance / (totalVariance - withinVariance)));
   }
 
-  /** Without the row's own part of the rows, or its label would be among its inputs. */
+  /**
+ * Returns the out-of-fold encoding of a training row, so that its label does not leak into its features.
+ */
   float ofRow(int row) {
     return valueOfRow[row] < 0 ? 0 : mean(valueOfRow[row], foldOf(row), smoothing);
   }
 
-  /** The numbers for new rows, as {@link TreeEnsemble} has them. */
+  /**
+ * Returns the encoding for new rows in the format of {@link TreeEnsemble}.
+ */
   float[] toFloats() {
     float[] floats = new float[2 + sums.length];
     floats[0] = firstInput;

@@ -9,7 +9,9 @@ import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/** Builds one tree after the other, level by level, for the current gradients. For one thread. */
+/**
+ * Builds one decision tree at a time, level by level, for the current gradients. It is not thread-safe.
+ */
 final class TreeBuilder {
   private final BinnedColumn[] columns;
   private final GradientsAndHessians gradients;
@@ -18,7 +20,9 @@ final class TreeBuilder {
   private final SplittableRandom random;
   private final int[] candidates;
 
-  /** The rows of each node are side by side, and ascending. */
+  /**
+ * The sampled rows. Those of each node are adjacent and in ascending order.
+ */
   private final int[] rowIndices;
 
   private final int[] rightRows;
@@ -39,7 +43,9 @@ final class TreeBuilder {
     this.rightRows = new int[rowCount];
   }
 
-  /** Returns the root of a tree for a random share of the usable rows. */
+  /**
+ * Builds a tree on a random fraction of the usable rows, and returns its root.
+ */
   TreeNode build(IntPredicate usable) {
     TreeNode root = node(0, sampleRows(usable), 0);
     Queue<TreeNode> open = new ArrayDeque<>(List.of(root));
@@ -67,7 +73,9 @@ final class TreeBuilder {
     return count;
   }
 
-  /** Moves random columns to the front of the candidates, and returns how many. */
+  /**
+ * Moves random columns to the front of the candidates, and returns their number.
+ */
   private int sampleColumns() {
     int count = Math.min(candidates.length, growth.featuresPerSplit());
     for (int i = 0; i < count; i++) {
@@ -85,7 +93,9 @@ final class TreeBuilder {
         split, node(node.from, middle, node.depth + 1), node(middle, node.to, node.depth + 1));
   }
 
-  /** Without a condition, which the processor could not predict. */
+  /**
+ * Moves the rows of the left child to the front. It has no branch, which the processor could not predict.
+ */
   private int partition(int from, int to, BinnedColumn column, int bin) {
     int middle = from;
     int rightCount = 0;

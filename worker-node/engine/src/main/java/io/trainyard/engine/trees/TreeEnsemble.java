@@ -8,19 +8,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Trees whose leaves add up to an answer. They are one array of floats, in memory, in Redis and in
- * a model file, so that a few lines in any language can answer with them:
+ * Trained decision trees, whose leaves add up to a prediction. They are one immutable array of
+ * floats, in memory, in Redis and in a model file, so that a few lines in any language can run them.
+ * The array contains:
  *
  * <ol>
- *   <li>their weight in the model, 1 if the sums go through a softmax, and the number of means;
- *   <li>for each mean: its first input, the number of its inputs, and a factor for each. The sums
- *       of these products are further inputs after those of the item, see {@link TargetEncoding};
- *   <li>for each tree: its length and its nodes. A branch has an input, a threshold, and the
- *       distance to the node for inputs from the threshold on; the node for lower ones follows it.
- *       A leaf has -1 and a number for each output.
+ *   <li>the weight of the trees in the model, 1 if their sums go through a softmax, and the number
+ *       of target encodings;
+ *   <li>for each {@link TargetEncoding}: its first input, the number of its inputs, and a factor for
+ *       each. Each such dot product is a further input after those of the item;
+ *   <li>for each tree: its length and its nodes. A branch has the index of an input, a threshold,
+ *       and the distance to its right child, which gets the inputs from the threshold on. Its left
+ *       child follows it directly. A leaf has -1 and a value for each output.
  * </ol>
- *
- * Immutable.
  */
 public final class TreeEnsemble {
   public static final int LEAF = -1;
@@ -34,7 +34,9 @@ public final class TreeEnsemble {
   private final int[] encodingOffsets;
   private final int[] roots;
 
-  /** Takes the array, which must have passed {@link TreeEnsembleValidator} if it is not trusted. */
+  /**
+ * Takes ownership of the array. Untrusted data must first pass {@link TreeEnsembleValidator}.
+ */
   TreeEnsemble(float[] data, int inputSize, int outputSize) {
     this.data = data;
     this.inputSize = inputSize;
@@ -50,10 +52,9 @@ public final class TreeEnsemble {
   }
 
   /**
-   * Reads what {@link #bytes} has written.
-   *
-   * @throws IllegalArgumentException if these are no trees with such inputs and outputs
-   */
+ * Reads what {@link #bytes} has written.
+ * @throws IllegalArgumentException if the bytes are not valid trees with these sizes
+ */
   public static TreeEnsemble read(byte[] bytes, int inputSize, int outputSize) {
     float[] data = new float[bytes.length / Float.BYTES];
     ByteBuffer.wrap(bytes).asFloatBuffer().get(data);
@@ -61,7 +62,9 @@ public final class TreeEnsemble {
     return new TreeEnsemble(data, inputSize, outputSize);
   }
 
-  /** Big-endian floats. */
+  /**
+ * Returns the array as big-endian floats.
+ */
   public byte[] bytes() {
     ByteBuffer bytes = ByteBuffer.allocate(data.length * Float.BYTES);
     bytes.asFloatBuffer().put(data);
@@ -76,14 +79,18 @@ public final class TreeEnsemble {
     return roots.length;
   }
 
-  /** The first trees, with their weight in a model. */
+  /**
+ * Returns the first trees, with the weight that they get in a model.
+ */
   public TreeEnsemble firstTrees(int count, float weight) {
     float[] prefix = Arrays.copyOf(data, end(roots[count - 1]));
     prefix[0] = weight;
     return new TreeEnsemble(prefix, inputSize, outputSize);
   }
 
-  /** The answer for an item, whose numbers begin at a position of the array. */
+  /**
+ * Returns the outputs for the item whose features start at this offset.
+ */
   public float[] predict(float[] items, int itemOffset) {
     float[] item = withTargetEncodings(items, itemOffset);
     float[] rawScores = new float[outputSize];
@@ -95,9 +102,8 @@ public final class TreeEnsemble {
   }
 
   /**
-   * For each of several items, the answers of the first trees, for each of these ascending counts.
-   * It is twice as fast as one item after the other, because a tree stays in the processor's cache.
-   */
+ * Returns for each item the outputs of the first trees, with the shape (stage, output), where each stage has one of the ascending counts of trees. It is twice as fast as predicting item by item, because each tree stays in the processor's cache.
+ */
   public List<float[][]> stagedPredict(float[] items, int[] itemOffsets, int[] treeCounts) {
     float[][] rows =
         IntStream.of(itemOffsets).mapToObj(itemOffset -> withTargetEncodings(items, itemOffset)).toArray(float[][]::new);
@@ -139,8 +145,8 @@ public final class TreeEnsemble {
   }
 
   /**
-   * Descends several trees in turns and without jumps, so that the processor overlaps their steps.
-   */
+ * Descends several trees in turn and without branches, so that the processor overlaps their steps.
+ */
   private void addLeaves(int[] nodes, float[] item, float[] rawScores) {
     for (int moved = 1; moved != 0; ) {
       moved = 0;
@@ -153,7 +159,9 @@ public final class TreeEnsemble {
     }
   }
 
-  /** The same for one tree and several items. */
+  /**
+ * Descends one tree for several items in the same way.
+ */
   private void addLeaves(int[] nodes, float[][] items, float[][] rawScores) {
     for (int moved = 1; moved != 0; ) {
       moved = 0;
@@ -166,7 +174,9 @@ public final class TreeEnsemble {
     }
   }
 
-  /** Moves one of the nodes down, and returns the distance: 0 from a leaf. */
+  /**
+ * Moves one of the nodes to its child, and returns the distance in the array, which is 0 for a leaf.
+ */
   private int descend(int[] nodes, int index, float[] item) {
     int offset = nodes[index];
     int input = (int) data[offset];
@@ -196,12 +206,16 @@ public final class TreeEnsemble {
     return outputSize;
   }
 
-  /** Where each mean begins. */
+  /**
+ * Returns the offset of each target encoding.
+ */
   IntStream encodingOffsets() {
     return IntStream.of(encodingOffsets);
   }
 
-  /** Where each node of a tree begins. */
+  /**
+ * Returns the offset of each node of a tree.
+ */
   IntStream nodes(int tree) {
     return IntStream.iterate(
         roots[tree],

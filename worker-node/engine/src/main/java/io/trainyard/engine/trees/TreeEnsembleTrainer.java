@@ -8,18 +8,16 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
 /**
- * Grows trees on the calling thread. The same items and seed give the same trees on every computer.
- *
- * @param target classes or one number
- * @param folds how many share the limits of work and size
- * @param balanced whether all classes count the same
+ * Trains gradient-boosted trees or a random forest on the calling thread. The same items and seed give the same trees on every computer.
+ * @param target a classification or a regression
+ * @param folds the number of folds that share the limits on work and size
+ * @param balanced whether all classes count equally
  */
 public record TreeEnsembleTrainer(int inputSize, Target target, int folds, boolean balanced) {
   /**
-   * Returns empty if stopped.
-   *
-   * @param stopped asked after each tree
-   */
+ * Returns the trees, or empty if the training was stopped.
+ * @param stopped is asked after each tree
+ */
   public Optional<TreeEnsemble> train(TreeKind kind, SplitData items, long seed, BooleanSupplier stopped)
       throws IOException {
     return FeatureMatrix.of(items, inputSize, target, folds, stopped)
@@ -54,7 +52,9 @@ public record TreeEnsembleTrainer(int inputSize, Target target, int folds, boole
     return Optional.of(writer.build(inputSize));
   }
 
-  /** The logarithm of a mean is too low unless that mean is known to about a half. */
+  /**
+ * With a log link, leaves need more rows, because the logarithm of a mean is biased low unless the mean's relative standard error is at most about one half.
+ */
   private double minRowsPerLeaf(FeatureMatrix matrix) {
     double variance =
         target.deviance().isPresent() ? matrix.meanOf(amount -> (amount - 1) * (amount - 1)) : 0;

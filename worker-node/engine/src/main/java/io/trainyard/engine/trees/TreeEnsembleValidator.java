@@ -1,8 +1,12 @@
 package io.trainyard.engine.trees;
 
-/** Checks that untrusted numbers are {@link TreeEnsemble} that end and stay within their arrays. */
+/**
+ * Checks that untrusted floats are a {@link TreeEnsemble} whose trees end and whose indices are in range.
+ */
 final class TreeEnsembleValidator {
-  /** Deeper than any tree that is grown here, and shallow enough for the stack. */
+  /**
+ * This is deeper than any tree that Trainyard builds, and shallow enough for the stack.
+ */
   private static final int MAX_DEPTH = 64;
 
   private final float[] data;
@@ -17,7 +21,9 @@ final class TreeEnsembleValidator {
     this.outputSize = outputSize;
   }
 
-  /** Throws an IllegalArgumentException that names the first wrong number. */
+  /**
+ * Throws an IllegalArgumentException that names the position of the first invalid float.
+ */
   void run() {
     float weight = next();
     require(weight >= 0 && weight <= 1);

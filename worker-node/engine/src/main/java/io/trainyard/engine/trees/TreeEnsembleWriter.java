@@ -2,7 +2,9 @@ package io.trainyard.engine.trees;
 
 import java.util.Arrays;
 
-/** Collects grown trees in the format of {@link TreeEnsemble}. */
+/**
+ * Writes built trees in the flat format of {@link TreeEnsemble}.
+ */
 final class TreeEnsembleWriter {
   private final FeatureMatrix matrix;
   private final BinnedColumn[] columns;
@@ -12,8 +14,8 @@ final class TreeEnsembleWriter {
   private int length;
 
   /**
-   * @param initialScores the sums before the first tree
-   */
+ * The initial scores are added to the leaves of the first tree.
+ */
   TreeEnsembleWriter(FeatureMatrix matrix, BinnedColumn[] columns, float[] initialScores, boolean softmax) {
     this.matrix = matrix;
     this.columns = columns;

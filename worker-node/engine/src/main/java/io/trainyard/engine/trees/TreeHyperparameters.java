@@ -1,8 +1,7 @@
 package io.trainyard.engine.trees;
 
 /**
- * How many trees grow, and how. Work and size are bounded for all folds together, and never depend
- * on measured time. docs/decisions/0032-trees.md has the reasons for the values.
+ * Derives the hyperparameters of the trees from the size of the data. Work and model size are limited for all folds together, and never depend on measured time. docs/decisions/0032-trees.md has the reasons for the values.
  */
 record TreeHyperparameters(int rows, int width, int outputs, int folds) {
   private static final int FOREST_TREES = 40;
@@ -14,20 +13,24 @@ record TreeHyperparameters(int rows, int width, int outputs, int folds) {
   private static final double LEARNING_RATE = 0.06;
   private static final double MAX_LEARNING_RATE = 0.3;
 
-  /** Cells times outputs times rounds that one core boosts in about half a minute. */
+  /**
+ * The product of cells, outputs and boosting rounds that takes one core about half a minute.
+ */
   private static final double MAX_WORK = 4e9;
 
-  /** 4 MB for each kind. */
+  /**
+ * Each kind of trees takes at most 4 MB in a model.
+ */
   private static final int MAX_FLOATS = 1_000_000;
 
   /**
-   * How each tree grows.
-   *
-   * @param rate multiplies the values of the leaves
-   * @param columns among how many random ones each branch chooses
-   * @param l2 is added to the hessian of a leaf, which shrinks the values of small ones
-   * @param leastWeight of a leaf: the sum of its hessians, in the mean of the outputs
-   */
+ * The hyperparameters of a single tree, mostly under LightGBM's names.
+ * @param learningRate multiplies the values of the leaves
+ * @param baggingFraction the fraction of the rows that each tree samples
+ * @param featuresPerSplit the number of random columns among which each split chooses
+ * @param lambdaL2 is added to the hessian of a leaf, which shrinks the values of small leaves
+ * @param minSumHessian the smallest sum of hessians in a leaf, averaged over the outputs
+ */
   record Growth(
       double learningRate,
       int maxDepth,
@@ -38,7 +41,9 @@ record TreeHyperparameters(int rows, int width, int outputs, int folds) {
       double lambdaL2,
       double minSumHessian) {}
 
-  /** So many that even the fewest trees take at most a few times the work, and at most 32 MB. */
+  /**
+ * Returns the largest size of the feature matrix. It takes at most 32 MB, and keeps the smallest ensembles within a few times the limit on work.
+ */
   static int maxCells(int outputs, int folds) {
     double affordable = 4 * MAX_WORK / folds / outputs / (MIN_ROUNDS + FOREST_TREES);
     return (int) Math.min(8_000_000, affordable);
@@ -83,13 +88,17 @@ record TreeHyperparameters(int rows, int width, int outputs, int folds) {
     };
   }
 
-  /** Wide tables and many classes get coarser histograms. */
+  /**
+ * Wide tables and many classes get coarser histograms.
+ */
   private int maxBins(TreeKind kind) {
     int wanted = kind == TreeKind.BOOSTED && rows >= 2000 ? 256 : 64;
     return Math.max(16, Math.min(wanted, 65_536 / width / outputs));
   }
 
-  /** With too few columns to choose among, a branch splits on noise. */
+  /**
+ * Keeps a minimum, because with too few candidate columns a node splits on noise.
+ */
   private int featuresPerSplit(double fraction) {
     return Math.max(MIN_COLUMNS, (int) (fraction * width));
   }

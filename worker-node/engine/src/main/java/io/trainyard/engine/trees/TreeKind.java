@@ -1,8 +1,12 @@
 package io.trainyard.engine.trees;
 
-/** The two ways to grow trees, which make different mistakes. */
+/**
+ * The two kinds of tree ensemble. Blending them helps, because they make different mistakes.
+ */
 public enum TreeKind {
-  /** Small trees, each of which corrects those before it (Friedman, 2001). */
+  /**
+ * Gradient boosting (Friedman, 2001): small trees, each of which corrects the earlier ones.
+ */
   BOOSTED("boosted"),
   /** A random forest (Breiman, 2001): the mean of deep trees. */
   FOREST("forest");
@@ -13,7 +17,9 @@ public enum TreeKind {
     this.key = key;
   }
 
-  /** The name in files, jobs and assessments. */
+  /**
+ * Returns the name that files, jobs and assessments use.
+ */
   public String key() {
     return key;
   }

@@ -3,23 +3,33 @@ package io.trainyard.engine.trees;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A node of a growing tree. It is a leaf until it gets a branch. */
+/**
+ * A node of a tree that is being built. It is a leaf until it gets a branch.
+ */
 final class TreeNode {
-  /** Its rows are this range of the tree's sample. */
+  /**
+ * The node's rows are this range of the tree's sampled rows.
+ */
   final int from;
 
   final int to;
   final int depth;
 
-  /** Of its rows: for each output, the sum of the gradients and that of the hessians. */
+  /**
+ * The sums of the gradients and hessians of the node's rows, with the shape (output, 2).
+ */
   final double[] sums;
 
   @Nullable Branch branch;
 
-  /** Of a leaf: what it adds to each output. */
+  /**
+ * What a leaf adds to the raw score of each output.
+ */
   float[] values = {};
 
-  /** Rows up to this bin of the column go to the lower node. */
+  /**
+ * Rows up to and including this bin of the column go to the left child.
+ */
   record Split(int column, int bin) {}
 
   record Branch(Split split, TreeNode left, TreeNode right) {}

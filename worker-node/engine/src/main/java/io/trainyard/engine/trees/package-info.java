@@ -1,4 +1,6 @@
-/** Decision trees that answer beside a network, and how they grow. */
+/**
+ * Gradient-boosted trees and random forests, which are blended with the network of a table.
+ */
 @NullMarked
 package io.trainyard.engine.trees;
 

@@ -10,8 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outputs of a model that predicts a class: its name and the probabilities of all classes.
- *
+ * Exports the outputs of a classifier: the name of the predicted class, and all probabilities.
  * @param threshold see {@link Threshold}; null if the most probable class wins
  */
 public record ClassificationExport(List<String> labels, @Nullable Double threshold) implements LabelExport {

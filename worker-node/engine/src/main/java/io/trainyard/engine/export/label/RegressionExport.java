@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The outputs of a model that predicts a number: the prediction and the ends of its range. */
+/**
+ * Exports the outputs of a regressor: the prediction and the bounds of its prediction interval.
+ */
 public record RegressionExport(String name, RegressionLoss loss, double shift, double margin)
     implements LabelExport {
   @Override
@@ -50,6 +52,10 @@ public record RegressionExport(String name, RegressionLoss loss, double shift, d
     return offset == null ? unscaled : applyConstant(graph, "Sub", graph.apply("Exp", unscaled), offset);
   }
 
+
+/**
+ * Applies a binary operator to a tensor and a constant.
+ */
   private static String applyConstant(OnnxGraph graph, String operator, String tensor, double number) {
     return graph.apply(operator, tensor, graph.doubles(number));
   }

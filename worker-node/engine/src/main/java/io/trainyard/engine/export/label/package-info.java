@@ -1,4 +1,6 @@
-/** The ONNX outputs, README parts and program endings for each kind of label. */
+/**
+ * The ONNX outputs, README parts and program endings for classification and regression.
+ */
 @NullMarked
 package io.trainyard.engine.export.label;
 

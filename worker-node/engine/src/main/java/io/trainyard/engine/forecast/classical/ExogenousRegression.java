@@ -10,12 +10,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What the inputs that are known in advance do to a series. It is a regression of changes on
- * changes, so that a shared trend or season is not taken for an effect. On positive values, effects
- * are factors.
+ * Estimates the effects of the covariates that are known in advance. It regresses differences on differences, so that a shared trend or season is not mistaken for an effect. The effects are multiplicative if all values are positive.
  */
 final class ExogenousRegression {
-  /** An effect whose squared t-value is smaller is dropped, and a larger one is shrunk. */
+  /**
+ * An effect with a smaller squared t-value is dropped, and one with a larger value is shrunk.
+ */
   private static final double MIN_SQUARED_T = 3;
 
   private static final int COORDINATE_DESCENT_SWEEPS = 20;
@@ -26,7 +26,9 @@ final class ExogenousRegression {
 
   private ExogenousRegression() {}
 
-  /** Lets a method forecast the values without the effects, and adds those of the horizon. */
+  /**
+ * Removes the effects, forecasts the rest with the given method, and applies the effects of the horizon.
+ */
   static double[] around(
       Series past, double[] values, int season, int horizon, UnaryOperator<double[]> method) {
     int n = values.length;
@@ -39,7 +41,7 @@ final class ExogenousRegression {
     }
     boolean multiplicative = Arrays.stream(values).allMatch(value -> value > 0);
     double[] target = new double[n];
-    // What stands in for a gap did not follow the inputs.
+    // This uses the unfilled values, because a filled gap did not follow the covariates.
     Arrays.setAll(target, i -> multiplicative ? StrictMath.log(past.values()[i]) : past.values()[i]);
     double[] weights =
         Stream.of(List.of(1), List.of(season), List.of(1, season))
@@ -62,9 +64,8 @@ final class ExogenousRegression {
   }
 
   /**
-   * The input, within the range that it had in the past, and its square for effects such as that of
-   * heat and cold. The square comes without its linear part, so that it needs evidence of its own.
-   */
+ * Returns the regressors of a covariate: its value, clipped to its past range, and its square for effects such as that of both heat and cold. The square is made orthogonal to the value, so that it needs evidence of its own.
+ */
   private static List<double[]> terms(float[] input, int known, int horizon) {
     double[] linear = new double[known + horizon];
     Arrays.setAll(linear, i -> i < input.length ? input[i] : Double.NaN);
@@ -109,7 +110,9 @@ final class ExogenousRegression {
     return new Fit(weights, Seasonality.dot(residuals, residuals) / count);
   }
 
-  /** The differences at each lag in turn; NaN where they touch a gap of the target. */
+  /**
+ * Differences the values at each lag in turn. The result is NaN where it touches a gap of the target.
+ */
   private static double[] differences(double[] values, List<Integer> lags, double[] target) {
     double[] differences = new double[target.length];
     Arrays.setAll(differences, i -> Double.isNaN(target[i]) ? Double.NaN : values[i]);

@@ -9,11 +9,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Fits the forms of exponential smoothing that a series allows. Their forecasts get Akaike weights,
- * which is steadier than choosing one where several fit about equally well.
+ * Fits every {@link EtsModel} that a series allows, and averages their forecasts with Akaike weights. That is more stable than choosing one of several that fit about equally well.
  */
 public record ExponentialSmoothing(TimeStep step, int horizon) implements Forecaster {
-  /** The criterion judges one step ahead, and so says less about a whole horizon. */
+  /**
+ * This flattens the weights, because the AICc measures one step ahead and not a whole horizon.
+ */
   private static final double WEIGHT_TEMPERATURE = 4;
 
   @Override
@@ -25,7 +26,7 @@ public record ExponentialSmoothing(TimeStep step, int horizon) implements Foreca
     List<Fit> fits = fits(values, season);
     double bestAicc = fits.stream().mapToDouble(Fit::aicc).min().orElseThrow();
     if (Double.isInfinite(bestAicc)) {
-      // There are too few values to compare forms; the first is the simplest.
+      // There are too few values to compare the models, and the first is the simplest.
       return fits.get(0).forecast();
     }
     double[] sums = new double[horizon];
@@ -54,7 +55,7 @@ public record ExponentialSmoothing(TimeStep step, int horizon) implements Foreca
     List<Fit> fits = new ArrayList<>();
     for (Seasonality season : seasons) {
       for (boolean trended : List.of(false, true)) {
-        // Factors with absolute errors are numerically unstable.
+        // A multiplicative season with additive errors is numerically unstable.
         if (!season.multiplicative()) {
           fits.add(new EtsModel(values, season, trended, false).fit(horizon));
         }

@@ -8,19 +8,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the classical methods share: they get no gaps, no effects of inputs, and one short season at
- * most.
+ * The preprocessing that the classical methods share. It fills gaps, and removes the effects of covariates and all seasonality except one short season.
  */
 final class PerSeriesPipeline {
-  /** A longer season, such as 52 weeks, has too many effects to estimate each alone. */
+  /**
+ * A longer season, such as 52 weeks, has too many effects to estimate each one separately.
+ */
   private static final int LONGEST_SHORT_SEASON = 48;
 
-  /** With the week taken out, a year need not be whole weeks, and holidays keep their dates. */
+  /**
+ * Once the weekly season is removed, a year need not be whole weeks, so holidays keep their dates.
+ */
   private static final Map<Integer, Integer> YEAR_LENGTHS = Map.of(364, 365, 260, 261);
 
   @FunctionalInterface
   interface Method {
-    /** The season is 1 if there is none; otherwise the values hold it twice. */
+    /**
+ * The season length is 1 if there is none. Otherwise the values cover at least two seasons.
+ */
     double[] forecast(double[] values, int season);
   }
 

@@ -3,12 +3,18 @@ package io.trainyard.engine.forecast.classical;
 import java.util.Arrays;
 import java.util.function.UnaryOperator;
 
-/** What each step of a season adds to a series, or the factor that it applies. */
+/**
+ * The seasonal component of a series: what each step of a season adds, or the factor that it applies.
+ */
 final class Seasonality {
-  /** Dividing by a smaller factor would blow up the noise. */
+  /**
+ * Dividing by a smaller factor would amplify the noise too much.
+ */
   private static final double MIN_FACTOR = 0.05;
 
-  /** Half the widths of the windows over neighbouring steps that {@link #regularized} tries. */
+  /**
+ * The radii of the smoothing windows that {@link #regularized} tries.
+ */
   private static final int[] WINDOW_RADII = {0, 1, 3, 7, 15, 30};
 
   private final double[] effects;
@@ -25,10 +31,9 @@ final class Seasonality {
   }
 
   /**
-   * The classical decomposition: the mean deviation from a moving average. Needs two seasons.
-   *
-   * @param multiplicative granted only where the values allow it
-   */
+ * Runs a classical decomposition, which averages the deviations from a moving average. It needs two seasons of values.
+ * @param multiplicative is granted only if the values allow it
+ */
   static Seasonality of(double[] values, int length, boolean multiplicative) {
     boolean relative = multiplicative && Arrays.stream(values).allMatch(value -> value > 0);
     Sums sums = new Sums(deviations(values, length, relative), length);
@@ -37,9 +42,8 @@ final class Seasonality {
   }
 
   /**
-   * For a long season, of which there are few. It is smoothed and shrunk as far as that helps to
-   * tell each season from the other ones, so noise alone gives almost no effects.
-   */
+ * Estimates a long season, of which the series has only a few. Leave-one-season-out validation chooses how much it is smoothed and shrunk, so pure noise gives almost no effects.
+ */
   static Seasonality regularized(double[] values, int length, boolean multiplicative) {
     boolean relative = multiplicative && Arrays.stream(values).allMatch(value -> value > 0);
     double[] deviations = deviations(values, length, relative);
@@ -73,7 +77,9 @@ final class Seasonality {
     return multiplicative;
   }
 
-  /** A factor or a summand for each step, from the first value on. */
+  /**
+ * Returns the factor or the summand of each step, starting at the first value of the series.
+ */
   double[] effects() {
     return Arrays.stream(effects).map(effect -> multiplicative ? 1 + effect : effect).toArray();
   }
@@ -84,7 +90,9 @@ final class Seasonality {
     return adjusted;
   }
 
-  /** Lets a method forecast the values without this season, and puts it back. */
+  /**
+ * Removes this season, forecasts the rest with the given method, and applies the season again.
+ */
   double[] around(double[] values, UnaryOperator<double[]> method) {
     double[] forecast = method.apply(removedFrom(values));
     int n = values.length;
@@ -100,7 +108,9 @@ final class Seasonality {
     return !multiplicative || Arrays.stream(effects).allMatch(effect -> 1 + effect >= MIN_FACTOR);
   }
 
-  /** From the centred mean over one season; NaN at both ends, where there is none. */
+  /**
+ * Returns the deviations from the centred moving average over one season. They are NaN at both ends.
+ */
   private static double[] deviations(double[] values, int length, boolean relative) {
     double[] deviations = new double[values.length];
     Arrays.fill(deviations, Double.NaN);
@@ -116,7 +126,9 @@ final class Seasonality {
     return deviations;
   }
 
-  /** Over the length of the first; it skips what is not a number. */
+  /**
+ * Returns the dot product over the length of the first array, and skips products that are not finite.
+ */
   static double dot(double[] first, double[] second) {
     double sum = 0;
     for (int i = 0; i < first.length; i++) {
@@ -126,7 +138,9 @@ final class Seasonality {
     return sum;
   }
 
-  /** The deviations, added up by their step in the season. */
+  /**
+ * The sums of the deviations for each step of the season.
+ */
   private static final class Sums {
     private final double[] deviations;
     private final double[] sums;
@@ -150,7 +164,9 @@ final class Seasonality {
       return smoothed(stepMeans, radius, true);
     }
 
-    /** For each deviation, the mean of those at its step in the other seasons; NaN if none. */
+    /**
+ * Returns for each deviation the mean of those at the same step in other seasons, or NaN if there are none.
+ */
     double[] fromOtherSeasons(int radius) {
       double[] others = new double[deviations.length];
       Arrays.setAll(

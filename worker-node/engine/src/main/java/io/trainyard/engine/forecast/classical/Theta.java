@@ -11,7 +11,9 @@ import java.util.List;
  * (2003): a smoothed level that drifts with half the slope of the whole series.
  */
 public record Theta(TimeStep step, int horizon) implements Forecaster {
-  /** The normal quantile of the usual test for a season, at 90 %. */
+  /**
+ * The normal quantile of the usual seasonality test at the 90 % level.
+ */
   private static final double Z_SCORE = 1.645;
 
   @Override
@@ -40,7 +42,9 @@ public record Theta(TimeStep step, int horizon) implements Forecaster {
     return forecast;
   }
 
-  /** Whether the autocorrelation at this lag stands out, by Bartlett's formula for its variance. */
+  /**
+ * Tests whether the autocorrelation at the seasonal lag is significant, with Bartlett's formula for its variance.
+ */
   private static boolean isSeasonal(double[] values, int seasonLength) {
     double mean = Arrays.stream(values).average().orElseThrow();
     double[] covariances = new double[seasonLength + 1];

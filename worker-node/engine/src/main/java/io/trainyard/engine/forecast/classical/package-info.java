@@ -1,2 +1,4 @@
-/** Forecasters that are fitted to each series alone, in milliseconds. */
+/**
+ * Statistical forecasters that are fitted to each series separately, in milliseconds.
+ */
 package io.trainyard.engine.forecast.classical;

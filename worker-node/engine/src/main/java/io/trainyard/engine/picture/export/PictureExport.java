@@ -16,8 +16,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Exports a model of pictures or of other items of bytes. The input has the numbers from 0 to 255
- * in their shape.
+ * Exports a model of pictures or of other items of bytes. The input has values from 0 to 255 in the shape of an item.
  */
 public record PictureExport(
     PicturePreparation preparation, ItemShape shape, Optional<Embedding> embedding)

@@ -6,11 +6,15 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.export.Templates;
 import java.util.stream.Stream;
 
-/** The style of the training pictures in pixels and levels of grey, for the example programs. */
+/**
+ * Converts the style of the training pictures to pixels and grey levels for the example programs.
+ */
 final class StyleValues {
   private static final int WHITE = 255;
 
-  /** The programs search the ink in a copy with this side, because their filters are slow. */
+  /**
+ * The programs look for ink in a copy with this side length, because their filters are slow.
+ */
   private static final int SIDE_FOR_LINES = 256;
 
   private static final int SIDE_FOR_OBJECTS = 112;

@@ -11,11 +11,15 @@ import io.trainyard.engine.graph.TensorType;
 import java.io.IOException;
 import java.util.List;
 
-/** Exports a model of sounds. The input has the samples of clips, with any length. */
+/**
+ * Exports a model of sounds. The input has the samples of clips of any length.
+ */
 public record SoundExport(SoundEmbedding embedding) implements KindExport, OnnxInputs {
   public static final String NAME = "samples";
 
-  /** Every model has an embedding, so its file has the README of all such models. */
+  /**
+ * Every model of sounds has an embedding, so these templates need no README of their own.
+ */
   @Override
   public Templates readme() {
     return templates();

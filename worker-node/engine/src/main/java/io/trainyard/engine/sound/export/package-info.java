@@ -1,4 +1,6 @@
-/** Exports of the models of sounds. */
+/**
+ * The ONNX input, README parts and example programs for models of sounds.
+ */
 @NullMarked
 package io.trainyard.engine.sound.export;
 

@@ -16,12 +16,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The inputs for a table: one for each column, or for many columns one for all numbers and one for
- * all texts, because each input of a graph costs time. NaN, numbers that no network can compute
- * with, and empty texts are gaps.
+ * The ONNX inputs and preprocessing of a table. Each column has its own input, except in a wide table, which has one input for all numbers and one for all strings, because each input costs time. NaN, extreme numbers and empty strings count as missing values.
  */
 public final class ColumnInputs {
-  /** The largest number of columns that have an input each. */
+  /**
+ * The largest number of columns that get separate inputs.
+ */
   public static final int MAX_SEPARATE = 100;
 
   static final String NUMBERS = "numbers";
@@ -56,7 +56,7 @@ public final class ColumnInputs {
   }
 
   private String rows(TablePreparation table) {
-    // First of all, so that every input keeps the name of its column.
+    // The inputs are added first, so that no other tensor takes the name of a column.
     List<String> numberInputs = inputs(NUMBERS, TensorType.DOUBLE, numbers);
     List<String> textInputs = inputs(TEXTS, TensorType.STRING, categories);
     List<String> parts = new ArrayList<>();
@@ -82,7 +82,9 @@ public final class ColumnInputs {
     return tensors.size() == 1 ? tensors.get(0) : graph.concat(1, tensors);
   }
 
-  /** Does what {@link EpochTime#seconds} does, in the columns of dates. */
+  /**
+ * Applies {@link EpochTime#seconds} to the columns of dates.
+ */
   private String withDatesInSeconds(String values) {
     if (numbers.stream().noneMatch(column -> column.syntax().isDate())) {
       return values;
@@ -103,16 +105,15 @@ public final class ColumnInputs {
   }
 
   /**
-   * The numbers of all columns, then each kind of derived input. Computes in doubles, because
-   * floats would lose the seconds of a date.
-   */
+ * Returns the standardised numeric columns, followed by each kind of derived feature. It computes in doubles, because floats would lose the seconds of a date.
+ */
   private List<String> standardised(String values) {
     String means = graph.doubles(numbers.stream().mapToDouble(NumberInput::mean).toArray());
     String deviations =
         graph.doubles(numbers.stream().mapToDouble(NumberInput::deviation).toArray());
     String centred = graph.apply("Sub", values, means);
     String scaled = graph.cast(graph.apply("Div", centred, deviations), TensorType.FLOAT);
-    // False for NaN, too.
+    // The comparison is also false for NaN.
     String usable =
         graph.apply("Less", graph.apply("Abs", scaled), graph.scalar(RowPreparer.FARTHEST));
     String standardised = graph.apply("Where", usable, scaled, standardisedFills());
@@ -129,7 +130,9 @@ public final class ColumnInputs {
     return graph.row(fills);
   }
 
-  /** Gives 1 for the value of the cell and 0 for the others; only zeros for an unknown value. */
+  /**
+ * Encodes a column as one-hot. An unknown category gives only zeros.
+ */
   private String oneHot(CategoryInput column, String texts) {
     CategoryKeys keys = CategoryKeys.of(column);
     String categoryIndex =
@@ -143,7 +146,9 @@ public final class ColumnInputs {
     return graph.cast(graph.apply("Equal", categoryIndex, all), TensorType.FLOAT);
   }
 
-  /** For each number of an item, its place after all numeric columns and then all others. */
+  /**
+ * Returns the index of each feature of an item in the concatenation, which has all numeric features before the categorical ones.
+ */
   private long[] order(TablePreparation table) {
     long[] order = new long[table.inputs().stream().mapToInt(InputColumn::size).sum()];
     int position = 0;

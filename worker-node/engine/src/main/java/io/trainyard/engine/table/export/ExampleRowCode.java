@@ -22,7 +22,9 @@ public final class ExampleRowCode {
 
   private ExampleRowCode() {}
 
-  /** The columns of the example; in a wide table, the programs leave the others empty. */
+  /**
+ * Returns the columns that the example fills. In a wide table, the programs leave the others empty.
+ */
   public static List<InputColumn> filledColumns(TablePreparation table) {
     return ColumnInputs.isSeparate(table)
         ? table.inputs()
@@ -32,18 +34,24 @@ public final class ExampleRowCode {
             .toList();
   }
 
-  /** For Python and JavaScript. */
+  /**
+ * Returns the entries of a Python dict or a JavaScript object.
+ */
   static String pairs(List<InputColumn> columns) {
     return wrapped(columns, column -> text(column.name()) + ": " + value(column));
   }
 
-  /** For Java, in ASCII, because Java 17 reads source files in the encoding of the system. */
+  /**
+ * Returns Java array literals. They are ASCII, because Java 17 reads source files in the system's encoding.
+ */
   static String javaArrays(List<InputColumn> columns) {
     return wrapped(
         columns, column -> "{" + ascii(text(column.name()) + ", " + value(column)) + "}");
   }
 
-  /** For Java's {@code Map.of}. */
+  /**
+ * Returns the arguments of Java's {@code Map.of}.
+ */
   static String javaArguments(List<InputColumn> columns) {
     return wrapped(columns, column -> ascii(text(column.name()) + ", " + value(column)));
   }
@@ -73,9 +81,8 @@ public final class ExampleRowCode {
   }
 
   /**
-   * Three backticks would end the program in the README. Not with {@code Json}, which writes an
-   * emoji as two escapes that Python does not join.
-   */
+ * Returns a string literal. Backticks are escaped, because three of them would end the code block in the README. {@code Json} is not used, because it writes an emoji as two escapes that Python does not join.
+ */
   public static String text(String value) {
     return ("\"" + new String(JsonStringEncoder.getInstance().quoteAsString(value)) + "\"")
         .replace("`", "\\u0060");

@@ -11,18 +11,20 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Does in a graph what {@link CellParts} does. ONNX can only ask whether a text matches a pattern,
- * so a number is put together from the bits of its digits.
- *
- * @param cells the texts of one column, with gaps filled
+ * Computes {@link CellParts} in an ONNX graph. ONNX can only test whether a string matches a pattern, so a number is assembled from the bits of its digits.
+ * @param cells the tensor of one column's strings, with missing values filled
  */
 record OnnxCellParts(OnnxGraph graph, String cells) {
   private static final String WRAPPING = "[ \\t\\r\\n\\x{A0}\"'\\[\\]{}]*";
 
-  /** The digits that have the bit 1, 2, 4 and 8. */
+  /**
+ * The patterns of the digits in which the bits 1, 2, 4 and 8 are set.
+ */
   private static final List<String> BITS = List.of("[13579]", "[2367]", "[4-7]", "[89]");
 
-  /** A tensor for each part of a column. */
+  /**
+ * Returns one tensor for each part of a column.
+ */
   static List<String> of(OnnxGraph graph, CategoryInput column, String texts) {
     if (column.parts().isEmpty()) {
       return List.of();
@@ -62,7 +64,9 @@ record OnnxCellParts(OnnxGraph graph, String cells) {
     return matches("\\D*(\\d+\\D+){" + part.position() + "}" + digits + "(\\D.*)?");
   }
 
-  /** 1 or 0. */
+  /**
+ * Returns a float tensor with 1 where the cell matches, and 0 elsewhere.
+ */
   private String matches(String pattern) {
     return graph.cast(
         graph.add("RegexFullMatch", List.of(cells), OnnxAttribute.of("pattern", "(?is)" + pattern)),

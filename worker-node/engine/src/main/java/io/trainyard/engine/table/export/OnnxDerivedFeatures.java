@@ -9,20 +9,22 @@ import io.trainyard.engine.graph.TensorType;
 import java.util.List;
 
 /**
- * Does in a graph what {@link DerivedValues} does, for all numeric columns at once. The calendar
- * follows Hinnant's civil_from_days, in which a year starts in March.
- *
- * @param values the cells, with dates in seconds
- * @param usable false where a cell is a gap
+ * Computes {@link DerivedValues} in an ONNX graph, for all numeric columns at once. The calendar follows Hinnant's civil_from_days, in which a year starts in March.
+ * @param values the tensor of the cells, with dates in seconds
+ * @param usable a boolean tensor that is false where a value is missing
  */
 record OnnxDerivedFeatures(OnnxGraph graph, List<NumberInput> columns, String values, String usable) {
   private static final long SECONDS_OF_HOUR = 60 * 60;
   private static final long DAYS_OF_400_YEARS = 146_097;
 
-  /** The days of five months, after which their lengths repeat. */
+  /**
+ * The number of days in five months, after which the lengths of months repeat.
+ */
   private static final long DAYS_OF_5_MONTHS = 153;
 
-  /** A standardised number for each column, also for those that do not use it. */
+  /**
+ * Returns the standardised feature for every column, including those that do not use it.
+ */
   String of(DerivedInput input) {
     String value =
         switch (input) {
@@ -64,7 +66,9 @@ record OnnxDerivedFeatures(OnnxGraph graph, List<NumberInput> columns, String va
     return binary(day, "Sub", binary(withConstant(year, "Mul", 365), "Add", earlierLeapDays));
   }
 
-  /** 0 for March. */
+  /**
+ * Returns the month, counted from 0 for March.
+ */
   private String monthOf(String dayOfYear) {
     return withConstant(withConstant(withConstant(dayOfYear, "Mul", 5), "Add", 2), "Div", DAYS_OF_5_MONTHS);
   }

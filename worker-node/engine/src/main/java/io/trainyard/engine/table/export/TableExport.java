@@ -34,7 +34,9 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
     return new TableInputs(table, embedding.map(step -> new TextInputs((TextEmbedding) step)));
   }
 
-  /** The program knows the same words as an import. */
+  /**
+ * The example program gets the same words for missing values, units and months as an import uses.
+ */
   @Override
   public Templates readme() {
     List<InputColumn> inputs = table.inputs();
@@ -59,7 +61,9 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
         .with("monthNames", literals(CellWords.months()));
   }
 
-  /** Texts in Java, in ASCII, because Java 17 reads source files in the encoding of the system. */
+  /**
+ * Returns Java string literals. They are ASCII, because Java 17 reads source files in the system's encoding.
+ */
   private static String literals(List<String> words) {
     StringBuilder code = new StringBuilder();
     int lineStart = 0;
@@ -123,7 +127,9 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
     };
   }
 
-  /** What a README adds about the cells of a column that does not follow the usual rule. */
+  /**
+ * Returns the README's note for a column in which dashes or empty cells mean 0.
+ */
   static String zeros(NumberInput input) {
     return switch (input.zeros() == null ? ZeroCells.NONE : input.zeros()) {
       case NONE -> "";
@@ -144,7 +150,9 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
     };
   }
 
-  /** An invented row; with a header, only the columns that the network learned from. */
+  /**
+ * Returns an invented row as CSV. With a header, it has only the columns that the network was trained on.
+ */
   private String example() {
     Map<String, String> examples = new LinkedHashMap<>();
     if (!table.header()) {

@@ -87,7 +87,9 @@ record TableInputs(TablePreparation table, Optional<TextInputs> texts) implement
     };
   }
 
-  /** For a wide table, the names of the columns in each input. */
+  /**
+ * For a wide table, returns files that list the columns of each input.
+ */
   @Override
   public Map<String, String> files() {
     Map<String, String> files = new LinkedHashMap<>();
