@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Fits the Platt scaling and the decision threshold of each tag. A rare tag has too few items to fit them alone, so both are shrunk towards values that all tags share.
+ * Fits the Platt scaling and the decision threshold of each tag. A rare tag has too few items to
+ * fit them alone, so both are shrunk towards values that all tags share.
  */
 final class MultiLabelCalibrator {
   /**
- * The precisions (inverse variances) of the Gaussian priors around the shared slope and offset.
- */
+   * The precisions (inverse variances) of the Gaussian priors around the shared slope and offset.
+   */
   private static final double SLOPE_PRECISION = 25;
 
   private static final double OFFSET_PRECISION = 2;
@@ -20,17 +21,15 @@ final class MultiLabelCalibrator {
   private static final int MAX_SHARED_PROBABILITIES = 200_000;
 
   /**
- * A tag with this many items gets a threshold halfway between the shared one and its own best.
- */
+   * A tag with this many items gets a threshold halfway between the shared one and its own best.
+   */
   private static final double THRESHOLD_PRIOR_ITEMS = 1000;
 
   private static final int STEPS = 100;
 
   private MultiLabelCalibrator() {}
 
-  /**
- * Needs at least one prediction.
- */
+  /** Needs at least one prediction. */
   static List<PlattScaling> fit(List<HeldOutPrediction> heldOut) {
     int tagCount = heldOut.get(0).outputs().length;
     List<HeldOutPrediction> sample =
@@ -40,14 +39,21 @@ final class MultiLabelCalibrator {
         IntStream.range(0, tagCount)
             .mapToObj(tag -> fitPlattScaling(heldOut, tag, tag + 1, shared, SLOPE_PRECISION))
             .toList();
+    return withThresholds(scalings, heldOut);
+  }
 
-    // These count predicted positives and true positives by (tag, threshold). The last row sums over all tags.
+  private static List<PlattScaling> withThresholds(
+      List<PlattScaling> scalings, List<HeldOutPrediction> heldOut) {
+    int tagCount = scalings.size();
+    // These count predicted positives and true positives by (tag, threshold). The last row sums
+    // over all tags.
     double[][] predicted = new double[tagCount + 1][STEPS];
     double[][] truePositives = new double[tagCount + 1][STEPS];
     for (int tag = 0; tag < tagCount; tag++) {
       for (HeldOutPrediction prediction : heldOut) {
         int step =
-            Math.min(STEPS - 1, (int) (scalings.get(tag).calibrated(prediction.outputs()[tag]) * STEPS));
+            Math.min(
+                STEPS - 1, (int) (scalings.get(tag).calibrated(prediction.outputs()[tag]) * STEPS));
         predicted[tag][step]++;
         truePositives[tag][step] += prediction.label()[tag];
       }
@@ -62,7 +68,11 @@ final class MultiLabelCalibrator {
     double halfBestF1 =
         IntStream.range(0, STEPS)
                 .mapToDouble(
-                    step -> MultiLabelEvaluator.f1(truePositives[tagCount][step], predicted[tagCount][step], truePositives[tagCount][0]))
+                    step ->
+                        MultiLabelEvaluator.f1(
+                            truePositives[tagCount][step],
+                            predicted[tagCount][step],
+                            truePositives[tagCount][0]))
                 .max()
                 .orElseThrow()
             / 2;
@@ -77,10 +87,9 @@ final class MultiLabelCalibrator {
         .toList();
   }
 
-  /**
- * Returns a threshold in whole percent, because users see it.
- */
-  private static float threshold(double[] predicted, double[] truePositives, double sharedThreshold) {
+  /** Returns a threshold in whole percent, because users see it. */
+  private static float threshold(
+      double[] predicted, double[] truePositives, double sharedThreshold) {
     double[] gain = new double[STEPS];
     Arrays.setAll(gain, step -> truePositives[step] - sharedThreshold * predicted[step]);
     int best = (int) Math.round(sharedThreshold * STEPS);
@@ -88,14 +97,17 @@ final class MultiLabelCalibrator {
       best = gain[step] > gain[best] ? step : best;
     }
     double ownWeight = truePositives[0] / (truePositives[0] + THRESHOLD_PRIOR_ITEMS);
-    return Math.max(1, Math.round(ownWeight * best + (1 - ownWeight) * sharedThreshold * STEPS)) / (float) STEPS;
+    return Math.max(1, Math.round(ownWeight * best + (1 - ownWeight) * sharedThreshold * STEPS))
+        / (float) STEPS;
   }
 
-  /**
- * Fits a logistic regression on the logits of a range of tags with Newton's method.
- */
+  /** Fits a logistic regression on the logits of a range of tags with Newton's method. */
   private static PlattScaling fitPlattScaling(
-      List<HeldOutPrediction> heldOut, int from, int to, PlattScaling prior, double slopePrecision) {
+      List<HeldOutPrediction> heldOut,
+      int from,
+      int to,
+      PlattScaling prior,
+      double slopePrecision) {
     int width = to - from;
     double[] logits = new double[heldOut.size() * width];
     Arrays.setAll(

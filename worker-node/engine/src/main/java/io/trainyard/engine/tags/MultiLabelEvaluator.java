@@ -7,7 +7,10 @@ import io.trainyard.engine.targets.Evaluator;
 import java.util.List;
 
 /**
- * Measures the micro F1 of a network that has no thresholds yet. With a threshold of 0.5, it would never predict a rare tag, and all epochs would score the same. So this uses the threshold that maximises the F1 expected from the network's own probabilities, without looking at labels. It is not thread-safe.
+ * Measures the micro F1 of a network that has no thresholds yet. With a threshold of 0.5, it would
+ * never predict a rare tag, and all epochs would score the same. So this uses the threshold that
+ * maximises the F1 expected from the network's own probabilities, without looking at labels. It is
+ * not thread-safe.
  */
 final class MultiLabelEvaluator implements Evaluator {
   private static final int BINS = 50;
@@ -29,13 +32,11 @@ final class MultiLabelEvaluator implements Evaluator {
   public void add(Batch batch, float[] probabilities) {
     count(batch, probabilities);
     for (int i = 0; i < batch.items() * tagCount; i++) {
-      lossSum += MultiLabelTarget.loss(batch.labels()[i], probabilities[i]);
+      lossSum += BinaryCrossEntropy.loss(batch.labels()[i], probabilities[i]);
     }
   }
 
-  /**
- * Adds probabilities to the histograms without computing their loss.
- */
+  /** Adds probabilities to the histograms without computing their loss. */
   void count(Batch batch, float[] probabilities) {
     for (int i = 0; i < batch.items() * tagCount; i++) {
       int bin = Math.min(BINS - 1, (int) (probabilities[i] * BINS));

@@ -10,9 +10,9 @@ import io.trainyard.engine.targets.EnsemblePredictions;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.Evaluator;
 import io.trainyard.engine.targets.HeldOutPrediction;
-import io.trainyard.engine.targets.Scorer;
-import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.PlattScaling;
+import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.Scorer;
 import io.trainyard.engine.targets.Target;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,20 +26,14 @@ import org.nd4j.linalg.activations.Activation;
 import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
 
 /**
- * Multi-label classification: each tag has a sigmoid output, and the loss is the sum of their {@link BinaryCrossEntropy binary cross-entropies}.
+ * Multi-label classification: each tag has a sigmoid output, and the loss is the sum of their
+ * {@link BinaryCrossEntropy binary cross-entropies}.
+ *
  * @param outputSize the number of tags
  */
 public record MultiLabelTarget(int outputSize) implements Target {
 
-  /** As in DL4J. Keeps the loss finite. */
-  private static final double MIN_PROBABILITY = 1e-5;
-
-  /** Products of smaller errors would be subnormal numbers, which are slow. */
-  private static final float MIN_ERROR = 1e-12f;
-
-  /**
- * Returns the tags whose calibrated probabilities reach their thresholds.
- */
+  /** Returns the tags whose calibrated probabilities reach their thresholds. */
   public static PredictedTags prediction(
       float[] probabilities, List<String> tagNames, Calibration calibration) {
     List<String> predicted = new ArrayList<>();
@@ -73,9 +67,9 @@ public record MultiLabelTarget(int outputSize) implements Target {
   }
 
   @Override
-  public void encodeTargets(Batch batch, float[] outputs) {
+  public void encodeTargets(Batch batch, float[] targets) {
     for (int i = 0; i < batch.items() * outputSize; i++) {
-      outputs[i] = (float) batch.labels()[i];
+      targets[i] = (float) batch.labels()[i];
     }
   }
 
@@ -90,16 +84,11 @@ public record MultiLabelTarget(int outputSize) implements Target {
   public double lossAndGradient(Batch batch, int item, float weight, float[] probabilities) {
     double loss = 0;
     for (int tag = 0; tag < outputSize; tag++) {
-      double has = batch.labels()[item * outputSize + tag];
-      loss += loss(has, probabilities[tag]);
-      float error = probabilities[tag] - (float) has;
-      probabilities[tag] = Math.abs(error) < MIN_ERROR ? 0 : weight * error;
+      double label = batch.labels()[item * outputSize + tag];
+      loss += BinaryCrossEntropy.loss(label, probabilities[tag]);
+      probabilities[tag] = BinaryCrossEntropy.gradient(label, probabilities[tag], weight);
     }
     return weight * loss;
-  }
-
-  static double loss(double has, float probability) {
-    return -StrictMath.log(Math.max(has > 0 ? probability : 1 - probability, MIN_PROBABILITY));
   }
 
   @Override
@@ -119,9 +108,7 @@ public record MultiLabelTarget(int outputSize) implements Target {
     return 0;
   }
 
-  /**
- * Stratifies by the rarest tag of each item, because that is the one that a fold could lack.
- */
+  /** Stratifies by the rarest tag of each item, because that is the one that a fold could lack. */
   @Override
   public int[] strata(int items, IntFunction<double[]> labelOf) {
     int[] counts = new int[outputSize];
@@ -144,17 +131,20 @@ public record MultiLabelTarget(int outputSize) implements Target {
   }
 
   /**
- * Uses test items only if there are no others, because thresholds that were fitted on them would bias the estimate.
- */
+   * Uses test items only if there are no others, because thresholds that were fitted on them would
+   * bias the estimate.
+   */
   @Override
   public Calibration calibrate(List<HeldOutPrediction> heldOut) {
     List<HeldOutPrediction> notTested =
-        heldOut.stream().filter(probabilities -> probabilities.split() != Split.TEST).toList();
-    return new Calibration(null, null, MultiLabelCalibrator.fit(notTested.isEmpty() ? heldOut : notTested));
+        heldOut.stream().filter(item -> item.split() != Split.TEST).toList();
+    return new Calibration(
+        null, null, MultiLabelCalibrator.fit(notTested.isEmpty() ? heldOut : notTested));
   }
 
   @Override
-  public Calibration calibrateEnsemble(List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble) {
+  public Calibration calibrateEnsemble(
+      List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble) {
     return new Calibration(null, null, MultiLabelCalibrator.fit(outOfFold));
   }
 
@@ -163,23 +153,21 @@ public record MultiLabelTarget(int outputSize) implements Target {
     return new MultiLabelScorer(tagNames, calibration);
   }
 
-  /**
- * Computes the micro F1 at the fitted thresholds.
- */
+  /** Computes the micro F1 at the fitted thresholds. */
   @Override
   public EvaluationResult calibratedTestResult(
       EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration calibration) {
     Scorer scorer = scorer(Collections.nCopies(outputSize, ""), calibration);
-    List<ScoredPrediction> outputs =
+    List<ScoredPrediction> predictions =
         heldOut.stream()
-            .filter(probabilities -> probabilities.split() == Split.TEST)
-            .map(probabilities -> scorer.score(probabilities.position(), probabilities.label(), probabilities.outputs()))
+            .filter(item -> item.split() == Split.TEST)
+            .map(item -> scorer.score(item.position(), item.label(), item.outputs()))
             .toList();
-    return outputs.isEmpty()
+    return predictions.isEmpty()
         ? test
         : new EvaluationResult(
             test.items(),
-            scorer.estimate(outputs, outputs.size()).score(),
+            scorer.estimate(predictions, predictions.size()).score(),
             test.loss(),
             test.confusion(),
             null,

@@ -5,9 +5,7 @@ import io.trainyard.data.item.Batch;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Accumulates the accuracy, the cross-entropy and the confusion matrix. It is not thread-safe.
- */
+/** Accumulates the accuracy, the cross-entropy and the confusion matrix. It is not thread-safe. */
 final class ClassificationEvaluator implements Evaluator {
   private final ClassificationTarget target;
   private final int[][] confusionMatrix;
@@ -25,7 +23,7 @@ final class ClassificationEvaluator implements Evaluator {
       int actual = batch.classOf(item);
       int offset = item * target.classCount();
       confusionMatrix[actual][target.mostProbable(probabilities, offset)]++;
-      lossSum += ClassificationTarget.loss(probabilities[offset + actual]);
+      lossSum += CrossEntropy.loss(probabilities[offset + actual]);
       items++;
     }
   }

@@ -1,11 +1,7 @@
 package io.trainyard.engine.targets;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toList;
 
-import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.score.AssessedItem;
-import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.ConfusionCell;
 import io.trainyard.contract.score.Estimate;
@@ -25,22 +21,22 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Scores the predictions of a classifier by their accuracy.
+ *
  * @param calibration turns the outputs of the networks into the probabilities of the model
  */
-record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> calibration) implements Scorer {
-  /**
- * A label is doubtful only if another class is at least this many times as probable.
- */
+record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> calibration)
+    implements Scorer {
+  /** A label is doubtful only if another class is at least this many times as probable. */
   private static final double MIN_DOUBTFUL_ODDS = 2;
 
-  private static final Comparator<ClassPrediction> MOST_CONFIDENT_FIRST =
-      Comparator.comparingDouble((ClassPrediction prediction) -> prediction.ofActual() - prediction.ofPredicted())
+  static final Comparator<ClassPrediction> MOST_CONFIDENT_FIRST =
+      Comparator.comparingDouble(
+              (ClassPrediction prediction) -> prediction.ofActual() - prediction.ofPredicted())
           .thenComparing(ScoredPrediction::position, ItemPosition.IN_ORDER);
 
   @Override
@@ -48,7 +44,8 @@ record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> cali
     float[] probabilities = calibration.apply(outputs);
     int predictedClass = Vectors.argMax(outputs);
     int actual = (int) label[0];
-    return new ClassPrediction(position, actual, predictedClass, probabilities[predictedClass], probabilities[actual]);
+    return new ClassPrediction(
+        position, actual, predictedClass, probabilities[predictedClass], probabilities[actual]);
   }
 
   @Override
@@ -61,7 +58,8 @@ record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> cali
     List<ClassFigures> classes = classMetrics(predictions);
     double correct = classes.stream().mapToLong(ClassFigures::correct).sum();
     double baseline = NaiveBaseline.accuracy(classes, predictions.size());
-    return Estimate.ofAccuracy(correct / predictions.size(), baseline, predictions.size(), effectiveSampleSize);
+    return Estimate.ofAccuracy(
+        correct / predictions.size(), baseline, predictions.size(), effectiveSampleSize);
   }
 
   @Override
@@ -70,8 +68,9 @@ record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> cali
   }
 
   /**
- * Compares the expected accuracies under the calibrated probabilities, because counts of correct predictions would be mostly noise.
- */
+   * Compares the expected accuracies under the calibrated probabilities, because counts of correct
+   * predictions would be mostly noise.
+   */
   @Override
   public Gain ensembleGain(ItemPosition position, double[] label, List<float[]> memberOutputs) {
     float[] mean = Vectors.mean(memberOutputs);
@@ -90,8 +89,9 @@ record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> cali
   }
 
   /**
- * The cells of the confusion matrix take turns, so that the list begins with one example of each kind of mistake.
- */
+   * The cells of the confusion matrix take turns, so that the list begins with one example of each
+   * kind of mistake.
+   */
   @Override
   public Stream<ScoredPrediction> worstMistakes(List<ScoredPrediction> predictions) {
     Map<List<Integer>, Integer> seen = new HashMap<>();
@@ -104,11 +104,16 @@ record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> cali
   }
 
   @Override
-  public Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> predictions, List<ScoredPrediction> heldOut) {
+  public Stream<ScoredPrediction> doubtfulLabels(
+      List<ScoredPrediction> predictions, List<ScoredPrediction> heldOut) {
     double baselineAccuracy = estimate(heldOut, heldOut.size()).baseline();
-    double minConfidence = DoubtfulLabelThreshold.minConfidence(asClassPredictions(heldOut), 1 - baselineAccuracy);
+    double minConfidence =
+        DoubtfulLabelThreshold.minConfidence(asClassPredictions(heldOut), 1 - baselineAccuracy);
     return mistakes(predictions)
-        .filter(prediction -> prediction.ofPredicted() >= Math.max(minConfidence, MIN_DOUBTFUL_ODDS * prediction.ofActual()))
+        .filter(
+            prediction ->
+                prediction.ofPredicted()
+                    >= Math.max(minConfidence, MIN_DOUBTFUL_ODDS * prediction.ofActual()))
         .map(ScoredPrediction.class::cast);
   }
 
@@ -150,45 +155,12 @@ record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> cali
 
   @Override
   public List<ClassFigures> classMetrics(List<ScoredPrediction> predictions) {
-    long[] items = new long[classNames.size()];
-    long[] correct = new long[classNames.size()];
-    long[] predicted = new long[classNames.size()];
-    for (ClassPrediction prediction : asClassPredictions(predictions)) {
-      items[prediction.actual()]++;
-      predicted[prediction.predicted()]++;
-      correct[prediction.actual()] += prediction.error() == 0 ? 1 : 0;
-    }
-    return IntStream.range(0, classNames.size())
-        .mapToObj(i -> new ClassAccuracy(classNames.get(i), items[i], correct[i], predicted[i]))
-        .map(ClassFigures::of)
-        .toList();
+    return new ConfusionMatrix(classNames, asClassPredictions(predictions)).classMetrics();
   }
 
   @Override
   public List<ConfusionCell> confusionMatrix(List<ScoredPrediction> predictions) {
-    if (classNames.size() > ConfusionCell.MAX_CLASSES) {
-      return List.of();
-    }
-    Map<Integer, List<ClassPrediction>> cells =
-        asClassPredictions(predictions).stream()
-            .sorted(MOST_CONFIDENT_FIRST)
-            .collect(
-                groupingBy(
-                    prediction -> prediction.actual() * classNames.size() + prediction.predicted(),
-                    TreeMap::new,
-                    toList()));
-    return cells.values().stream().map(ClassificationScorer::cell).toList();
-  }
-
-  private static ConfusionCell cell(List<ClassPrediction> predictions) {
-    return new ConfusionCell(
-        predictions.get(0).actual(),
-        predictions.get(0).predicted(),
-        predictions.size(),
-        predictions.stream()
-            .limit(Assessment.DEFAULT_ITEMS)
-            .map(prediction -> prediction.position().place())
-            .toList());
+    return new ConfusionMatrix(classNames, asClassPredictions(predictions)).cells();
   }
 
   @Override
@@ -201,7 +173,9 @@ record ClassificationScorer(List<String> classNames, UnaryOperator<float[]> cali
   }
 
   private static Stream<ClassPrediction> mistakes(List<ScoredPrediction> predictions) {
-    return asClassPredictions(predictions).stream().filter(prediction -> prediction.error() > 0).sorted(MOST_CONFIDENT_FIRST);
+    return asClassPredictions(predictions).stream()
+        .filter(prediction -> prediction.error() > 0)
+        .sorted(MOST_CONFIDENT_FIRST);
   }
 
   private static List<ClassPrediction> asClassPredictions(List<ScoredPrediction> predictions) {

@@ -17,17 +17,13 @@ import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
 import org.nd4j.linalg.lossfunctions.impl.LossMCXENT;
 
 /**
- * Single-label classification: the outputs are a softmax over the classes, and the loss is the {@link CrossEntropy}.
- * @param labelSmoothing the fraction of each target that is spread evenly over all classes; it applies to training, but not to evaluation
+ * Single-label classification: the outputs are a softmax over the classes, and the loss is the
+ * {@link CrossEntropy}.
+ *
+ * @param labelSmoothing the fraction of each target that is spread evenly over all classes; it
+ *     applies to training, but not to evaluation
  */
 public record ClassificationTarget(int classCount, float labelSmoothing) implements Target {
-  /** As in DL4J. Keeps the loss finite if the actual class has probability 0. */
-  private static final double MIN_PROBABILITY = 1e-10;
-
-  /**
-   * Smaller errors change nothing, and their products would be subnormal numbers, which are slow.
-   */
-  private static final float MIN_ERROR = 1e-12f;
 
   public ClassificationTarget(int classCount) {
     this(classCount, 0);
@@ -57,49 +53,27 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
   }
 
   @Override
-  public void encodeTargets(Batch batch, float[] outputs) {
-    Arrays.fill(outputs, 0, batch.items() * classCount, labelSmoothing / classCount);
+  public void encodeTargets(Batch batch, float[] targets) {
+    Arrays.fill(targets, 0, batch.items() * classCount, labelSmoothing / classCount);
     for (int item = 0; item < batch.items(); item++) {
-      outputs[item * classCount + batch.classOf(item)] += 1 - labelSmoothing;
+      targets[item * classCount + batch.classOf(item)] += 1 - labelSmoothing;
     }
   }
 
-  /**
- * Returns DL4J's cross-entropy with a weight for each class.
- */
+  /** Returns DL4J's cross-entropy with a weight for each class. */
   public ILossFunction weightedLoss(float[] classWeights) {
     return new LossMCXENT(Nd4j.createFromArray(classWeights));
   }
 
-  /** StrictMath gives the same bits on every computer. */
   @Override
   public void activate(float[] logits, int offset) {
-    float largest = logits[offset + mostProbable(logits, offset)];
-    float total = 0;
-    for (int i = offset; i < offset + classCount; i++) {
-      float below = logits[i] - largest;
-      // The call is slow, and with two classes, this saves every other one.
-      logits[i] = below == 0 ? 1 : (float) StrictMath.exp(below);
-      total += logits[i];
-    }
-    for (int i = offset; i < offset + classCount; i++) {
-      logits[i] /= total;
-    }
+    CrossEntropy.softmax(logits, offset, classCount);
   }
 
   @Override
   public double lossAndGradient(Batch batch, int item, float weight, float[] probabilities) {
-    int actual = batch.classOf(item);
-    double loss = weight * (1 - labelSmoothing) * loss(probabilities[actual]);
-    for (int i = 0; labelSmoothing > 0 && i < classCount; i++) {
-      loss += weight * labelSmoothing / classCount * loss(probabilities[i]);
-      probabilities[i] -= labelSmoothing / classCount;
-    }
-    probabilities[actual] -= 1 - labelSmoothing;
-    for (int i = 0; i < classCount; i++) {
-      probabilities[i] = Math.abs(probabilities[i]) < MIN_ERROR ? 0 : weight * probabilities[i];
-    }
-    return loss;
+    return CrossEntropy.lossAndGradient(
+        probabilities, classCount, batch.classOf(item), labelSmoothing, weight);
   }
 
   @Override
@@ -114,11 +88,6 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
   @Override
   public Evaluator newEvaluator() {
     return new ClassificationEvaluator(this);
-  }
-
-  @Override
-  public int classCount() {
-    return classCount;
   }
 
   @Override
@@ -137,7 +106,8 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
   }
 
   @Override
-  public Calibration calibrateEnsemble(List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble) {
+  public Calibration calibrateEnsemble(
+      List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble) {
     return new Calibration(
         TemperatureFitter.fitEnsemble(TemperatureFitter.fit(outOfFold), ensemble), null, null);
   }
@@ -145,11 +115,6 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
   @Override
   public Scorer scorer(List<String> classNames, Calibration calibration) {
     return new ClassificationScorer(classNames, calibration::apply);
-  }
-
-  /** The loss of an item whose actual class has this probability. */
-  static double loss(float probability) {
-    return -StrictMath.log(Math.max(probability, MIN_PROBABILITY));
   }
 
   int mostProbable(float[] outputs, int offset) {

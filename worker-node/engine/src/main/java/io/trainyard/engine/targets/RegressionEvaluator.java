@@ -4,16 +4,14 @@ import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
 /**
- * Accumulates the mean absolute error, RMSE, R² and the margin of the prediction interval. It is not thread-safe.
+ * Accumulates the mean absolute error, RMSE, R² and the margin of the prediction interval. It is
+ * not thread-safe.
  */
 final class RegressionEvaluator implements Evaluator {
-  /** The 95th percentile of Student's t for one to eight degrees of freedom. */
-  private static final double[] STUDENT = {6.31, 2.92, 2.35, 2.13, 2.02, 1.94, 1.89, 1.86};
 
   private final RegressionTarget target;
   private final DoubleStream.Builder residuals = DoubleStream.builder();
@@ -56,9 +54,7 @@ final class RegressionEvaluator implements Evaluator {
     }
   }
 
-  /**
- * This can be called only once.
- */
+  /** This can be called only once. */
   @Override
   public EvaluationResult result() {
     long count = Math.max(1, items);
@@ -76,20 +72,6 @@ final class RegressionEvaluator implements Evaluator {
         lossSum / count,
         List.of(),
         errors,
-        margin(residuals.build().sorted().toArray()));
-  }
-
-  /**
-   * Split conformal prediction (Lei et al., 2018): a new residual is below the k-th of n with
-   * probability k / (n + 1). Fewer than nine cannot reach 0.9, so they are taken as normally
-   * distributed.
-   */
-  private static double margin(double[] sorted) {
-    int count = sorted.length;
-    if (count > STUDENT.length) {
-      return sorted[(int) Math.ceil(9.0 * (count + 1) / 10) - 1];
-    }
-    double squared = Arrays.stream(sorted).map(off -> off * off).sum();
-    return count == 0 ? RegressionTarget.BASELINE_MARGIN : STUDENT[count - 1] * Math.sqrt(squared / count);
+        ConformalMargin.of(residuals.build().sorted().toArray()));
   }
 }

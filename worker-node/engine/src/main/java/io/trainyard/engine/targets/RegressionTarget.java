@@ -20,17 +20,16 @@ import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
 
 /**
  * Regression: the network has one linear output, whose scale the loss decides.
- * @param biasCorrected whether calibration shifts the outputs so that the held-out predictions add up to the total of their labels
+ *
+ * @param biasCorrected whether calibration shifts the outputs so that the held-out predictions add
+ *     up to the total of their labels
  */
-public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean biasCorrected) implements Target {
-  /**
- * The margin of a network that was not validated. It covers 90 % of standard normal targets.
- */
+public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean biasCorrected)
+    implements Target {
+  /** The margin of a network that was not validated. It covers 90 % of standard normal targets. */
   public static final double BASELINE_MARGIN = 1.645;
 
-  /**
- * For normal errors, the 90 % margin is this many times the mean absolute error.
- */
+  /** For normal errors, the 90 % margin is this many times the mean absolute error. */
   private static final double MARGIN_PER_MEAN_ERROR = 2.06;
 
   private static final double MIN_ENSEMBLE_MARGIN_FRACTION = 0.9;
@@ -39,11 +38,9 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
     this(label, new SquaredErrorLoss(label.targets()), false);
   }
 
-  /**
- * Chooses the loss for a value of the hyperparameter {@code answer}.
- */
-  public static RegressionTarget of(NumberLabel label, String output) {
-    boolean expected = output.equals(Sums.EXPECTED);
+  /** Chooses the loss for a value of the hyperparameter {@code answer}. */
+  public static RegressionTarget of(NumberLabel label, String predictionType) {
+    boolean expected = predictionType.equals(Sums.EXPECTED);
     return expected && TweedieDeviance.suits(label)
         ? new RegressionTarget(label, TweedieDeviance.of(label), true)
         : new RegressionTarget(label, new SquaredErrorLoss(label.targets()), expected);
@@ -55,8 +52,8 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   }
 
   /**
- * Returns whether predictions are expected, typical or mean values, as {@link Sums#answer} does.
- */
+   * Returns whether predictions are expected, typical or mean values, as {@link Sums#answer} does.
+   */
   public String predictionType() {
     if (deviance().isPresent()) {
       return Sums.EXPECTED;
@@ -79,9 +76,7 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
     return loss.baselineLoss();
   }
 
-  /**
- * The weights start at zero, so that the first prediction is the mean for any input.
- */
+  /** The weights start at zero, so that the first prediction is the mean for any input. */
   @Override
   public OutputLayer.Builder outputLayer() {
     return new OutputLayer.Builder(LossFunction.MSE)
@@ -91,9 +86,9 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   }
 
   @Override
-  public void encodeTargets(Batch batch, float[] outputs) {
+  public void encodeTargets(Batch batch, float[] targets) {
     for (int item = 0; item < batch.items(); item++) {
-      outputs[item] = encodedLabel(batch, item);
+      targets[item] = encodedLabel(batch, item);
     }
   }
 
@@ -103,10 +98,10 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   }
 
   @Override
-  public double lossAndGradient(Batch batch, int item, float weight, float[] output) {
+  public double lossAndGradient(Batch batch, int item, float weight, float[] outputs) {
     float target = encodedLabel(batch, item);
-    double itemLoss = loss.loss(output[0], target);
-    output[0] = (float) (weight * loss.gradient(output[0], target));
+    double itemLoss = loss.loss(outputs[0], target);
+    outputs[0] = (float) (weight * loss.gradient(outputs[0], target));
     return weight * itemLoss;
   }
 
@@ -155,14 +150,19 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
       EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration calibration) {
     List<HeldOutPrediction> tested =
         heldOut.stream().filter(item -> item.split() == Split.TEST).toList();
-    return calibration.shift() == null || tested.isEmpty() ? test : evaluate(calibration.apply(tested));
+    return calibration.shift() == null || tested.isEmpty()
+        ? test
+        : evaluate(calibration.apply(tested));
   }
 
   /**
- * Shrinks the margin of a single network, whose squared error is that of the ensemble plus the variance between the networks. That holds only on average, so the margin shrinks by at most a tenth.
- */
+   * Shrinks the margin of a single network, whose squared error is that of the ensemble plus the
+   * variance between the networks. That holds only on average, so the margin shrinks by at most a
+   * tenth.
+   */
   @Override
-  public Calibration calibrateEnsemble(List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble) {
+  public Calibration calibrateEnsemble(
+      List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble) {
     if (biasCorrected) {
       return calibrate(outOfFold);
     }
@@ -170,7 +170,8 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
     double spread = MARGIN_PER_MEAN_ERROR * ensemble.spread();
     double squaredMargin = singleMargin * singleMargin - spread * spread;
     double minMargin = MIN_ENSEMBLE_MARGIN_FRACTION * singleMargin;
-    return new Calibration(null, squaredMargin > Math.pow(minMargin, 2) ? Math.sqrt(squaredMargin) : minMargin, null);
+    return new Calibration(
+        null, squaredMargin > Math.pow(minMargin, 2) ? Math.sqrt(squaredMargin) : minMargin, null);
   }
 
   @Override
@@ -179,9 +180,10 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   }
 
   /**
- * Turns an output into a value with its prediction interval, in the unit of the label.
- * @param margin see {@link EvaluationResult#margin()}
- */
+   * Turns an output into a value with its prediction interval, in the unit of the label.
+   *
+   * @param margin see {@link EvaluationResult#margin()}
+   */
   public PredictedNumber prediction(float output, double margin) {
     return new PredictedNumber(
         valueAt(output, 0), valueAt(output, -margin), valueAt(output, margin));

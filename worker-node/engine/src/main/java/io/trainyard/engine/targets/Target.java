@@ -9,112 +9,95 @@ import java.util.function.IntFunction;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 
 /**
- * The task of a network: classification, regression or multi-label classification. It decides how labels become targets, which output layer and loss the network has, and how predictions are calibrated and scored. The rest of the engine does not depend on the task. Implementations are immutable.
+ * The task of a network: classification, regression or multi-label classification. It decides how
+ * labels become targets, which output layer and loss the network has, and how predictions are
+ * calibrated and scored. The rest of the engine does not depend on the task. Implementations are
+ * immutable.
  */
 public interface Target {
-  /**
- * Returns the number of outputs for one item.
- */
+  /** Returns the number of outputs for one item. */
   int outputSize();
 
   ScoreMetric metric();
 
-  /**
- * Returns the loss of a network that has no information, such as uniform probabilities.
- */
+  /** Returns the loss of a network that has no information, such as uniform probabilities. */
   double baselineLoss();
 
   /**
- * Returns the Tweedie deviance if predictions are expected values of a skewed amount. Models must then be compared by this loss, because the mean absolute error favours the median.
- */
+   * Returns the Tweedie deviance if predictions are expected values of a skewed amount. Models must
+   * then be compared by this loss, because the mean absolute error favours the median.
+   */
   default Optional<TweedieDeviance> deviance() {
     return Optional.empty();
   }
 
-  /**
- * Returns DL4J's output layer with its activation and loss.
- */
+  /** Returns DL4J's output layer with its activation and loss. */
   OutputLayer.Builder outputLayer();
 
   /**
- * Encodes the labels of a batch as the targets of the loss.
- * @param targets receives them with the shape (item, {@link #outputSize})
- */
-  void encodeTargets(Batch batch, float[] outputs);
+   * Encodes the labels of a batch as the targets of the loss.
+   *
+   * @param targets receives them with the shape (item, {@link #outputSize})
+   */
+  void encodeTargets(Batch batch, float[] targets);
 
   /**
- * Applies the output activation in place to the logits of one item, which start at the offset.
- */
+   * Applies the output activation in place to the logits of one item, which start at the offset.
+   */
   void activate(float[] logits, int offset);
 
   /**
- * Returns the loss of one item, and replaces its activated outputs with the gradient of that loss with respect to the logits.
- * @param weight multiplies both the loss and the gradient
- */
+   * Returns the loss of one item, and replaces its activated outputs with the gradient of that loss
+   * with respect to the logits.
+   *
+   * @param weight multiplies both the loss and the gradient
+   */
   double lossAndGradient(Batch batch, int item, float weight, float[] outputs);
 
-  /**
- * Returns the metric of one batch, whose outputs have the shape (item, {@link #outputSize}).
- */
+  /** Returns the metric of one batch, whose outputs have the shape (item, {@link #outputSize}). */
   Score score(Batch batch, float[] outputs);
 
   Evaluator newEvaluator();
 
-  /**
- * Returns the number of classes for single-label classification, and 0 for other tasks.
- */
+  /** Returns the number of classes for single-label classification, and 0 for other tasks. */
   int classCount();
 
-  /**
- * Returns the stratum of each item for stratified folds.
- */
+  /** Returns the stratum of each item for stratified folds. */
   int[] strata(int items, IntFunction<double[]> labelOf);
 
-  /**
- * Returns whether strata with neighbouring numbers are similar, as the ranks of a number are.
- */
+  /** Returns whether strata with neighbouring numbers are similar, as the ranks of a number are. */
   boolean hasOrderedStrata();
 
-  /**
- * Fits a calibration for the model that made these predictions. It needs at least one.
- */
+  /** Fits a calibration for the model that made these predictions. It needs at least one. */
   Calibration calibrate(List<HeldOutPrediction> heldOut);
 
-  /**
- * Fits a calibration for the mean of several networks from their out-of-fold predictions.
- */
+  /** Fits a calibration for the mean of several networks from their out-of-fold predictions. */
   Calibration calibrateEnsemble(List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble);
 
-  /**
- * Returns the scorer for a model with this calibration.
- */
+  /** Returns the scorer for a model with this calibration. */
   Scorer scorer(List<String> classNames, Calibration calibration);
 
-  /**
- * Returns the result on the test split after calibration, which changes it for some tasks.
- */
+  /** Returns the result on the test split after calibration, which changes it for some tasks. */
   default EvaluationResult calibratedTestResult(
       EvaluationResult test, List<HeldOutPrediction> heldOut, Calibration calibration) {
     return test;
   }
 
-  /**
- * Returns the targets for a label that consists of one value.
- */
+  /** Returns the targets for a label that consists of one value. */
   default float[] targetsFor(double label) {
     Batch item = new Batch(1, new int[0]);
     item.add(new float[0]);
     item.labels()[0] = label;
-    float[] outputs = new float[outputSize()];
-    encodeTargets(item, outputs);
-    return outputs;
+    float[] targets = new float[outputSize()];
+    encodeTargets(item, targets);
+    return targets;
   }
 
-  default EvaluationResult evaluate(List<HeldOutPrediction> outputs) {
+  default EvaluationResult evaluate(List<HeldOutPrediction> predictions) {
     Evaluator evaluator = newEvaluator();
     Batch label = new Batch(1, new int[0]);
     label.add(new float[0]);
-    for (HeldOutPrediction item : outputs) {
+    for (HeldOutPrediction item : predictions) {
       label.setOnlyLabel(item.label());
       evaluator.add(label, item.outputs());
     }

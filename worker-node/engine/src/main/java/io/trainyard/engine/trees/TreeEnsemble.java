@@ -1,6 +1,6 @@
 package io.trainyard.engine.trees;
 
-import io.trainyard.engine.targets.ClassificationTarget;
+import io.trainyard.engine.targets.CrossEntropy;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -9,14 +9,14 @@ import java.util.stream.Stream;
 
 /**
  * Trained decision trees, whose leaves add up to a prediction. They are one immutable array of
- * floats, in memory, in Redis and in a model file, so that a few lines in any language can run them.
- * The array contains:
+ * floats, in memory, in Redis and in a model file, so that a few lines in any language can run
+ * them. The array contains:
  *
  * <ol>
  *   <li>the weight of the trees in the model, 1 if their sums go through a softmax, and the number
  *       of target encodings;
- *   <li>for each {@link TargetEncoding}: its first input, the number of its inputs, and a factor for
- *       each. Each such dot product is a further input after those of the item;
+ *   <li>for each {@link TargetEncoding}: its first input, the number of its inputs, and a factor
+ *       for each. Each such dot product is a further input after those of the item;
  *   <li>for each tree: its length and its nodes. A branch has the index of an input, a threshold,
  *       and the distance to its right child, which gets the inputs from the threshold on. Its left
  *       child follows it directly. A leaf has -1 and a value for each output.
@@ -34,9 +34,7 @@ public final class TreeEnsemble {
   private final int[] encodingOffsets;
   private final int[] roots;
 
-  /**
- * Takes ownership of the array. Untrusted data must first pass {@link TreeEnsembleValidator}.
- */
+  /** Takes ownership of the array. Untrusted data must first pass {@link TreeEnsembleValidator}. */
   TreeEnsemble(float[] data, int inputSize, int outputSize) {
     this.data = data;
     this.inputSize = inputSize;
@@ -52,9 +50,10 @@ public final class TreeEnsemble {
   }
 
   /**
- * Reads what {@link #bytes} has written.
- * @throws IllegalArgumentException if the bytes are not valid trees with these sizes
- */
+   * Reads what {@link #bytes} has written.
+   *
+   * @throws IllegalArgumentException if the bytes are not valid trees with these sizes
+   */
   public static TreeEnsemble read(byte[] bytes, int inputSize, int outputSize) {
     float[] data = new float[bytes.length / Float.BYTES];
     ByteBuffer.wrap(bytes).asFloatBuffer().get(data);
@@ -62,9 +61,7 @@ public final class TreeEnsemble {
     return new TreeEnsemble(data, inputSize, outputSize);
   }
 
-  /**
- * Returns the array as big-endian floats.
- */
+  /** Returns the array as big-endian floats. */
   public byte[] bytes() {
     ByteBuffer bytes = ByteBuffer.allocate(data.length * Float.BYTES);
     bytes.asFloatBuffer().put(data);
@@ -79,34 +76,36 @@ public final class TreeEnsemble {
     return roots.length;
   }
 
-  /**
- * Returns the first trees, with the weight that they get in a model.
- */
+  /** Returns the first trees, with the weight that they get in a model. */
   public TreeEnsemble firstTrees(int count, float weight) {
     float[] prefix = Arrays.copyOf(data, end(roots[count - 1]));
     prefix[0] = weight;
     return new TreeEnsemble(prefix, inputSize, outputSize);
   }
 
-  /**
- * Returns the outputs for the item whose features start at this offset.
- */
+  /** Returns the outputs for the item whose features start at this offset. */
   public float[] predict(float[] items, int itemOffset) {
     float[] item = withTargetEncodings(items, itemOffset);
     float[] rawScores = new float[outputSize];
     for (int tree = 0; tree < treeCount(); tree += INTERLEAVED_TREES) {
       addLeaves(
-          Arrays.copyOfRange(roots, tree, Math.min(treeCount(), tree + INTERLEAVED_TREES)), item, rawScores);
+          Arrays.copyOfRange(roots, tree, Math.min(treeCount(), tree + INTERLEAVED_TREES)),
+          item,
+          rawScores);
     }
     return activate(rawScores);
   }
 
   /**
- * Returns for each item the outputs of the first trees, with the shape (stage, output), where each stage has one of the ascending counts of trees. It is twice as fast as predicting item by item, because each tree stays in the processor's cache.
- */
+   * Returns for each item the outputs of the first trees, with the shape (stage, output), where
+   * each stage has one of the ascending counts of trees. It is twice as fast as predicting item by
+   * item, because each tree stays in the processor's cache.
+   */
   public List<float[][]> stagedPredict(float[] items, int[] itemOffsets, int[] treeCounts) {
     float[][] rows =
-        IntStream.of(itemOffsets).mapToObj(itemOffset -> withTargetEncodings(items, itemOffset)).toArray(float[][]::new);
+        IntStream.of(itemOffsets)
+            .mapToObj(itemOffset -> withTargetEncodings(items, itemOffset))
+            .toArray(float[][]::new);
     float[][] rawScores = new float[rows.length][outputSize];
     List<float[][]> predictions =
         Stream.generate(() -> new float[treeCounts.length][]).limit(rows.length).toList();
@@ -126,7 +125,7 @@ public final class TreeEnsemble {
   private float[] activate(float[] rawScores) {
     float[] outputs = rawScores.clone();
     if (hasSoftmax()) {
-      new ClassificationTarget(outputSize).activate(outputs, 0);
+      CrossEntropy.softmax(outputs, 0, outputSize);
     }
     return outputs;
   }
@@ -145,8 +144,9 @@ public final class TreeEnsemble {
   }
 
   /**
- * Descends several trees in turn and without branches, so that the processor overlaps their steps.
- */
+   * Descends several trees in turn and without branches, so that the processor overlaps their
+   * steps.
+   */
   private void addLeaves(int[] nodes, float[] item, float[] rawScores) {
     for (int moved = 1; moved != 0; ) {
       moved = 0;
@@ -159,9 +159,7 @@ public final class TreeEnsemble {
     }
   }
 
-  /**
- * Descends one tree for several items in the same way.
- */
+  /** Descends one tree for several items in the same way. */
   private void addLeaves(int[] nodes, float[][] items, float[][] rawScores) {
     for (int moved = 1; moved != 0; ) {
       moved = 0;
@@ -175,8 +173,9 @@ public final class TreeEnsemble {
   }
 
   /**
- * Moves one of the nodes to its child, and returns the distance in the array, which is 0 for a leaf.
- */
+   * Moves one of the nodes to its child, and returns the distance in the array, which is 0 for a
+   * leaf.
+   */
   private int descend(int[] nodes, int index, float[] item) {
     int offset = nodes[index];
     int input = (int) data[offset];
@@ -206,16 +205,12 @@ public final class TreeEnsemble {
     return outputSize;
   }
 
-  /**
- * Returns the offset of each target encoding.
- */
+  /** Returns the offset of each target encoding. */
   IntStream encodingOffsets() {
     return IntStream.of(encodingOffsets);
   }
 
-  /**
- * Returns the offset of each node of a tree.
- */
+  /** Returns the offset of each node of a tree. */
   IntStream nodes(int tree) {
     return IntStream.iterate(
         roots[tree],

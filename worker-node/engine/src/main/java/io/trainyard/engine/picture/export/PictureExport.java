@@ -2,6 +2,8 @@ package io.trainyard.engine.picture.export;
 
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
+import io.trainyard.contract.dataset.picture.PictureStyle;
+import io.trainyard.contract.dataset.picture.PictureStyle.Measure;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.picture.ink.KnownStyles;
 import io.trainyard.engine.encoder.Embedding;
@@ -14,14 +16,22 @@ import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Exports a model of pictures or of other items of bytes. The input has values from 0 to 255 in the shape of an item.
+ * Exports a model of pictures or of other items of bytes. The input has values from 0 to 255 in the
+ * shape of an item.
  */
 public record PictureExport(
     PicturePreparation preparation, ItemShape shape, Optional<Embedding> embedding)
     implements KindExport, OnnxInputs {
   private static final float BYTE_SCALE = 1f / 255f;
+  private static final int WHITE = 255;
+
+  /** The programs look for ink in a copy with this side length, because their filters are slow. */
+  private static final int SIDE_FOR_LINES = 256;
+
+  private static final int SIDE_FOR_OBJECTS = 112;
 
   @Override
   public Templates readme() {
@@ -79,7 +89,7 @@ public record PictureExport(
         .with("drawing", preparation.fit() == Fit.DRAWING)
         .with("measured", preparation.style() != null)
         .withOptional("white", preparation.white())
-        .over(StyleValues.of(KnownStyles.orAssumed(preparation), shape));
+        .over(styleValues(KnownStyles.orAssumed(preparation)));
   }
 
   private String folder() {
@@ -88,5 +98,31 @@ public record PictureExport(
       case PAD -> "padded/";
       case DRAWING -> "drawn/";
     };
+  }
+
+  /** Converts the style of the training pictures to pixels and grey levels for the programs. */
+  private Templates styleValues(PictureStyle style) {
+    int rows = shape.length(0);
+    int columns = shape.length(1);
+    PictureStyle.Place place = style.place();
+    PictureStyle.Ink ink = style.ink();
+    Measure stroke = ink.stroke();
+    Stream<Measure> imposed = Stream.of(place.size(), place.x(), place.y(), ink.contrast());
+    return Templates.beside(PictureExport.class)
+        .with("cuts", imposed.noneMatch(Measure::meaningful))
+        .with("lightInk", ink.light())
+        .with("paper", style.paper().colour().get(0))
+        .with("contrast", Math.round(ink.contrast().typical() * (ink.light() ? WHITE : -WHITE)))
+        .withOptional("stroke", stroke == null ? null : pixels(stroke, Math.min(rows, columns)))
+        .with("workingSide", stroke == null ? SIDE_FOR_OBJECTS : SIDE_FOR_LINES)
+        .with("inkRows", pixels(place.size(), rows))
+        .with("inkColumns", pixels(place.size(), columns))
+        .with("byMass", place.byMass())
+        .with("centreX", pixels(place.x(), columns))
+        .with("centreY", pixels(place.y(), rows));
+  }
+
+  private static double pixels(Measure measure, int side) {
+    return Math.round(measure.typical() * side * 100) / 100.0;
   }
 }
