@@ -12,14 +12,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/**
- * Reads the items of a finished training in the form in which its networks receive them.
- */
+/** Reads the items of a finished training in the form in which its networks receive them. */
 record AssessmentItemReader(FinishedTraining training) {
 
-  /**
- * The items that are held in memory take at most 16 MB.
- */
+  /** The items that are held in memory take at most 16 MB. */
   private static final int MAX_FLOATS_IN_MEMORY = 4_000_000;
 
   @SuppressWarnings("ArrayRecordComponent") // Items are never compared.
@@ -38,8 +34,9 @@ record AssessmentItemReader(FinishedTraining training) {
   }
 
   /**
- * Passes on the first items of a split in batches. Stored splits are interleaved, so these are a fair sample.
- */
+   * Passes on the first items of a split in batches. Stored splits are interleaved, so these are a
+   * fair sample.
+   */
   void readFirst(Split split, long count, Consumer<List<Item>> receiver) throws IOException {
     Batch batch = newBatch(training.model().batchSize());
     try (ItemStream stream = training.job().split(split).inOrder()) {
@@ -55,12 +52,11 @@ record AssessmentItemReader(FinishedTraining training) {
     }
   }
 
-  /**
- * Returns the items at these positions, and reads each split at most once.
- */
+  /** Returns the items at these positions, and reads each split at most once. */
   Map<ItemPosition, Item> readAt(List<ItemPosition> positions) throws IOException {
     Map<ItemPosition, Item> items = new HashMap<>();
-    List<ItemPosition> sorted = positions.stream().distinct().sorted(ItemPosition.IN_ORDER).toList();
+    List<ItemPosition> sorted =
+        positions.stream().distinct().sorted(ItemPosition.IN_ORDER).toList();
     for (Split split : Split.values()) {
       List<ItemPosition> ofSplit =
           sorted.stream().filter(position -> position.split() == split).toList();

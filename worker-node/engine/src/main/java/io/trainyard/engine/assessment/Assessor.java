@@ -3,8 +3,8 @@ package io.trainyard.engine.assessment;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.model.Network;
-import io.trainyard.engine.targets.Scorer;
 import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.Scorer;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,38 +13,39 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Assesses a model after its training. It blocks, and must run on the thread of the model's networks.
+ * Assesses a model after its training. It blocks, and must run on the thread of the model's
+ * networks.
  */
 public final class Assessor {
 
   static final int MAX_MISTAKES = 100;
 
-  /**
- * This is a tenth of the largest number of held-out predictions.
- */
+  /** This is a tenth of the largest number of held-out predictions. */
   private static final int MAX_DOUBTFUL_LABELS = 2000;
 
   private static final int MIN_TRAINING_ITEMS = 100;
   private static final int TRAINING_ITEMS_WITH_FOLDS = 500;
   private static final int MAX_TRAINING_ITEMS = 20_000;
 
-  /**
- * An assessment, and the predictions on which its estimate is based.
- */
+  /** An assessment, and the predictions on which its estimate is based. */
   public record Result(Assessment assessment, StoredPredictions predictions) {}
 
   private Assessor() {}
 
   /**
- * Returns empty if no held-out item can give an estimate. The result contains the positions of items, but never their content.
- */
+   * Returns empty if no held-out item can give an estimate. The result contains the positions of
+   * items, but never their content.
+   */
   public static Optional<Result> assess(
-      FinishedTraining training, ValidationLossCurve curve, DataChanges changes) throws IOException {
+      FinishedTraining training, ValidationLossCurve curve, DataChanges changes)
+      throws IOException {
     ItemPredictor predictor = new ItemPredictor(training);
     Scorer scorer = training.scorer();
     List<ScoredPrediction> heldOut =
         training.heldOut().stream()
-            .map(prediction -> scorer.score(prediction.position(), prediction.label(), prediction.outputs()))
+            .map(
+                prediction ->
+                    scorer.score(prediction.position(), prediction.label(), prediction.outputs()))
             .toList();
     Optional<HeldOutEstimate> heldOutEstimate =
         HeldOutEstimate.of(training, heldOut, EnsembleGain.of(training, predictor, heldOut));
@@ -67,9 +68,11 @@ public final class Assessor {
     boolean hasOutOfFold =
         heldOut.stream().anyMatch(prediction -> prediction.position().split() == Split.TRAINING);
     List<ScoredPrediction> onTrainingItems =
-        scoreTrainingSample(training, hasOutOfFold ? TRAINING_ITEMS_WITH_FOLDS : MAX_TRAINING_ITEMS);
+        scoreTrainingSample(
+            training, hasOutOfFold ? TRAINING_ITEMS_WITH_FOLDS : MAX_TRAINING_ITEMS);
     Scorer scorer = training.scorer();
-    List<ScoredPrediction> worst = scorer.worstMistakes(heldOutEstimate.predictions()).limit(MAX_MISTAKES).toList();
+    List<ScoredPrediction> worst =
+        scorer.worstMistakes(heldOutEstimate.predictions()).limit(MAX_MISTAKES).toList();
     // Without folds, the only sign of a wrong training label is that the network does not fit it.
     List<ScoredPrediction> candidates =
         hasOutOfFold ? heldOut : Stream.concat(heldOut.stream(), onTrainingItems.stream()).toList();
@@ -98,11 +101,10 @@ public final class Assessor {
         /* forecasts= */ List.of());
   }
 
-  /**
- * Returns how many of its first training items a single network predicts in its assessment.
- */
+  /** Returns how many of its first training items a single network predicts in its assessment. */
   public static int trainingSampleSize(TrainingJob job, int epochs) {
-    long count = trainingSampleSize(MAX_TRAINING_ITEMS, FinishedTraining.forwardPassBudget(job, epochs, 1));
+    long count =
+        trainingSampleSize(MAX_TRAINING_ITEMS, FinishedTraining.forwardPassBudget(job, epochs, 1));
     return (int) Math.min(count, job.training().items());
   }
 
@@ -110,9 +112,7 @@ public final class Assessor {
     return Math.max(MIN_TRAINING_ITEMS, Math.min(maxItems, forwardPasses / 2));
   }
 
-  /**
- * Scores the networks without their trees on the first training items.
- */
+  /** Scores the networks without their trees on the first training items. */
   private static List<ScoredPrediction> scoreTrainingSample(FinishedTraining training, int maxItems)
       throws IOException {
     ItemPredictor predictor = ItemPredictor.withoutTrees(training);
@@ -121,7 +121,9 @@ public final class Assessor {
     List<ScoredPrediction> predictions = new ArrayList<>();
     new AssessmentItemReader(training)
         .readFirst(
-            Split.TRAINING, count, items -> predictions.addAll(predictor.scoreTrainingItems(allNetworks, items)));
+            Split.TRAINING,
+            count,
+            items -> predictions.addAll(predictor.scoreTrainingItems(allNetworks, items)));
     return predictions;
   }
 }

@@ -1,8 +1,8 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.ItemPosition;
+import io.trainyard.engine.targets.ScoredPrediction;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -11,7 +11,9 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
- * The mean embedding of each class, which gives a second opinion on doubtful labels. A head fits the wrong labels that it is trained on and repeats them for similar items, whereas a mean hardly moves.
+ * The mean embedding of each class, which gives a second opinion on doubtful labels. A head fits
+ * the wrong labels that it is trained on and repeats them for similar items, whereas a mean hardly
+ * moves.
  */
 final class ClassCentroids {
 
@@ -29,8 +31,8 @@ final class ClassCentroids {
   }
 
   /**
- * Sorts doubtful labels by their rank in the given list plus twice their rank by the centroids.
- */
+   * Sorts doubtful labels by their rank in the given list plus twice their rank by the centroids.
+   */
   static List<ScoredPrediction> reorder(FinishedTraining training, List<ScoredPrediction> doubtful)
       throws IOException {
     AssessmentItemReader reader = new AssessmentItemReader(training);
@@ -58,7 +60,9 @@ final class ClassCentroids {
     double[] margins =
         doubtful.stream()
             .mapToDouble(
-                prediction -> centroids.cosineMargin(Objects.requireNonNull(suspects.get(prediction.position()))))
+                prediction ->
+                    centroids.cosineMargin(
+                        Objects.requireNonNull(suspects.get(prediction.position()))))
             .toArray();
     return IntStream.range(0, margins.length)
         .boxed()
@@ -90,8 +94,8 @@ final class ClassCentroids {
   }
 
   /**
- * Returns the similarity to the item's own class minus the highest similarity to another class.
- */
+   * Returns the similarity to the item's own class minus the highest similarity to another class.
+   */
   private double cosineMargin(AssessmentItemReader.Item item) {
     return cosine(item, item.classIndex())
         - IntStream.range(0, counts.length)
@@ -102,8 +106,8 @@ final class ClassCentroids {
   }
 
   /**
- * Returns the cosine similarity after subtracting the mean of all items, or 0 for an empty class.
- */
+   * Returns the cosine similarity after subtracting the mean of all items, or 0 for an empty class.
+   */
   private double cosine(AssessmentItemReader.Item item, int label) {
     double dotProduct = 0;
     double itemNormSquared = 0;

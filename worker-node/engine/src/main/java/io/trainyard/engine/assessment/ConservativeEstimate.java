@@ -3,10 +3,10 @@ package io.trainyard.engine.assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.HeldOutPrediction;
-import io.trainyard.engine.targets.Scorer;
-import io.trainyard.engine.targets.ScoredPrediction;
-import io.trainyard.engine.targets.SampleMean;
 import io.trainyard.engine.targets.ItemPosition;
+import io.trainyard.engine.targets.SampleMean;
+import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.Scorer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -17,7 +17,9 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /**
- * Keeps edits of a dataset from raising the estimate by themselves. Trainyard cannot distinguish a real correction from a copied prediction, so it treats every edit as a copy.
+ * Keeps edits of a dataset from raising the estimate by themselves. Trainyard cannot distinguish a
+ * real correction from a copied prediction, so it treats every edit as a copy.
+ *
  * @param positions gives the position of an item, counted through all splits
  * @param predictions those on which the estimate is based
  * @param neverTrainedOn whether no network was trained on any of their items
@@ -29,9 +31,7 @@ record ConservativeEstimate(
     ToLongFunction<Split> splitSize,
     List<HeldOutPrediction> predictions,
     boolean neverTrainedOn) {
-  /**
- * This many predictions are tried to find one that contradicts a label.
- */
+  /** This many predictions are tried to find one that contradicts a label. */
   private static final int MAX_TRIED_PREDICTIONS = 200;
 
   Estimate of(DataChanges changes) {
@@ -53,8 +53,11 @@ record ConservativeEstimate(
   }
 
   /**
- * Returns whether the gain over the earlier model is more than copied predictions could explain. A model that suggested a label was trained on the other items, so that label leaks theirs to the folds that hold them out. The leak gains about as much again as the edits themselves, and has no bound if the model has labelled new items.
- */
+   * Returns whether the gain over the earlier model is more than copied predictions could explain.
+   * A model that suggested a label was trained on the other items, so that label leaks theirs to
+   * the folds that hold them out. The leak gains about as much again as the edits themselves, and
+   * has no bound if the model has labelled new items.
+   */
   private boolean exceedsSelfLabellingGain(
       Estimate worstCase, Estimate earlier, List<HeldOutPrediction> original, DataChanges changes) {
     if (neverTrainedOn) {
@@ -62,13 +65,15 @@ record ConservativeEstimate(
     }
     List<HeldOutPrediction> added =
         predictions.stream().filter(prediction -> isAdded(prediction, changes)).toList();
-    return gain(worstCase, earlier) > Math.max(0, gain(estimator.apply(scoreAll(original)), worstCase))
+    return gain(worstCase, earlier)
+            > Math.max(0, gain(estimator.apply(scoreAll(original)), worstCase))
         && !looksSelfLabelled(errors(added), errors(original));
   }
 
   /**
- * Returns whether added items are significantly easier than the others, as items that a model has labelled are.
- */
+   * Returns whether added items are significantly easier than the others, as items that a model has
+   * labelled are.
+   */
   static boolean looksSelfLabelled(double[] errorsOfAdded, double[] errorsOfOthers) {
     return errorsOfAdded.length > 1
         && errorsOfOthers.length > 1
@@ -77,31 +82,37 @@ record ConservativeEstimate(
             .isSignificantlyPositive();
   }
 
-  private List<ScoredPrediction> scoreByOriginalLabels(List<HeldOutPrediction> original, DataChanges changes) {
+  private List<ScoredPrediction> scoreByOriginalLabels(
+      List<HeldOutPrediction> original, DataChanges changes) {
     List<ScoredPrediction> scored = new ArrayList<>();
     for (HeldOutPrediction prediction : original) {
       double[] label =
           changes
               .firstLabels()
               .getOrDefault(positions.applyAsInt(prediction.position()), prediction.label());
-      scored.add(label.length == 0 ? mistake(original, scored.size(), label) : score(prediction, label));
+      scored.add(
+          label.length == 0 ? mistake(original, scored.size(), label) : score(prediction, label));
     }
     return scored;
   }
 
   /**
- * Counts each removed item as a mistake that is at least as large as the worst remaining ones.
- */
+   * Counts each removed item as a mistake that is at least as large as the worst remaining ones.
+   */
   private List<ScoredPrediction> withLeftOut(
       List<ScoredPrediction> kept, List<HeldOutPrediction> original, DataChanges changes) {
     List<ScoredPrediction> worst =
-        kept.stream().sorted(Comparator.comparingDouble(ScoredPrediction::error).reversed()).toList();
+        kept.stream()
+            .sorted(Comparator.comparingDouble(ScoredPrediction::error).reversed())
+            .toList();
     List<ScoredPrediction> all = new ArrayList<>(kept);
     for (Split split : Split.values()) {
       List<double[]> labels = changes.leftOut().getOrDefault(split, List.of());
-      double predictedCount = predictions.stream().filter(prediction -> prediction.split() == split).count();
+      double predictedCount =
+          predictions.stream().filter(prediction -> prediction.split() == split).count();
       long count =
-          (long) Math.ceil(labels.size() * predictedCount / Math.max(1, splitSize.applyAsLong(split)));
+          (long)
+              Math.ceil(labels.size() * predictedCount / Math.max(1, splitSize.applyAsLong(split)));
       for (double[] label : labels.stream().limit(count).toList()) {
         int turn = (all.size() - kept.size()) % kept.size();
         ScoredPrediction mistake = mistake(original, turn, label);
@@ -112,8 +123,9 @@ record ConservativeEstimate(
   }
 
   /**
- * Pairs a label with a wrong prediction. An unknown label is taken from the item at {@code start}.
- */
+   * Pairs a label with a wrong prediction. An unknown label is taken from the item at {@code
+   * start}.
+   */
   private ScoredPrediction mistake(List<HeldOutPrediction> original, int start, double[] label) {
     double[] known = label.length == 0 ? original.get(start).label() : label;
     return IntStream.range(start, start + MAX_TRIED_PREDICTIONS)

@@ -8,7 +8,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the items of a dataset differ from those of its first version. Labels use the classes of the current version, and an empty label is one that is no longer known.
+ * How the items of a dataset differ from those of its first version. Labels use the classes of the
+ * current version, and an empty label is one that is no longer known.
+ *
  * @param firstLabels the original labels of the items that a user may have relabelled, by position
  * @param added the positions of the items that were added later
  * @param leftOut the labels of the items that were removed

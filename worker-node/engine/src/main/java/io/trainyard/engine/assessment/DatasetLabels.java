@@ -10,17 +10,17 @@ import java.util.stream.IntStream;
 
 /**
  * The labels of a whole dataset, of which the held-out predictions may cover only a part.
+ *
  * @param job provides all items of each split
  * @param leftOut the number of rows that the import left out because their label was not a number
  */
 public record DatasetLabels(TrainingJob job, long leftOut) {
   private static final int BATCH_SIZE = 32;
 
-  /**
- * Reads each split once. The check is called after each batch, and may throw to stop.
- */
+  /** Reads each split once. The check is called after each batch, and may throw to stop. */
   void forEachNumber(DoubleConsumer receiver, Runnable cancelCheck) throws IOException {
-    Batch batch = new Batch(BATCH_SIZE, IntStream.range(0, job.layout().itemShape().size()).toArray());
+    Batch batch =
+        new Batch(BATCH_SIZE, IntStream.range(0, job.layout().itemShape().size()).toArray());
     for (Split split : Split.values()) {
       try (ItemStream stream = job.split(split).inOrder()) {
         while (stream.next(batch)) {

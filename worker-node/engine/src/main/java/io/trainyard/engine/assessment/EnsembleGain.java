@@ -1,14 +1,15 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.targets.Scorer;
-import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.SampleMean;
+import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.Scorer;
 import java.io.IOException;
 import java.util.List;
 
 /**
- * Measures how much better the mean of the folds' networks is than a single one, on test items that none of them was trained on. Without such items, it assumes a typical gain.
+ * Measures how much better the mean of the folds' networks is than a single one, on test items that
+ * none of them was trained on. Without such items, it assumes a typical gain.
  */
 final class EnsembleGain {
 
@@ -16,13 +17,11 @@ final class EnsembleGain {
   private static final int MAX_ITEMS = 500;
 
   /**
- * The gain is limited by the number of items, because a few items can show any gain by chance.
- */
+   * The gain is limited by the number of items, because a few items can show any gain by chance.
+   */
   private static final double MAX_GAIN_PER_ITEM = 0.02;
 
-  /**
- * The fraction of the error that averaging removes, as measured on public tables and photos.
- */
+  /** The fraction of the error that averaging removes, as measured on public tables and photos. */
   private static final double TYPICAL_ERROR_REDUCTION = 0.05;
 
   private final FinishedTraining training;
@@ -37,9 +36,11 @@ final class EnsembleGain {
   }
 
   /**
- * Returns the gain in accuracy or F1, or the fraction of a regression's error that is removed. It is 0 for a single network.
- */
-  static double of(FinishedTraining training, ItemPredictor predictor, List<ScoredPrediction> heldOut)
+   * Returns the gain in accuracy or F1, or the fraction of a regression's error that is removed. It
+   * is 0 for a single network.
+   */
+  static double of(
+      FinishedTraining training, ItemPredictor predictor, List<ScoredPrediction> heldOut)
       throws IOException {
     if (!training.hasFolds()) {
       return 0;

@@ -10,9 +10,9 @@ import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.Sums;
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.targets.Scorer;
-import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.SampleMean;
+import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.Scorer;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
@@ -24,44 +24,34 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Diagnoses what limits a model, such as overfitting, too few epochs or too little data. Each rule needs statistically significant evidence, and a good model gets no finding.
+ * Diagnoses what limits a model, such as overfitting, too few epochs or too little data. Each rule
+ * needs statistically significant evidence, and a good model gets no finding.
  */
 final class Findings {
 
-  /**
- * A model with a lower {@link #relativeError} needs no general advice.
- */
+  /** A model with a lower {@link #relativeError} needs no general advice. */
   private static final double GOOD_RELATIVE_ERROR = 0.1;
 
-  /**
- * From this relative error on, a pretrained encoder is advised.
- */
+  /** From this relative error on, a pretrained encoder is advised. */
   private static final double WEAK_RELATIVE_ERROR = 1.5 * GOOD_RELATIVE_ERROR;
 
-
-/**
- * From this relative error on, more data can be advised.
- */
+  /** From this relative error on, more data can be advised. */
   private static final double POOR_RELATIVE_ERROR = 2.5 * GOOD_RELATIVE_ERROR;
+
   private static final double UNTRAINED_RELATIVE_ERROR = 0.5;
 
-  /**
- * These are levels of the {@link #generalisationGap}.
- */
+  /** These are levels of the {@link #generalisationGap}. */
   private static final double SMALL_GAP = 0.15;
 
   private static final double HARMFUL_GAP = 0.2;
   private static final double HUGE_GAP = 0.5;
 
   /**
- * A model fits its training items if their error is below this fraction of the held-out error.
- */
+   * A model fits its training items if their error is below this fraction of the held-out error.
+   */
   private static final double FITTED_ERROR_RATIO = 0.7;
 
-
-/**
- * More data is advised if doubling it removes this fraction of the held-out error.
- */
+  /** More data is advised if doubling it removes this fraction of the held-out error. */
   private static final double MIN_ERROR_REDUCTION = 0.08;
 
   private static final double ADVISED_DROPOUT = 0.3;
@@ -89,9 +79,7 @@ final class Findings {
     this.trainingError = SampleMean.errorOf(onTrainingItems);
   }
 
-  /**
- * Returns the findings, the most urgent first.
- */
+  /** Returns the findings, the most urgent first. */
   List<Finding> list() throws IOException {
     boolean atChance = isAtChanceLevel();
     List<Finding> found = new ArrayList<>();
@@ -117,7 +105,8 @@ final class Findings {
       scorer.labelsConfused(heldOut.predictions()).ifPresent(found::add);
       FineTuningFindings.advice(training, relativeError()).ifPresent(found::add);
     }
-    // A fine-tuned model is assessed with only some of its training items, which give no learning curve.
+    // A fine-tuned model is assessed with only some of its training items, which give no learning
+    // curve.
     if (!atChance
         && !training.job().hyperparameters().fineTunes()
         && found.size() < Finding.MAX_PER_RUN) {
@@ -126,13 +115,12 @@ final class Findings {
     return found.stream().limit(Finding.MAX_PER_RUN).toList();
   }
 
-  /**
- * Checks more than the baseline, because with a rare class a useful model may hardly beat it.
- */
+  /** Checks more than the baseline, because with a rare class a useful model may hardly beat it. */
   private boolean isAtChanceLevel() {
     return !heldOut.estimate().beatsBaseline()
         && !scorer.beatsChance(
-            new ConfidenceIntervalEstimator(training::groupOf, scorer).thinned(heldOut.predictions()));
+            new ConfidenceIntervalEstimator(training::groupOf, scorer)
+                .thinned(heldOut.predictions()));
   }
 
   private Optional<Finding> sumsFallShort() {
@@ -179,9 +167,7 @@ final class Findings {
         .offers(Encoder.Input.PICTURES, training.job().layout().itemShape());
   }
 
-  /**
- * More epochs cannot help a model that already fits its training items.
- */
+  /** More epochs cannot help a model that already fits its training items. */
   private Optional<Finding> tooFewEpochs() {
     int epochs = training.provenance().epochs();
     int moreEpochs = Math.min(Math.max(10, epochs), Hyperparameters.MAX_EPOCHS - epochs);
@@ -196,7 +182,10 @@ final class Findings {
     if (gain > 0) {
       return Optional.of(
           FindingCode.TOO_FEW_EPOCHS.with(
-              Remedy.moreEpochs(moreEpochs), epochs, curve.recentEpochs(), Math.max(1, percent(gain))));
+              Remedy.moreEpochs(moreEpochs),
+              epochs,
+              curve.recentEpochs(),
+              Math.max(1, percent(gain))));
     }
     long iterations = iterations();
     return hasHardlyBegun()
@@ -210,8 +199,9 @@ final class Findings {
   }
 
   /**
- * After so few iterations, the mean of the folds is far better than each of them, which would look like overfitting.
- */
+   * After so few iterations, the mean of the folds is far better than each of them, which would
+   * look like overfitting.
+   */
   private boolean hasHardlyBegun() {
     return iterations() < MIN_ITERATIONS && relativeError() > UNTRAINED_RELATIVE_ERROR;
   }
@@ -223,8 +213,9 @@ final class Findings {
   }
 
   /**
- * Most good models do better on their training items. The gap is reported only if an earlier epoch was better, or if it is huge.
- */
+   * Most good models do better on their training items. The gap is reported only if an earlier
+   * epoch was better, or if it is huge.
+   */
   private Optional<Finding> overfitting() {
     boolean pastBest = !training.job().keepsBest() && curve.hasRisen();
     return hasHardlyBegun() || generalisationGap() < (pastBest ? HARMFUL_GAP : HUGE_GAP)
@@ -248,28 +239,30 @@ final class Findings {
     return settings.isEmpty() ? Remedy.addData() : Remedy.cloneWith(settings);
   }
 
-  /**
- * More data helps only a model that does better on its training items than on held-out ones.
- */
+  /** More data helps only a model that does better on its training items than on held-out ones. */
   private Optional<Finding> moreData() throws IOException {
-    double errorReduction = relativeError() < POOR_RELATIVE_ERROR || generalisationGap() < SMALL_GAP ? 0 : LearningCurve.errorReduction(training);
+    double errorReduction =
+        relativeError() < POOR_RELATIVE_ERROR || generalisationGap() < SMALL_GAP
+            ? 0
+            : LearningCurve.errorReduction(training);
     return errorReduction < MIN_ERROR_REDUCTION
         ? Optional.empty()
         : Optional.of(
             FindingCode.MORE_DATA_WOULD_HELP.with(
-                Remedy.addData(), Math.toIntExact(training.trainedItemCount()), percent(errorReduction)));
+                Remedy.addData(),
+                Math.toIntExact(training.trainedItemCount()),
+                percent(errorReduction)));
   }
 
-  /**
- * Returns the held-out error as a fraction of the baseline's error.
- */
+  /** Returns the held-out error as a fraction of the baseline's error. */
   private double relativeError() {
     return heldOut.baselineError() > 0 ? heldOutError.value() / heldOut.baselineError() : 0;
   }
 
   /**
- * Returns the held-out error minus the training error, as a fraction of the baseline's error. It is 0 unless the difference is significant.
- */
+   * Returns the held-out error minus the training error, as a fraction of the baseline's error. It
+   * is 0 unless the difference is significant.
+   */
   private double generalisationGap() {
     SampleMean gap = heldOutError.minus(trainingError);
     return gap.isSignificantlyPositive() && heldOut.baselineError() > 0

@@ -13,8 +13,8 @@ import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.HeldOutPrediction;
-import io.trainyard.engine.targets.Scorer;
 import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.Scorer;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.train.TrainingJob;
 import java.math.BigDecimal;
@@ -24,26 +24,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Reports whether fine-tuning is likely to help, and afterwards whether it did.
- */
+/** Reports whether fine-tuning is likely to help, and afterwards whether it did. */
 public final class FineTuningFindings {
   private static final int MIN_ITEMS = 700;
   private static final int MIN_ITEMS_PER_CLASS = 100;
 
-  /**
- * Fine-tuning is advised only if the error is at least this fraction of the baseline's.
- */
+  /** Fine-tuning is advised only if the error is at least this fraction of the baseline's. */
   private static final double MIN_RELATIVE_ERROR = 0.05;
 
   /**
- * Fine-tuning seldom helps on small datasets, so with fewer items its gain must be significant.
- */
+   * Fine-tuning seldom helps on small datasets, so with fewer items its gain must be significant.
+   */
   private static final int LARGE_COMPARISON_ITEMS = 200;
 
   /**
- * The metrics in the order in which findings number them. The next number is the F1 of a rare class.
- */
+   * The metrics in the order in which findings number them. The next number is the F1 of a rare
+   * class.
+   */
   private static final List<ScoreMetric> METRICS =
       List.of(ScoreMetric.ACCURACY, ScoreMetric.F1, ScoreMetric.ERROR);
 
@@ -66,10 +63,13 @@ public final class FineTuningFindings {
   }
 
   /**
- * Compares the frozen and the fine-tuned model on the held-out items that both have predicted.
- */
+   * Compares the frozen and the fine-tuned model on the held-out items that both have predicted.
+   */
   public static Finding compare(
-      TrainingJob job, List<String> labels, List<HeldOutPrediction> frozen, List<HeldOutPrediction> tuned) {
+      TrainingJob job,
+      List<String> labels,
+      List<HeldOutPrediction> frozen,
+      List<HeldOutPrediction> tuned) {
     // Validation items are biased if they chose the epoch, or if a fold was trained on later items.
     boolean onlyTest = job.keepsBest() || job.groups().byTime();
     List<HeldOutPrediction> unbiased =
@@ -84,7 +84,8 @@ public final class FineTuningFindings {
     if (rare.isEmpty()) {
       return verdict(before, after, METRICS.indexOf(after.metric()));
     }
-    // This compares the F1 of the rare class, because accuracy favours a model that never predicts it.
+    // This compares the F1 of the rare class, because accuracy favours a model that never predicts
+    // it.
     int index = labels.indexOf(rare.get().name());
     return verdict(before.ofClass(index), after.ofClass(index), METRICS.size());
   }
@@ -96,11 +97,14 @@ public final class FineTuningFindings {
       return Optional.empty();
     }
     List<ScoredPrediction> scored =
-        predictions.answers().stream().<ScoredPrediction>map(StoredPredictions.Entry::judged).toList();
+        predictions.answers().stream()
+            .<ScoredPrediction>map(StoredPredictions.Entry::judged)
+            .toList();
     return Optional.ofNullable(
         target
             .scorer(labels, Calibration.NONE)
-            .rareClass(scored, position -> job.groups().groupOf(position.split(), position.index())));
+            .rareClass(
+                scored, position -> job.groups().groupOf(position.split(), position.index())));
   }
 
   private static StoredPredictions judged(
@@ -110,13 +114,16 @@ public final class FineTuningFindings {
     return StoredPredictions.of(
         job,
         predictions.stream()
-            .map(prediction -> scorer.score(prediction.position(), prediction.label(), prediction.outputs()))
+            .map(
+                prediction ->
+                    scorer.score(prediction.position(), prediction.label(), prediction.outputs()))
             .toList());
   }
 
   private static Finding verdict(StoredPredictions frozen, StoredPredictions tuned, int metric) {
     Improvement change =
-        new PairedComparison(frozen, tuned, PairedComparison.History.NONE).improvement("", List.of());
+        new PairedComparison(frozen, tuned, PairedComparison.History.NONE)
+            .improvement("", List.of());
     Score before = change.before();
     Score after = change.after();
     int items = Math.toIntExact(change.sharedItems());
@@ -130,7 +137,8 @@ public final class FineTuningFindings {
         after.isBetterThan(before)
             ? FindingCode.FINE_TUNING_HELPED
             : FindingCode.FINE_TUNING_NO_BETTER;
-    return code.with(Remedy.none(), items, shown(after), shown(before), metric, significant ? 1 : 0);
+    return code.with(
+        Remedy.none(), items, shown(after), shown(before), metric, significant ? 1 : 0);
   }
 
   private static double shown(Score score) {
@@ -140,8 +148,9 @@ public final class FineTuningFindings {
   }
 
   /**
- * Puts a finding about fine-tuning first. If it rejects the fine-tuning, the advice to continue, clone or repeat the run is dropped.
- */
+   * Puts a finding about fine-tuning first. If it rejects the fine-tuning, the advice to continue,
+   * clone or repeat the run is dropped.
+   */
   public static Assessment addTo(Assessment assessment, Finding verdict) {
     Set<String> useless =
         verdict.rejectsFineTuning()

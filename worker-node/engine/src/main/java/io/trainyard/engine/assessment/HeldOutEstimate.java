@@ -4,8 +4,8 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.RareClass;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.HeldOutPrediction;
-import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.ItemPosition;
+import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.List;
@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * The estimated score of a model, with the held-out predictions on which it is based.
+ *
  * @param estimator computes such an estimate from other predictions in the same way
  */
 record HeldOutEstimate(
@@ -23,14 +24,19 @@ record HeldOutEstimate(
     List<ScoredPrediction> predictions,
     Function<List<ScoredPrediction>, Estimate> estimator) {
 
-  private HeldOutEstimate(Function<List<ScoredPrediction>, Estimate> estimator, List<ScoredPrediction> predictions) {
+  private HeldOutEstimate(
+      Function<List<ScoredPrediction>, Estimate> estimator, List<ScoredPrediction> predictions) {
     this(estimator.apply(predictions), predictions, estimator);
   }
 
   /**
- * Uses the out-of-fold predictions, except in three cases in which only the test items are reliable: the validation items of a single network may have chosen its epoch, a fold of a time series has seen the future, and a significantly harder test set comes from another distribution. Returns empty if there are no suitable predictions.
- */
-  static Optional<HeldOutEstimate> of(FinishedTraining training, List<ScoredPrediction> all, double ensembleGain)
+   * Uses the out-of-fold predictions, except in three cases in which only the test items are
+   * reliable: the validation items of a single network may have chosen its epoch, a fold of a time
+   * series has seen the future, and a significantly harder test set comes from another
+   * distribution. Returns empty if there are no suitable predictions.
+   */
+  static Optional<HeldOutEstimate> of(
+      FinishedTraining training, List<ScoredPrediction> all, double ensembleGain)
       throws IOException {
     Optional<HeldOutEstimate> found = choosePredictions(training, all, ensembleGain);
     return found.isEmpty() ? found : Optional.of(found.get().withDetails(training));
@@ -39,21 +45,27 @@ record HeldOutEstimate(
   private HeldOutEstimate withDetails(FinishedTraining training) throws IOException {
     RareClass rare = training.scorer().rareClass(predictions, training::groupOf);
     return new HeldOutEstimate(
-        estimate.withRare(rare).withSums(SumMeasurement.of(training, predictions)), predictions, estimator);
+        estimate.withRare(rare).withSums(SumMeasurement.of(training, predictions)),
+        predictions,
+        estimator);
   }
 
   private static Optional<HeldOutEstimate> choosePredictions(
       FinishedTraining training, List<ScoredPrediction> all, double ensembleGain) {
-    ConfidenceIntervalEstimator estimator = new ConfidenceIntervalEstimator(training::groupOf, training.scorer());
+    ConfidenceIntervalEstimator estimator =
+        new ConfidenceIntervalEstimator(training::groupOf, training.scorer());
     if (training.job().trainsOnTestSplit()) {
-      return Optional.of(new HeldOutEstimate(sample -> estimator.ofFolds(sample, ensembleGain), all));
+      return Optional.of(
+          new HeldOutEstimate(sample -> estimator.ofFolds(sample, ensembleGain), all));
     }
     List<ScoredPrediction> test =
         all.stream().filter(prediction -> prediction.position().split() == Split.TEST).toList();
     List<ScoredPrediction> outOfFold =
         all.stream().filter(prediction -> prediction.position().split() != Split.TEST).toList();
     Optional<HeldOutEstimate> testEstimate =
-        test.isEmpty() ? Optional.empty() : Optional.of(new HeldOutEstimate(estimator::ofTestItems, test));
+        test.isEmpty()
+            ? Optional.empty()
+            : Optional.of(new HeldOutEstimate(estimator::ofTestItems, test));
     if (!training.hasFolds() || training.job().groups().byTime() || outOfFold.isEmpty()) {
       return testEstimate;
     }
@@ -63,20 +75,22 @@ record HeldOutEstimate(
             tested ->
                 foldEstimate.score().isBetterThan(tested.estimate.score())
                     && foldEstimate.differsFrom(tested.estimate))
-        .or(() -> Optional.of(new HeldOutEstimate(sample -> estimator.ofFolds(sample, ensembleGain), all)));
+        .or(
+            () ->
+                Optional.of(
+                    new HeldOutEstimate(sample -> estimator.ofFolds(sample, ensembleGain), all)));
   }
 
-  /**
- * Returns the same predictions before calibration and scoring.
- */
+  /** Returns the same predictions before calibration and scoring. */
   List<HeldOutPrediction> heldOut(FinishedTraining training) {
-    Set<ItemPosition> positions = predictions.stream().map(ScoredPrediction::position).collect(Collectors.toSet());
-    return training.heldOut().stream().filter(prediction -> positions.contains(prediction.position())).toList();
+    Set<ItemPosition> positions =
+        predictions.stream().map(ScoredPrediction::position).collect(Collectors.toSet());
+    return training.heldOut().stream()
+        .filter(prediction -> positions.contains(prediction.position()))
+        .toList();
   }
 
-  /**
- * Returns the estimate that can be promised after these edits of the dataset.
- */
+  /** Returns the estimate that can be promised after these edits of the dataset. */
   Estimate verdict(FinishedTraining training, DataChanges changes) {
     if (changes.isEmpty()) {
       return estimate;
@@ -90,19 +104,19 @@ record HeldOutEstimate(
                 split -> job.split(split).items(),
                 heldOut(training),
                 predictions.stream()
-                    .allMatch(prediction -> job.isUnseenByAllNetworks(prediction.position().split())))
+                    .allMatch(
+                        prediction -> job.isUnseenByAllNetworks(prediction.position().split())))
             .of(changes)
             .withSums(estimate.sums());
-    // Edits that inflate the accuracy also inflate the metrics of the rare class, so those are kept only if they are bad.
+    // Edits that inflate the accuracy also inflate the metrics of the rare class, so those are kept
+    // only if they are bad.
     RareClass rare = estimate.rare();
     return conservative.changed() == null || (rare != null && rare.mostlyMissed())
         ? conservative.withRare(rare)
         : conservative;
   }
 
-  /**
- * Returns the error rate or the mean absolute error of the baseline.
- */
+  /** Returns the error rate or the mean absolute error of the baseline. */
   double baselineError() {
     return estimate.score().metric().isShare() ? 1 - estimate.baseline() : estimate.baseline();
   }

@@ -4,15 +4,14 @@ import io.trainyard.contract.internal.text.ImprovementSentences;
 import io.trainyard.contract.score.Improvement;
 import java.util.List;
 
-/**
- * Creates improvements together with their English sentence.
- */
+/** Creates improvements together with their English sentence. */
 public final class Improvements {
   private Improvements() {}
 
   /**
- * Returns the result for two models that cannot be compared. The caveat is the code of the reason.
- */
+   * Returns the result for two models that cannot be compared. The caveat is the code of the
+   * reason.
+   */
   public static Improvement unknown(String sinceRunId, long sharedItems, String caveat) {
     return addTo(
         new Improvement(

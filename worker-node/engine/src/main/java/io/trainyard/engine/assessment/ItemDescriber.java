@@ -6,16 +6,17 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ItemPage;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.model.ModelProvenance;
-import io.trainyard.engine.targets.Scorer;
-import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.ItemPosition;
+import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.Scorer;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Formats predictions for users, and adds the most similar training pictures to the first pictures of each list.
+ * Formats predictions for users, and adds the most similar training pictures to the first pictures
+ * of each list.
  */
 final class ItemDescriber {
 
@@ -33,8 +34,10 @@ final class ItemDescriber {
               .flatMap(list -> list.stream().limit(Assessment.DEFAULT_ITEMS))
               .map(ScoredPrediction::position)
               .toList();
-      List<AssessmentItemReader.Item> pictures = List.copyOf(new AssessmentItemReader(training).readAt(shown).values());
-      for (NearestNeighbours neighbours : NearestNeighbours.of(training, pictures, SIMILAR_PICTURES)) {
+      List<AssessmentItemReader.Item> pictures =
+          List.copyOf(new AssessmentItemReader(training).readAt(shown).values());
+      for (NearestNeighbours neighbours :
+          NearestNeighbours.of(training, pictures, SIMILAR_PICTURES)) {
         similar.put(
             neighbours.item().position(),
             neighbours.nearest().stream().map(other -> other.position().place()).toList());

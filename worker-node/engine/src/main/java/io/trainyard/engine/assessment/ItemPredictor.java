@@ -3,17 +3,15 @@ package io.trainyard.engine.assessment;
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.TrainedModel;
-import io.trainyard.engine.targets.Scorer;
 import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.Scorer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
-/**
- * Runs the networks of a finished training, each blended with its trees. It is not thread-safe.
- */
+/** Runs the networks of a finished training, each blended with its trees. It is not thread-safe. */
 final class ItemPredictor {
 
   private final FinishedTraining training;
@@ -29,24 +27,22 @@ final class ItemPredictor {
     this(training, cancelCheck, training.model()::meanOutputsWithTrees);
   }
 
-  /**
- * Leaves out the trees, which fit their training items much more closely than a network does.
- */
+  /** Leaves out the trees, which fit their training items much more closely than a network does. */
   static ItemPredictor withoutTrees(FinishedTraining training) {
     return new ItemPredictor(training, training.cancelCheck(), TrainedModel::meanOutputs);
   }
 
   private ItemPredictor(
-      FinishedTraining training, Runnable cancelCheck, BiFunction<List<Network>, Batch, float[]> predictions) {
+      FinishedTraining training,
+      Runnable cancelCheck,
+      BiFunction<List<Network>, Batch, float[]> predictions) {
     this.predictions = predictions;
     this.cancelCheck = cancelCheck;
     this.training = training;
     this.batch = training.model().network().newBatch(training.model().batchSize());
   }
 
-  /**
- * Returns the mean outputs of these networks for each item, before calibration.
- */
+  /** Returns the mean outputs of these networks for each item, before calibration. */
   List<float[]> predict(List<Network> networks, List<AssessmentItemReader.Item> items) {
     int outputSize = training.job().layout().target().outputSize();
     List<float[]> outputs = new ArrayList<>();
@@ -68,10 +64,9 @@ final class ItemPredictor {
     return scoreOutputs(items, predict(networks, items));
   }
 
-  /**
- * Scores consecutive training items, and uses their known predictions if there are any.
- */
-  List<ScoredPrediction> scoreTrainingItems(List<Network> networks, List<AssessmentItemReader.Item> items) {
+  /** Scores consecutive training items, and uses their known predictions if there are any. */
+  List<ScoredPrediction> scoreTrainingItems(
+      List<Network> networks, List<AssessmentItemReader.Item> items) {
     return scoreOutputs(
         items,
         training
@@ -80,7 +75,8 @@ final class ItemPredictor {
             .orElseGet(() -> predict(networks, items)));
   }
 
-  private List<ScoredPrediction> scoreOutputs(List<AssessmentItemReader.Item> items, List<float[]> outputs) {
+  private List<ScoredPrediction> scoreOutputs(
+      List<AssessmentItemReader.Item> items, List<float[]> outputs) {
     Scorer scorer = training.scorer();
     return IntStream.range(0, items.size())
         .mapToObj(i -> scorer.score(items.get(i).position(), items.get(i).label(), outputs.get(i)))

@@ -1,14 +1,15 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.targets.Scorer;
 import io.trainyard.engine.targets.SampleMean;
+import io.trainyard.engine.targets.Scorer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Estimates how much a model gains from doubling its data. Training the network again would take too long, so a nearest-neighbour model stands in for it.
+ * Estimates how much a model gains from doubling its data. Training the network again would take
+ * too long, so a nearest-neighbour model stands in for it.
  */
 final class LearningCurve {
 
@@ -19,8 +20,9 @@ final class LearningCurve {
   private LearningCurve() {}
 
   /**
- * Returns the fraction of the error that the second half of the data removes. It is 0 if the reduction is not significant, or would take too long to measure.
- */
+   * Returns the fraction of the error that the second half of the data removes. It is 0 if the
+   * reduction is not significant, or would take too long to measure.
+   */
   static double errorReduction(FinishedTraining training) throws IOException {
     AssessmentItemReader reader = new AssessmentItemReader(training);
     long affordable = training.distanceBudget() / reader.itemSize() / training.trainedItemCount();
@@ -35,15 +37,18 @@ final class LearningCurve {
             .filter(neighbours -> neighbours.nearest().size() == NEIGHBOURS)
             .map(neighbours -> errors(neighbours, scorer))
             .toList();
-    SampleMean reduction = SampleMean.of(errors.stream().mapToDouble(itemErrors -> errorWithHalfTheData(itemErrors) - itemErrors[0]));
+    SampleMean reduction =
+        SampleMean.of(
+            errors.stream()
+                .mapToDouble(itemErrors -> errorWithHalfTheData(itemErrors) - itemErrors[0]));
     return errors.size() >= MIN_ITEMS && reduction.isSignificantlyPositive()
-        ? reduction.value() / SampleMean.of(errors.stream().mapToDouble(LearningCurve::errorWithHalfTheData)).value()
+        ? reduction.value()
+            / SampleMean.of(errors.stream().mapToDouble(LearningCurve::errorWithHalfTheData))
+                .value()
         : 0;
   }
 
-  /**
- * Returns the error of predicting the label of each neighbour.
- */
+  /** Returns the error of predicting the label of each neighbour. */
   private static double[] errors(NearestNeighbours neighbours, Scorer scorer) {
     double[] label = neighbours.item().label();
     return neighbours.nearest().stream()
@@ -51,9 +56,7 @@ final class LearningCurve {
         .toArray();
   }
 
-  /**
- * In a random half of the data, the k-th neighbour is the nearest with probability 1 / 2^k.
- */
+  /** In a random half of the data, the k-th neighbour is the nearest with probability 1 / 2^k. */
   private static double errorWithHalfTheData(double[] errors) {
     double expected = errors[errors.length - 1];
     for (int k = errors.length - 2; k >= 0; k--) {

@@ -11,16 +11,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 
-/**
- * Scores the network and each kind of trees separately, on the items of the estimate.
- */
+/** Scores the network and each kind of trees separately, on the items of the estimate. */
 record MemberScores(FinishedTraining training, List<HeldOutPrediction> predictions) {
-  /**
- * Returns an empty list for a model without trees.
- */
+  /** Returns an empty list for a model without trees. */
   static List<MemberScore> of(FinishedTraining training, HeldOutEstimate estimate) {
     List<HeldOutPrediction> predictions =
-        estimate.heldOut(training).stream().filter(prediction -> !prediction.memberOutputs().isEmpty()).toList();
+        estimate.heldOut(training).stream()
+            .filter(prediction -> !prediction.memberOutputs().isEmpty())
+            .toList();
     return predictions.isEmpty() ? List.of() : new MemberScores(training, predictions).all();
   }
 
@@ -37,10 +35,14 @@ record MemberScores(FinishedTraining training, List<HeldOutPrediction> predictio
 
   private MemberScore score(String name, int member, ToDoubleFunction<BlendedTrees> weight) {
     List<HeldOutPrediction> alone =
-        predictions.stream().map(all -> all.withOutputs(all.memberOutputs().get(member), List.of())).toList();
-    double meanWeight = training.model().trees().stream().mapToDouble(weight).average().orElseThrow();
+        predictions.stream()
+            .map(all -> all.withOutputs(all.memberOutputs().get(member), List.of()))
+            .toList();
+    double meanWeight =
+        training.model().trees().stream().mapToDouble(weight).average().orElseThrow();
     Target target = training.job().layout().target();
-    // Without a bias correction, a member that predicts too little would look better than the model.
+    // Without a bias correction, a member that predicts too little would look better than the
+    // model.
     Calibration biasCorrection =
         target.deviance().isPresent() ? target.calibrate(alone) : Calibration.NONE;
     return new MemberScore(

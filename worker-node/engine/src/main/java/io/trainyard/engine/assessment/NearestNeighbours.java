@@ -9,7 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The k training items that are nearest to one item, by the Euclidean distance of the network's inputs. It is not thread-safe.
+ * The k training items that are nearest to one item, by the Euclidean distance of the network's
+ * inputs. It is not thread-safe.
  */
 final class NearestNeighbours {
 
@@ -26,14 +27,17 @@ final class NearestNeighbours {
   }
 
   /**
- * Searches the training items in one pass, or as many as the budget allows. It skips the items in an item's own group, and so also the item itself.
- */
-  static List<NearestNeighbours> of(FinishedTraining training, List<AssessmentItemReader.Item> items, int k)
-      throws IOException {
+   * Searches the training items in one pass, or as many as the budget allows. It skips the items in
+   * an item's own group, and so also the item itself.
+   */
+  static List<NearestNeighbours> of(
+      FinishedTraining training, List<AssessmentItemReader.Item> items, int k) throws IOException {
     AssessmentItemReader reader = new AssessmentItemReader(training);
-    List<NearestNeighbours> all = items.stream().map(item -> new NearestNeighbours(item, k)).toList();
+    List<NearestNeighbours> all =
+        items.stream().map(item -> new NearestNeighbours(item, k)).toList();
     int[] groups = items.stream().mapToInt(item -> training.groupOf(item.position())).toArray();
-    long remainingItems = items.isEmpty() ? 0 : training.distanceBudget() / reader.itemSize() / items.size();
+    long remainingItems =
+        items.isEmpty() ? 0 : training.distanceBudget() / reader.itemSize() / items.size();
     for (Split split : training.job().trainedSplits()) {
       reader.readFirst(split, remainingItems, batch -> offer(training, batch, all, groups));
       remainingItems -= training.job().split(split).items();
@@ -42,11 +46,15 @@ final class NearestNeighbours {
   }
 
   /**
- * Each item sees the candidates in their stored order, so the result does not depend on threads.
- */
+   * Each item sees the candidates in their stored order, so the result does not depend on threads.
+   */
   private static void offer(
-      FinishedTraining training, List<AssessmentItemReader.Item> others, List<NearestNeighbours> all, int[] groups) {
-    int[] otherGroups = others.stream().mapToInt(other -> training.groupOf(other.position())).toArray();
+      FinishedTraining training,
+      List<AssessmentItemReader.Item> others,
+      List<NearestNeighbours> all,
+      int[] groups) {
+    int[] otherGroups =
+        others.stream().mapToInt(other -> training.groupOf(other.position())).toArray();
     Points points = new Points(others.stream().map(AssessmentItemReader.Item::features).toList());
     ComputeThreads.shared()
         .forEach(
@@ -66,9 +74,7 @@ final class NearestNeighbours {
     return item;
   }
 
-  /**
- * Returns the neighbours, the nearest first.
- */
+  /** Returns the neighbours, the nearest first. */
   List<Neighbour> nearest() {
     return nearest;
   }

@@ -5,9 +5,9 @@ import io.trainyard.engine.kind.ModelKind.InputRange;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.ParallelInference;
 import io.trainyard.engine.targets.HeldOutPrediction;
-import io.trainyard.engine.targets.ScoredPrediction;
-import io.trainyard.engine.targets.SampleMean;
 import io.trainyard.engine.targets.ItemPosition;
+import io.trainyard.engine.targets.SampleMean;
+import io.trainyard.engine.targets.ScoredPrediction;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,24 +37,28 @@ final class PermutationImportance {
   private final List<AssessmentItemReader.Item> rows;
   private final int repeats;
 
-  /**
- * The indices of the rows, grouped by the networks that were not trained on them.
- */
+  /** The indices of the rows, grouped by the networks that were not trained on them. */
   private final Map<List<Network>, List<Integer>> rowsByNetworks = new LinkedHashMap<>();
 
   private PermutationImportance(
-      FinishedTraining training, ItemPredictor predictor, List<HeldOutPrediction> sample, int repeats)
+      FinishedTraining training,
+      ItemPredictor predictor,
+      List<HeldOutPrediction> sample,
+      int repeats)
       throws IOException {
     List<ItemPosition> positions = sample.stream().map(HeldOutPrediction::position).toList();
     this.training = training;
     this.predictor = predictor;
-    this.rows = positions.stream().map(new AssessmentItemReader(training).readAt(positions)::get).toList();
+    this.rows =
+        positions.stream().map(new AssessmentItemReader(training).readAt(positions)::get).toList();
     this.repeats = repeats;
     List<Network> all = training.model().networks();
     for (int row = 0; row < sample.size(); row++) {
       HeldOutPrediction prediction = sample.get(row);
       List<Network> networks =
-          training.job().isUnseenByAllNetworks(prediction.split()) ? all : List.of(all.get(prediction.fold()));
+          training.job().isUnseenByAllNetworks(prediction.split())
+              ? all
+              : List.of(all.get(prediction.fold()));
       rowsByNetworks.computeIfAbsent(networks, key -> new ArrayList<>()).add(row);
     }
     boolean folds = rowsByNetworks.size() > 1;
@@ -65,8 +69,9 @@ final class PermutationImportance {
   }
 
   /**
- * Returns the columns, the most important first. The list is empty for pictures, for a single column, and for a table that is too wide for the budget.
- */
+   * Returns the columns, the most important first. The list is empty for pictures, for a single
+   * column, and for a table that is too wide for the budget.
+   */
   static List<ColumnImportance> of(FinishedTraining training, ItemPredictor predictor)
       throws IOException {
     AssessmentItemReader reader = new AssessmentItemReader(training);
@@ -89,8 +94,9 @@ final class PermutationImportance {
   }
 
   /**
- * Samples the first rows of the splits. With folds, it prefers out-of-fold rows, because a test row would cost a forward pass through every network.
- */
+   * Samples the first rows of the splits. With folds, it prefers out-of-fold rows, because a test
+   * row would cost a forward pass through every network.
+   */
   private static List<HeldOutPrediction> sample(FinishedTraining training, long maxRows) {
     List<HeldOutPrediction> outOfFold =
         training.heldOut().stream()
@@ -100,7 +106,8 @@ final class PermutationImportance {
     return (outOfFoldOnly ? outOfFold : training.heldOut())
         .stream()
             .sorted(
-                Comparator.comparingLong(HeldOutPrediction::index).thenComparing(HeldOutPrediction::split))
+                Comparator.comparingLong(HeldOutPrediction::index)
+                    .thenComparing(HeldOutPrediction::split))
             .limit(outOfFoldOnly ? maxRows : maxRows / training.model().networks().size())
             .toList();
   }
@@ -111,13 +118,15 @@ final class PermutationImportance {
       List<AssessmentItemReader.Item> donors = new ArrayList<>(rows);
       Collections.shuffle(donors, new Random(repeat));
       double[] errors = errors(row -> withCell(rows.get(row), column, donors.get(row)));
-      Arrays.setAll(errorIncrease, row -> errorIncrease[row] + (errors[row] - unshuffled[row]) / repeats);
+      Arrays.setAll(
+          errorIncrease, row -> errorIncrease[row] + (errors[row] - unshuffled[row]) / repeats);
     }
     SampleMean loss = SampleMean.of(Arrays.stream(errorIncrease));
     return new ColumnImportance(column.name(), loss.value(), 2 * loss.standardError());
   }
 
-  private static AssessmentItemReader.Item withCell(AssessmentItemReader.Item row, InputRange column, AssessmentItemReader.Item donor) {
+  private static AssessmentItemReader.Item withCell(
+      AssessmentItemReader.Item row, InputRange column, AssessmentItemReader.Item donor) {
     float[] numbers = row.features().clone();
     System.arraycopy(
         donor.features(), column.from(), numbers, column.from(), column.to() - column.from());
@@ -138,9 +147,7 @@ final class PermutationImportance {
     return errors;
   }
 
-  /**
- * There is either one group with all networks, or one group for each fold.
- */
+  /** There is either one group with all networks, or one group for each fold. */
   private List<List<ScoredPrediction>> score(
       List<List<Network>> groups, IntFunction<List<AssessmentItemReader.Item>> items) {
     if (foldPredictors.isEmpty()) {

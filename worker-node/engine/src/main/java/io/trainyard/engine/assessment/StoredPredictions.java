@@ -21,17 +21,21 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The held-out predictions on which the estimate of a model is based. They are stored as JSON under these names, so that a later model can be compared with it item by item.
+ * The held-out predictions on which the estimate of a model is based. They are stored as JSON under
+ * these names, so that a later model can be compared with it item by item.
  */
 public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
 
   /**
- * The prediction for one item.
- * @param position the position of the item, counted through all splits; -1 if it was removed since
- * @param label the label, as {@link ScoredPrediction#labelValues} gives it
- * @param answer the prediction in the same form
- * @param judged the prediction with its probabilities, which thresholds need; present only for two classes, and since 0.5.0
- */
+   * The prediction for one item.
+   *
+   * @param position the position of the item, counted through all splits; -1 if it was removed
+   *     since
+   * @param label the label, as {@link ScoredPrediction#labelValues} gives it
+   * @param answer the prediction in the same form
+   * @param judged the prediction with its probabilities, which thresholds need; present only for
+   *     two classes, and since 0.5.0
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Entry(
       int position,
@@ -68,9 +72,7 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
         metric, answers.stream().filter(answer -> positions.contains(answer.position)).toList());
   }
 
-  /**
- * Treats one class as a tag, so that the score is the F1 of that class.
- */
+  /** Treats one class as a tag, so that the score is the F1 of that class. */
   StoredPredictions ofClass(int index) {
     UnaryOperator<List<Double>> onlyThisClass =
         classes -> classes.stream().filter(label -> label == index).toList();
@@ -88,8 +90,9 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
   }
 
   /**
- * Maps positions and classes to those of a later version of the dataset, or to -1 if it lacks them.
- */
+   * Maps positions and classes to those of a later version of the dataset, or to -1 if it lacks
+   * them.
+   */
   public StoredPredictions remapped(IntUnaryOperator positions, IntUnaryOperator classes) {
     return new StoredPredictions(
         metric,
@@ -114,9 +117,7 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
         : values;
   }
 
-  /**
- * Returns gzipped JSON. The same predictions always give the same bytes.
- */
+  /** Returns gzipped JSON. The same predictions always give the same bytes. */
   public byte[] bytes() throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(bytes)) {

@@ -2,26 +2,24 @@ package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.score.Sums;
 import io.trainyard.contract.score.Sums.Deviation;
+import io.trainyard.engine.targets.RegressionTarget;
+import io.trainyard.engine.targets.SampleMean;
 import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.ScoredPrediction.NumberPrediction;
-import io.trainyard.engine.targets.SampleMean;
-import io.trainyard.engine.targets.RegressionTarget;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures whether the predictions of a regression add up to the total of the labels. The held-out predictions give the bias against the clipped labels, and all labels give what outliers add to it. So a huge amount counts once, whichever split it is in. It is not thread-safe.
+ * Measures whether the predictions of a regression add up to the total of the labels. The held-out
+ * predictions give the bias against the clipped labels, and all labels give what outliers add to
+ * it. So a huge amount counts once, whichever split it is in. It is not thread-safe.
  */
 final class SumMeasurement {
-  /**
- * A total below this fraction of the sum of absolute values is mostly noise.
- */
+  /** A total below this fraction of the sum of absolute values is mostly noise. */
   private static final double MIN_NET_FRACTION = 0.2;
 
-  /**
- * A label with this fraction of zeros counts as an amount, whatever its other values are.
- */
+  /** A label with this fraction of zeros counts as an amount, whatever its other values are. */
   private static final double MIN_ZERO_FRACTION = 0.2;
 
   private final RegressionTarget target;
@@ -37,8 +35,9 @@ final class SumMeasurement {
   }
 
   /**
- * Returns null unless the task is a regression whose label is an amount or whose total needs a warning.
- */
+   * Returns null unless the task is a regression whose label is an amount or whose total needs a
+   * warning.
+   */
   static @Nullable Sums of(FinishedTraining training, List<ScoredPrediction> predictions)
       throws IOException {
     if (!(training.job().layout().target() instanceof RegressionTarget target)) {
@@ -63,12 +62,19 @@ final class SumMeasurement {
   }
 
   @Nullable Sums sums(List<NumberPrediction> heldOut, boolean beatsBaseline, long leftOut) {
-    SampleMean bias = SampleMean.of(heldOut.stream().mapToDouble(item -> item.predicted() - clippedLabel(item)));
-    double meanMagnitude = heldOut.stream().mapToDouble(item -> Math.abs(clippedLabel(item))).average().orElse(0);
-    double predictedTotal = clippedTotal + bias.value() * (meanMagnitude > 0 ? clippedAbsoluteTotal / meanMagnitude : items);
-    Deviation deviation = deviation(predictedTotal, heldOut.size() < items && !bias.isSignificantlyNonZero());
+    SampleMean bias =
+        SampleMean.of(heldOut.stream().mapToDouble(item -> item.predicted() - clippedLabel(item)));
+    double meanMagnitude =
+        heldOut.stream().mapToDouble(item -> Math.abs(clippedLabel(item))).average().orElse(0);
+    double predictedTotal =
+        clippedTotal
+            + bias.value() * (meanMagnitude > 0 ? clippedAbsoluteTotal / meanMagnitude : items);
+    Deviation deviation =
+        deviation(predictedTotal, heldOut.size() < items && !bias.isSignificantlyNonZero());
     boolean isAmount =
-        target.biasCorrected() || !target.predictionType().equals(Sums.MEAN) || zeros >= MIN_ZERO_FRACTION * items;
+        target.biasCorrected()
+            || !target.predictionType().equals(Sums.MEAN)
+            || zeros >= MIN_ZERO_FRACTION * items;
     if (!isAmount && !warns(deviation, bias)) {
       return null;
     }
@@ -98,8 +104,9 @@ final class SumMeasurement {
   }
 
   /**
- * Outliers are the cause if they explain half of the difference and are large compared with all amounts.
- */
+   * Outliers are the cause if they explain half of the difference and are large compared with all
+   * amounts.
+   */
   private String cause(double difference, boolean mayBeChance) {
     double outlierDifference = clippedTotal - total;
     if (outlierDifference / difference >= 0.5
@@ -117,8 +124,9 @@ final class SumMeasurement {
   }
 
   /**
- * A label such as a temperature is never added up, so only a significant difference gets a warning.
- */
+   * A label such as a temperature is never added up, so only a significant difference gets a
+   * warning.
+   */
   private static boolean warns(@Nullable Deviation deviation, SampleMean bias) {
     return deviation != null
         && (deviation.cause().equals(Deviation.OUTLIERS)

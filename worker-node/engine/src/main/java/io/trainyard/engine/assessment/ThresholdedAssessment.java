@@ -13,9 +13,9 @@ import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.ThresholdCurve;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.ClassificationTarget;
-import io.trainyard.engine.targets.Scorer;
 import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.ScoredPrediction.ClassPrediction;
+import io.trainyard.engine.targets.Scorer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -26,18 +26,23 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Recomputes the assessment of a binary classifier for a decision threshold, which is the probability from which it predicts the second class. Without stored probabilities, the counts come from the nearest point of its threshold curve.
+ * Recomputes the assessment of a binary classifier for a decision threshold, which is the
+ * probability from which it predicts the second class. Without stored probabilities, the counts
+ * come from the nearest point of its threshold curve.
  */
-public record ThresholdedAssessment(Assessment stored, Optional<StoredPredictions> heldOut, double threshold) {
+public record ThresholdedAssessment(
+    Assessment stored, Optional<StoredPredictions> heldOut, double threshold) {
   /**
- * Returns the held-out predictions at this threshold, or empty if their probabilities were not stored.
- */
+   * Returns the held-out predictions at this threshold, or empty if their probabilities were not
+   * stored.
+   */
   public Optional<StoredPredictions> predictions() {
     return heldOut
         .filter(all -> all.answers().stream().allMatch(item -> item.judged() != null))
         .map(
             all ->
-                new StoredPredictions(all.metric(), all.answers().stream().map(this::applyThreshold).toList()));
+                new StoredPredictions(
+                    all.metric(), all.answers().stream().map(this::applyThreshold).toList()));
   }
 
   private StoredPredictions.Entry applyThreshold(StoredPredictions.Entry item) {
@@ -59,9 +64,7 @@ public record ThresholdedAssessment(Assessment stored, Optional<StoredPrediction
     return predicted == 1 ? probability >= (float) threshold : 1 - probability < (float) threshold;
   }
 
-  /**
- * Returns the stored assessment unchanged if it has no threshold curve.
- */
+  /** Returns the stored assessment unchanged if it has no threshold curve. */
   public Assessment assessment() {
     ThresholdCurve curve = stored.curve();
     Estimate estimate = stored.estimate();
@@ -119,9 +122,13 @@ public record ThresholdedAssessment(Assessment stored, Optional<StoredPrediction
   }
 
   private ClassFigures figures(int index, List<ConfusionCell> cells) {
-    List<ConfusionCell> predictedCells = cells.stream().filter(cell -> cell.predicted() == index).toList();
+    List<ConfusionCell> predictedCells =
+        cells.stream().filter(cell -> cell.predicted() == index).toList();
     long correct =
-        predictedCells.stream().filter(cell -> cell.actual() == index).mapToLong(ConfusionCell::count).sum();
+        predictedCells.stream()
+            .filter(cell -> cell.actual() == index)
+            .mapToLong(ConfusionCell::count)
+            .sum();
     return ClassFigures.of(
         new ClassAccuracy(
             classNames().get(index),
@@ -131,23 +138,27 @@ public record ThresholdedAssessment(Assessment stored, Optional<StoredPrediction
   }
 
   /**
- * Keeps the effective sample size, and the deduction that {@link ConservativeEstimate} has made.
- */
+   * Keeps the effective sample size, and the deduction that {@link ConservativeEstimate} has made.
+   */
   private static Estimate estimate(Estimate before, List<ClassFigures> classes) {
     Estimate measured = before.byNewestLabels();
     long items = before.items();
     double independentMargin =
         measured.value() - Interval.ofShare(measured.value(), (double) items).low();
     double margin = measured.value() - measured.low();
-    double effectiveSampleSize = margin > independentMargin ? items * Math.pow(independentMargin / margin, 2) : items;
+    double effectiveSampleSize =
+        margin > independentMargin ? items * Math.pow(independentMargin / margin, 2) : items;
     double accuracy =
         classes.stream().mapToDouble(figures -> (double) figures.correct()).sum() / items;
     double conservativeAccuracy = Math.max(0, accuracy - measured.value() + before.value());
-    Estimate unadjusted = Estimate.ofAccuracy(accuracy, measured.baseline(), items, effectiveSampleSize);
+    Estimate unadjusted =
+        Estimate.ofAccuracy(accuracy, measured.baseline(), items, effectiveSampleSize);
     Estimate now =
         before.changed() == null
             ? unadjusted
-            : unadjusted.limitedTo(Estimate.ofAccuracy(conservativeAccuracy, before.baseline(), items, effectiveSampleSize));
+            : unadjusted.limitedTo(
+                Estimate.ofAccuracy(
+                    conservativeAccuracy, before.baseline(), items, effectiveSampleSize));
     return before.rare() == null
         ? now
         : now.withRare(
@@ -175,7 +186,8 @@ public record ThresholdedAssessment(Assessment stored, Optional<StoredPrediction
                 item ->
                     item.probability() == null
                         || keepsClass(
-                            classNames().indexOf(item.predicted()), item.probability().floatValue()))
+                            classNames().indexOf(item.predicted()),
+                            item.probability().floatValue()))
             .toList());
   }
 

@@ -8,20 +8,18 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * The validation loss after each epoch that one attempt has seen. Only findings depend on it, and they are not in the model file, so a resumed run still gives the same file. It is not thread-safe.
+ * The validation loss after each epoch that one attempt has seen. Only findings depend on it, and
+ * they are not in the model file, so a resumed run still gives the same file. It is not
+ * thread-safe.
  */
 public final class ValidationLossCurve {
 
-  /**
- * These are fractions of the loss that the recent epochs have removed.
- */
+  /** These are fractions of the loss that the recent epochs have removed. */
   private static final double MIN_GAIN = 0.005;
 
   private static final double LARGE_GAIN = 0.1;
 
-  /**
- * The loss has risen if the last one is this many times the lowest.
- */
+  /** The loss has risen if the last one is this many times the lowest. */
   private static final double OVERFITTING_RATIO = 1.3;
 
   private final NavigableMap<Integer, Double> losses = new TreeMap<>();
@@ -30,17 +28,17 @@ public final class ValidationLossCurve {
     losses.put(epoch, loss);
   }
 
-  /**
- * Returns the number of epochs in the last quarter of the training.
- */
+  /** Returns the number of epochs in the last quarter of the training. */
   int recentEpochs() {
     return losses.isEmpty() ? 0 : Math.max(1, losses.lastKey() / 4);
   }
 
   /**
- * Returns the fraction of the loss that the recent epochs have removed, if it is large or the loss is still falling steadily. Otherwise it returns 0.
- * @param initialLoss the loss before the first epoch
- */
+   * Returns the fraction of the loss that the recent epochs have removed, if it is large or the
+   * loss is still falling steadily. Otherwise it returns 0.
+   *
+   * @param initialLoss the loss before the first epoch
+   */
   double recentGain(double initialLoss) {
     if (losses.isEmpty()) {
       return 0;
@@ -62,8 +60,8 @@ public final class ValidationLossCurve {
   }
 
   /**
- * Requires a lower loss in every epoch, because noise also reaches a new minimum now and then.
- */
+   * Requires a lower loss in every epoch, because noise also reaches a new minimum now and then.
+   */
   private boolean isFalling() {
     List<Double> all = List.copyOf(losses.values());
     return IntStream.range(1, all.size()).allMatch(i -> all.get(i) < all.get(i - 1));

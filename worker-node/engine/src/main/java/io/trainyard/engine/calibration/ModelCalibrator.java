@@ -3,11 +3,11 @@ package io.trainyard.engine.calibration;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.SplitData;
-import io.trainyard.engine.novelty.ColumnRanges;
-import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.novelty.ColumnRanges;
+import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.EnsemblePredictions;
 import io.trainyard.engine.targets.HeldOutPrediction;
@@ -19,7 +19,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Gives a trained model calibrated probabilities or a prediction interval, and a {@link NoveltyDetector}. The same training always gives the same result.
+ * Gives a trained model calibrated probabilities or a prediction interval, and a {@link
+ * NoveltyDetector}. The same training always gives the same result.
  */
 public final class ModelCalibrator {
 
@@ -29,16 +30,19 @@ public final class ModelCalibrator {
   private ModelCalibrator() {}
 
   /**
- * Returns the same networks with their calibration and novelty detector.
- * @param heldOut the held-out predictions before calibration
- * @param cancelCheck is called after each piece of work, and may throw to stop
- * @throws IOException if a chunk cannot be loaded
- */
+   * Returns the same networks with their calibration and novelty detector.
+   *
+   * @param heldOut the held-out predictions before calibration
+   * @param cancelCheck is called after each piece of work, and may throw to stop
+   * @throws IOException if a chunk cannot be loaded
+   */
   public static TrainedModel calibrate(
       TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable cancelCheck)
       throws IOException {
     TrainedModel calibrated =
-        heldOut.isEmpty() ? model : model.with(calibratedProvenance(model, job, heldOut, cancelCheck));
+        heldOut.isEmpty()
+            ? model
+            : model.with(calibratedProvenance(model, job, heldOut, cancelCheck));
     return new NoveltyDetectorFitter(model.provenance(), job, cancelCheck)
         .fit(model.familiarity())
         .map(calibrated::with)
@@ -46,10 +50,11 @@ public final class ModelCalibrator {
   }
 
   /**
- * Gives a model the ranges of this job's columns. A later {@link #calibrate} keeps them, since it may see fewer items.
- */
-  public static TrainedModel addColumnRanges(TrainedModel model, TrainingJob job, Runnable cancelCheck)
-      throws IOException {
+   * Gives a model the ranges of this job's columns. A later {@link #calibrate} keeps them, since it
+   * may see fewer items.
+   */
+  public static TrainedModel addColumnRanges(
+      TrainedModel model, TrainingJob job, Runnable cancelCheck) throws IOException {
     ColumnRanges columns = new NoveltyDetectorFitter(model.provenance(), job, cancelCheck).ranges();
     return columns == null ? model : model.with(new NoveltyDetector(columns, null));
   }
@@ -58,7 +63,9 @@ public final class ModelCalibrator {
       TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable cancelCheck)
       throws IOException {
     List<HeldOutPrediction> outOfFold =
-        heldOut.stream().filter(prediction -> !job.isUnseenByAllNetworks(prediction.split())).toList();
+        heldOut.stream()
+            .filter(prediction -> !job.isUnseenByAllNetworks(prediction.split()))
+            .toList();
     Target target = job.layout().target();
     Calibration calibration =
         model.networks().size() > 1 && job.test().items() > 0 && !outOfFold.isEmpty()
@@ -68,10 +75,12 @@ public final class ModelCalibrator {
   }
 
   /**
- * Runs every network on the first test items, which are a fair sample because stored splits are interleaved. If the folds were trained on these items, the networks differ less on them, which makes the correction conservative.
- */
-  private static EnsemblePredictions answers(TrainedModel model, SplitData test, Runnable cancelCheck)
-      throws IOException {
+   * Runs every network on the first test items, which are a fair sample because stored splits are
+   * interleaved. If the folds were trained on these items, the networks differ less on them, which
+   * makes the correction conservative.
+   */
+  private static EnsemblePredictions answers(
+      TrainedModel model, SplitData test, Runnable cancelCheck) throws IOException {
     List<Network> networks = model.networks();
     List<List<float[]>> items = new ArrayList<>();
     Batch batch = networks.get(0).newBatch(BATCH_SIZE);
@@ -85,7 +94,9 @@ public final class ModelCalibrator {
         for (int item = 0; item < batch.items(); item++) {
           int offset = item * outputSize;
           items.add(
-              outputs.stream().map(all -> Arrays.copyOfRange(all, offset, offset + outputSize)).toList());
+              outputs.stream()
+                  .map(all -> Arrays.copyOfRange(all, offset, offset + outputSize))
+                  .toList());
         }
         cancelCheck.run();
       }

@@ -5,15 +5,15 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.kind.ModelKind;
+import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.novelty.ColumnRanges;
 import io.trainyard.engine.novelty.ColumnRangesFitter;
-import io.trainyard.engine.novelty.NoveltyFeatures;
 import io.trainyard.engine.novelty.NoveltyDetector;
+import io.trainyard.engine.novelty.NoveltyFeatures;
 import io.trainyard.engine.novelty.PrototypeFitter;
 import io.trainyard.engine.novelty.PrototypeFitter.Point;
 import io.trainyard.engine.novelty.Prototypes;
-import io.trainyard.engine.kind.ModelKind;
-import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,27 +24,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the items of a training, and fits the novelty detector that suits their kind of data.
- */
+/** Reads the items of a training, and fits the novelty detector that suits their kind of data. */
 record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable cancelCheck) {
 
   private static final int MAX_POINTS = 2000;
 
-  /**
- * The sample of training items has at most this many floats, which take 8 MB.
- */
+  /** The sample of training items has at most this many floats, which take 8 MB. */
   private static final int MAX_FLOATS = 2_000_000;
 
   private static final int ROWS_PER_CANCEL_CHECK = 1000;
 
-  /**
- * Returns empty if neither column ranges nor prototypes suit the items.
- */
+  /** Returns empty if neither column ranges nor prototypes suit the items. */
   Optional<NoveltyDetector> fit(@Nullable NoveltyDetector existing) throws IOException {
     ModelKind kind = model.kind();
     ColumnRanges columns = existing == null ? ranges() : existing.columns();
-    Optional<NoveltyFeatures> features = kind.noveltyFeatures(job.layout().itemShape(), model.embedding());
+    Optional<NoveltyFeatures> features =
+        kind.noveltyFeatures(job.layout().itemShape(), model.embedding());
     Prototypes prototypes = features.isPresent() ? prototypes(features.get()).orElse(null) : null;
     return columns == null && prototypes == null
         ? Optional.empty()
@@ -71,23 +66,24 @@ record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable ca
     int maxPoints = Math.min(MAX_POINTS, MAX_FLOATS / features.size());
     List<Point> heldOut = new ArrayList<>(points(job.validation(), maxPoints / 4, features));
     heldOut.addAll(points(job.test(), maxPoints / 4, features));
-    return new PrototypeFitter(features, cancelCheck).fit(points(job.training(), maxPoints, features), heldOut);
+    return new PrototypeFitter(features, cancelCheck)
+        .fit(points(job.training(), maxPoints, features), heldOut);
   }
 
-  private List<Point> points(SplitData split, int maxPoints, NoveltyFeatures features) throws IOException {
+  private List<Point> points(SplitData split, int maxPoints, NoveltyFeatures features)
+      throws IOException {
     boolean hasClasses = job.layout().target().classCount() > 0;
     List<Point> points = new ArrayList<>();
     read(
         split,
         Math.min(maxPoints, split.items()),
         job.layout().itemShape().size(),
-        item -> points.add(new Point(features.of(item.features()), hasClasses ? item.classOf(0) : 0)));
+        item ->
+            points.add(new Point(features.of(item.features()), hasClasses ? item.classOf(0) : 0)));
     return points;
   }
 
-  /**
- * Passes on the first features of evenly sampled items, each in a batch that is then reused.
- */
+  /** Passes on the first features of evenly sampled items, each in a batch that is then reused. */
   private void read(SplitData split, long count, int featureCount, Consumer<Batch> receiver)
       throws IOException {
     Batch item = new Batch(1, IntStream.range(0, featureCount).toArray());

@@ -1,6 +1,4 @@
-/**
- * Fits the calibration and the novelty detector of a model after its training.
- */
+/** Fits the calibration and the novelty detector of a model after its training. */
 @NullMarked
 package io.trainyard.engine.calibration;
 

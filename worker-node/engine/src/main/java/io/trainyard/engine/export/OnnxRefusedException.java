@@ -3,9 +3,7 @@ package io.trainyard.engine.export;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 
-/**
- * Thrown if the models of a kind of data cannot be exported to ONNX.
- */
+/** Thrown if the models of a kind of data cannot be exported to ONNX. */
 public final class OnnxRefusedException extends TrainyardException {
   /** The sentence is shown to the user. */
   public OnnxRefusedException(String sentence) {

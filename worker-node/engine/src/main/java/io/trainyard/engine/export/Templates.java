@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Folders of Mustache templates among the resources, and the values that fill them. It is immutable.
+ * Folders of Mustache templates among the resources, and the values that fill them. It is
+ * immutable.
  *
  * <p>Tags are written {@code <%name%>}, because the programs are full of braces. {@code <%>file%>}
  * includes the lines of another template, and {@code <%#part%>file<%/part%>} includes one within a
@@ -33,16 +34,12 @@ public final class Templates {
     this.values = values;
   }
 
-  /**
- * Returns the templates in the package of a class.
- */
+  /** Returns the templates in the package of a class. */
   public static Templates beside(Class<?> owner) {
     return beside(owner, "");
   }
 
-  /**
- * Returns the templates in a folder of that package. The folder's name must end with a slash.
- */
+  /** Returns the templates in a folder of that package. The folder's name must end with a slash. */
   public static Templates beside(Class<?> owner, String folder) {
     String path = "/" + owner.getPackageName().replace('.', '/') + "/" + folder;
     return new Templates(List.of(path), Map.of());
@@ -52,23 +49,17 @@ public final class Templates {
     return new Templates(List.of(), Map.of(name, value)).over(this);
   }
 
-  /**
- * Adds a value that templates use inside a section of the same name. Null hides that section.
- */
+  /** Adds a value that templates use inside a section of the same name. Null hides that section. */
   public Templates withOptional(String name, @Nullable Object value) {
     return with(name, value == null ? false : value);
   }
 
-  /**
- * Adds a list as one comma-separated text.
- */
+  /** Adds a list as one comma-separated text. */
   public Templates withList(String name, Stream<?> items) {
     return with(name, items.map(String::valueOf).collect(Collectors.joining(", ")));
   }
 
-  /**
- * Combines the templates and values of both. Where a name occurs in both, this one wins.
- */
+  /** Combines the templates and values of both. Where a name occurs in both, this one wins. */
   public Templates over(Templates others) {
     Map<String, Object> all = new HashMap<>(others.values);
     all.putAll(values);
@@ -97,9 +88,7 @@ public final class Templates {
     throw new IllegalStateException("no template " + name + " in " + folders);
   }
 
-  /**
- * Escapes a name from the user's data so that it cannot end a cell of a Markdown table.
- */
+  /** Escapes a name from the user's data so that it cannot end a cell of a Markdown table. */
   public static String cell(String text) {
     return Words.safe(text).replace("|", "\\|");
   }

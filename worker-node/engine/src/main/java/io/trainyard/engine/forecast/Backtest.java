@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 
 /**
  * The forecast of one series from an origin in the past, with the values that actually followed.
+ *
  * @param past the series up to the origin, which is all that the members saw
  * @param actual the true values of the horizon; NaN for a gap and after the end of the series
  * @param members the forecast of each member, by its name
@@ -22,19 +23,21 @@ record Backtest(
     return past.end();
   }
 
-  /**
- * Returns the steps of the horizon whose true values are known.
- */
+  /** Returns the steps of the horizon whose true values are known. */
   IntStream observedSteps() {
     return IntStream.range(0, actual.length).filter(ahead -> !Double.isNaN(actual[ahead]));
   }
 
   /**
- * Counts the true values that the backtests cover. Where backtests overlap, a value counts once.
- */
+   * Counts the true values that the backtests cover. Where backtests overlap, a value counts once.
+   */
   static long distinctValues(List<Backtest> backtests) {
     return backtests.stream()
-        .flatMap(backtest -> backtest.observedSteps().mapToObj(i -> List.of(backtest.past().id(), backtest.origin() + i)))
+        .flatMap(
+            backtest ->
+                backtest
+                    .observedSteps()
+                    .mapToObj(i -> List.of(backtest.past().id(), backtest.origin() + i)))
         .distinct()
         .count();
   }

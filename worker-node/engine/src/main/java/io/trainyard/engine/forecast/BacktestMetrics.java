@@ -18,9 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The metrics of a model's backtests, in the unit of its label.
- */
+/** The metrics of a model's backtests, in the unit of its label. */
 record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
   NumberErrors errors() {
     double rmse = Math.sqrt(errors(Backtest::mean).map(error -> error * error).average().orElse(0));
@@ -33,9 +31,7 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
         List.of());
   }
 
-  /**
- * Returns null if there are no backtests.
- */
+  /** Returns null if there are no backtests. */
   @Nullable Estimate estimate() {
     if (backtests.isEmpty()) {
       return null;
@@ -49,20 +45,24 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
                 ? ForecastSpan.LAST_VALUE
                 : model.step().wordForSteps(season).orElse("season"),
             (int) backtests.stream().mapToLong(Backtest::origin).distinct().count(),
-            new ForecastSpan.Details(bySeries().size(), reportedRelativeError(), beatsBaselineSignificantly()));
+            new ForecastSpan.Details(
+                bySeries().size(), reportedRelativeError(), beatsBaselineSignificantly()));
     return Estimate.ofErrors(errors(), effectiveSampleSize()).withSpan(span);
   }
 
   /**
- * The errors of one backtest are correlated through its level, so a horizon of h steps counts as the square root of h items.
- */
+   * The errors of one backtest are correlated through its level, so a horizon of h steps counts as
+   * the square root of h items.
+   */
   private double effectiveSampleSize() {
     return Math.max(1, Backtest.distinctValues(backtests) / Math.sqrt(model.horizon()));
   }
 
   /**
- * Runs a paired t-test, which is more sensitive than comparing means because both forecasts err at the same hard times. Each horizon of each series counts once, and the gains are normalised so that a shock cannot dominate.
- */
+   * Runs a paired t-test, which is more sensitive than comparing means because both forecasts err
+   * at the same hard times. Each horizon of each series counts once, and the gains are normalised
+   * so that a shock cannot dominate.
+   */
   private boolean beatsBaselineSignificantly() {
     Map<List<Object>, double[]> periods = new LinkedHashMap<>();
     for (Backtest backtest : backtests) {
@@ -84,16 +84,20 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
     int degreesOfFreedom = gains.length - 1;
     return degreesOfFreedom >= 2
         && error(Backtest::mean) < error(Backtest::baseline)
-        && mean > StudentT.quantile(degreesOfFreedom) * Math.sqrt(sumOfSquares / degreesOfFreedom / gains.length);
+        && mean
+            > StudentT.quantile(degreesOfFreedom)
+                * Math.sqrt(sumOfSquares / degreesOfFreedom / gains.length);
   }
 
   /**
- * Returns the mean absolute error divided by the mean true value (WAPE). It is NaN unless the values are non-negative amounts.
- */
+   * Returns the mean absolute error divided by the mean true value (WAPE). It is NaN unless the
+   * values are non-negative amounts.
+   */
   double relativeError() {
     DoubleSummaryStatistics actual =
         backtests.stream()
-            .flatMapToDouble(backtest -> backtest.observedSteps().mapToDouble(i -> backtest.actual()[i]))
+            .flatMapToDouble(
+                backtest -> backtest.observedSteps().mapToDouble(i -> backtest.actual()[i]))
             .summaryStatistics();
     return new HorizonTotals(model).areMeaningful() && actual.getMin() >= 0
         ? error(Backtest::mean) / actual.getAverage()
@@ -106,8 +110,9 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
   }
 
   /**
- * Returns the score of each series, the worst first: by relative error if it is defined, and otherwise by absolute error.
- */
+   * Returns the score of each series, the worst first: by relative error if it is defined, and
+   * otherwise by absolute error.
+   */
   List<SeriesScore> series(Map<List<String>, PredictedNumber> totals) {
     return bySeries().values().stream()
         .map(ofSeries -> new BacktestMetrics(model, ofSeries))
@@ -141,7 +146,8 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
             entry ->
                 new MemberScore(
                     entry.getKey(),
-                    error(backtest -> Objects.requireNonNull(backtest.members().get(entry.getKey()))),
+                    error(
+                        backtest -> Objects.requireNonNull(backtest.members().get(entry.getKey()))),
                     entry.getValue()))
         .toList();
   }
@@ -151,6 +157,7 @@ record BacktestMetrics(ForecastPreparation model, List<Backtest> backtests) {
   }
 
   private DoubleStream errors(Function<Backtest, double[]> forecast) {
-    return backtests.stream().flatMapToDouble(backtest -> backtest.errors(forecast.apply(backtest)));
+    return backtests.stream()
+        .flatMapToDouble(backtest -> backtest.errors(forecast.apply(backtest)));
   }
 }

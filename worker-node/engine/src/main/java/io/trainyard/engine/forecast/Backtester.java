@@ -12,16 +12,17 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Rolling-origin cross-validation: it forecasts from origins between the cutoff and the end of the series. No backtest depends on a value from its origin on, because the network was trained before the cutoff, the other members see only the past, and the weights come from earlier errors.
+ * Rolling-origin cross-validation: it forecasts from origins between the cutoff and the end of the
+ * series. No backtest depends on a value from its origin on, because the network was trained before
+ * the cutoff, the other members see only the past, and the weights come from earlier errors.
+ *
  * @param cancelCheck is called between pieces of work, and may throw to stop
  */
 record Backtester(ForecastPreparation model, ForecastEnsemble ensemble, Runnable cancelCheck) {
   private static final int MAX_SERIES = 100;
   private static final int MAX_ORIGINS = 16;
 
-  /**
- * This limits the forecasts of all series together, because a pretrained member is slow.
- */
+  /** This limits the forecasts of all series together, because a pretrained member is slow. */
   private static final int MAX_FORECASTS = 300;
 
   private static final int BATCH_SIZE = 32;
@@ -30,9 +31,7 @@ record Backtester(ForecastPreparation model, ForecastEnsemble ensemble, Runnable
     return Math.min(MAX_FORECASTS, MAX_ORIGINS * model.history().size());
   }
 
-  /**
- * Returns the backtests, the oldest origin first.
- */
+  /** Returns the backtests, the oldest origin first. */
   List<Backtest> run(List<Series> all) {
     List<Series> tested = sample(all);
     List<Start> starts =
@@ -78,9 +77,7 @@ record Backtester(ForecastPreparation model, ForecastEnsemble ensemble, Runnable
     }
   }
 
-  /**
- * Samples the series evenly, from those with the largest values to those with the smallest.
- */
+  /** Samples the series evenly, from those with the largest values to those with the smallest. */
   private List<Series> sample(List<Series> all) {
     List<Series> sorted =
         bySize(
@@ -93,9 +90,7 @@ record Backtester(ForecastPreparation model, ForecastEnsemble ensemble, Runnable
         .toList();
   }
 
-  /**
- * Sorts series by their mean absolute value, the largest first.
- */
+  /** Sorts series by their mean absolute value, the largest first. */
   static List<Series> bySize(List<Series> all) {
     IdentityHashMap<Series, Double> sizes = new IdentityHashMap<>();
     all.forEach(series -> sizes.put(series, -series.known().map(Math::abs).average().orElse(0)));
@@ -107,7 +102,8 @@ record Backtester(ForecastPreparation model, ForecastEnsemble ensemble, Runnable
     long end = ends.length == 0 ? model.cutoff() : ends[ends.length / 2];
     long originRange = Math.max(0, end - model.horizon() - model.cutoff());
     long count =
-        Math.min(originRange + 1, Math.min(MAX_ORIGINS, MAX_FORECASTS / Math.max(1, tested.size())));
+        Math.min(
+            originRange + 1, Math.min(MAX_ORIGINS, MAX_FORECASTS / Math.max(1, tested.size())));
     return LongStream.range(0, count)
         .map(i -> model.cutoff() + i * originRange / Math.max(1, count - 1))
         .toArray();

@@ -23,7 +23,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The prediction intervals of a forecast, by split conformal prediction with normalised residuals (Papadopoulos et al., 2002; Lei et al., 2018). A residual is divided by the {@link #errorScale} of its series, and the margin grows with a power of the distance ahead. The backtests give that exponent and the quantile.
+ * The prediction intervals of a forecast, by split conformal prediction with normalised residuals
+ * (Papadopoulos et al., 2002; Lei et al., 2018). A residual is divided by the {@link #errorScale}
+ * of its series, and the margin grows with a power of the distance ahead. The backtests give that
+ * exponent and the quantile.
  */
 record ConformalIntervals(ForecastPreparation model) {
   static final double COVERAGE = 0.9;
@@ -31,32 +34,21 @@ record ConformalIntervals(ForecastPreparation model) {
   private static final double MAX_EXPONENT = 0.8;
   private static final int RECENT_STEPS = 100;
 
-  /**
- * A change is clipped to this multiple of the median one, so that a shock is soon forgotten.
- */
+  /** A change is clipped to this multiple of the median one, so that a shock is soon forgotten. */
   private static final double MAX_CHANGE_FACTOR = 5;
 
-  /**
- * A series was paused at an origin if its error scale at its end is this many times larger.
- */
+  /** A series was paused at an origin if its error scale at its end is this many times larger. */
   private static final double PAUSE_FACTOR = 10;
 
-  /**
- * For normal errors, the 90 % margin is this many times the mean absolute error.
- */
+  /** For normal errors, the 90 % margin is this many times the mean absolute error. */
   private static final double MARGIN_PER_MEAN_ERROR = 2.06;
 
-  /**
- * Returns the margins of a model that has no backtests yet.
- */
+  /** Returns the margins of a model that has no backtests yet. */
   List<Double> defaultMargins() {
     return marginsByStep(MARGIN_PER_MEAN_ERROR, 0.3);
   }
 
-
-/**
- * Returns the margin of each step ahead, as a multiple of the error scale.
- */
+  /** Returns the margin of each step ahead, as a multiple of the error scale. */
   List<Double> fitMargins(List<Backtest> backtests) {
     List<Residual> residuals = residuals(backtests);
     if (residuals.size() < 1 / (1 - COVERAGE)) {
@@ -65,7 +57,8 @@ record ConformalIntervals(ForecastPreparation model) {
     double exponent = fitExponent(residuals);
     double[] sorted =
         residuals.stream()
-            .mapToDouble(residual -> residual.size() / StrictMath.pow(residual.ahead() + 1, exponent))
+            .mapToDouble(
+                residual -> residual.size() / StrictMath.pow(residual.ahead() + 1, exponent))
             .sorted()
             .toArray();
     int rank = (int) Math.min(sorted.length, Math.ceil(COVERAGE * (sorted.length + 1)));
@@ -75,8 +68,10 @@ record ConformalIntervals(ForecastPreparation model) {
   private record Residual(int ahead, double size) {}
 
   /**
- * Returns the normalised residuals. During a long pause, the error scale is almost 0, and the first values after it would have huge residuals. Those are divided by the scale at the end of the series instead.
- */
+   * Returns the normalised residuals. During a long pause, the error scale is almost 0, and the
+   * first values after it would have huge residuals. Those are divided by the scale at the end of
+   * the series instead.
+   */
   private List<Residual> residuals(List<Backtest> backtests) {
     Set<List<String>> tested =
         backtests.stream().map(backtest -> backtest.past().id()).collect(Collectors.toSet());
@@ -85,27 +80,30 @@ record ConformalIntervals(ForecastPreparation model) {
         .filter(series -> tested.contains(series.id()))
         .forEach(series -> latestScale.put(series.id(), errorScale(Series.of(series))));
     return backtests.stream()
-        .flatMap(backtest -> residuals(backtest, latestScale.getOrDefault(backtest.past().id(), 0.0)))
+        .flatMap(
+            backtest -> residuals(backtest, latestScale.getOrDefault(backtest.past().id(), 0.0)))
         .toList();
   }
 
   /**
- * Skips times that were always closed before the origin, although the series may have values there.
- */
+   * Skips times that were always closed before the origin, although the series may have values
+   * there.
+   */
   private Stream<Residual> residuals(Backtest backtest, double latestScale) {
     double scaleAtOrigin = errorScale(backtest.past());
     boolean paused = latestScale > PAUSE_FACTOR * scaleAtOrigin;
     double[] scale = errorScalesByStep(backtest.past(), paused ? latestScale : scaleAtOrigin);
-    return backtest.observedSteps()
+    return backtest
+        .observedSteps()
         // Exact forecasts of the pause would shrink the intervals after it to nothing.
-        .filter(i -> !paused || backtest.actual()[i] != backtest.past().valueAt(backtest.origin() - 1))
+        .filter(
+            i -> !paused || backtest.actual()[i] != backtest.past().valueAt(backtest.origin() - 1))
         .filter(i -> scale[i] > 0)
-        .mapToObj(i -> new Residual(i, Math.abs(backtest.mean()[i] - backtest.actual()[i]) / scale[i]));
+        .mapToObj(
+            i -> new Residual(i, Math.abs(backtest.mean()[i] - backtest.actual()[i]) / scale[i]));
   }
 
-  /**
- * Returns the mean normalised residual of each origin, the earliest first.
- */
+  /** Returns the mean normalised residual of each origin, the earliest first. */
   SortedMap<Long, Double> meanResidualByOrigin(List<Backtest> backtests) {
     return backtests.stream()
         .collect(
@@ -113,12 +111,14 @@ record ConformalIntervals(ForecastPreparation model) {
                 Backtest::origin,
                 TreeMap::new,
                 Collectors.flatMapping(
-                    backtest -> residuals(backtest, 0), Collectors.averagingDouble(Residual::size))));
+                    backtest -> residuals(backtest, 0),
+                    Collectors.averagingDouble(Residual::size))));
   }
 
   /**
- * Returns the scale for each step ahead. It is 0 at a closed time, and larger on a special day with larger values.
- */
+   * Returns the scale for each step ahead. It is 0 at a closed time, and larger on a special day
+   * with larger values.
+   */
   private double[] errorScalesByStep(Series past, double scale) {
     LongPredicate closed = ClosedTimes.of(past, model);
     SpecialDays special = SpecialDays.of(past, model.source(), model.step());
@@ -127,22 +127,25 @@ record ConformalIntervals(ForecastPreparation model) {
         .toArray();
   }
 
-  /**
- * Estimates the exponent from the residuals in the near and the far half of the horizon.
- */
+  /** Estimates the exponent from the residuals in the near and the far half of the horizon. */
   private double fitExponent(List<Residual> residuals) {
     int farthest = residuals.stream().mapToInt(Residual::ahead).max().orElseThrow();
     Map<Boolean, List<Residual>> halves =
-        residuals.stream().collect(Collectors.partitioningBy(residual -> 2 * residual.ahead() > farthest));
+        residuals.stream()
+            .collect(Collectors.partitioningBy(residual -> 2 * residual.ahead() > farthest));
     double exponent =
         StrictMath.log(ratio(halves, Residual::size))
             / StrictMath.log(ratio(halves, residual -> residual.ahead() + 1));
-    return Double.isNaN(exponent) ? MIN_EXPONENT : Math.max(MIN_EXPONENT, Math.min(MAX_EXPONENT, exponent));
+    return Double.isNaN(exponent)
+        ? MIN_EXPONENT
+        : Math.max(MIN_EXPONENT, Math.min(MAX_EXPONENT, exponent));
   }
 
-  private static double ratio(Map<Boolean, List<Residual>> halves, ToDoubleFunction<Residual> quantity) {
+  private static double ratio(
+      Map<Boolean, List<Residual>> halves, ToDoubleFunction<Residual> quantity) {
     Function<Boolean, Double> mean =
-        far -> halves.getOrDefault(far, List.of()).stream().mapToDouble(quantity).average().orElse(0);
+        far ->
+            halves.getOrDefault(far, List.of()).stream().mapToDouble(quantity).average().orElse(0);
     return mean.apply(true) / mean.apply(false);
   }
 
@@ -153,8 +156,9 @@ record ConformalIntervals(ForecastPreparation model) {
   }
 
   /**
- * Returns the recent mean absolute error of the seasonal naive forecast, as in MASE. A short series adds a fraction of its last value.
- */
+   * Returns the recent mean absolute error of the seasonal naive forecast, as in MASE. A short
+   * series adds a fraction of its last value.
+   */
   private double errorScale(Series past) {
     int season = model.step().season(past.length() / 2);
     double[] values = past.filled(season);
@@ -164,7 +168,10 @@ record ConformalIntervals(ForecastPreparation model) {
             .mapToDouble(i -> Math.abs(values[i] - values[i - season]))
             .toArray();
     // Models of 0.3.0 fitted their margins without this limit.
-    double maxChange = model.source().reading() == null ? Double.MAX_VALUE : MAX_CHANGE_FACTOR * nonZeroMedian(all);
+    double maxChange =
+        model.source().reading() == null
+            ? Double.MAX_VALUE
+            : MAX_CHANGE_FACTOR * nonZeroMedian(all);
     DoubleSummaryStatistics changes =
         DoubleStream.of(all).map(change -> Math.min(maxChange, change)).summaryStatistics();
     double size = Math.abs(values[values.length - 1]);
@@ -172,9 +179,7 @@ record ConformalIntervals(ForecastPreparation model) {
     return Math.max(changes.getAverage() + shortSeriesAllowance, 1e-3 * model.scaling().spread());
   }
 
-  /**
- * Ignores changes of 0, which are the majority for a product that is seldom sold.
- */
+  /** Ignores changes of 0, which are the majority for a product that is seldom sold. */
   private static double nonZeroMedian(double[] changes) {
     double[] sorted = DoubleStream.of(changes).filter(change -> change > 0).sorted().toArray();
     return sorted.length == 0 ? 0 : sorted[sorted.length / 2];

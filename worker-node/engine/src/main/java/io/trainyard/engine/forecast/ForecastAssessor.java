@@ -16,15 +16,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs the backtests of a trained model, and fits its ensemble weights and prediction intervals to them.
+ * Runs the backtests of a trained model, and fits its ensemble weights and prediction intervals to
+ * them.
  */
 record ForecastAssessor(ForecastPreparation forecast) {
-  WholeTablePredictor.Assessed assess(InferenceModel inference, Runnable cancelCheck) throws IOException {
+  WholeTablePredictor.Assessed assess(InferenceModel inference, Runnable cancelCheck)
+      throws IOException {
     List<Series> all = forecast.history().stream().map(Series::of).toList();
     ForecastEnsemble ensemble = ForecastEnsemble.of(forecast, inference);
     List<Backtest> backtests = new Backtester(forecast, ensemble, cancelCheck).run(all);
     Map<String, Double> weights = EnsembleWeights.of(ensemble, backtests, Long.MAX_VALUE);
-    Shock shock = Shock.among(new ConformalIntervals(forecast).meanResidualByOrigin(backtests)).orElse(null);
+    Shock shock =
+        Shock.among(new ConformalIntervals(forecast).meanResidualByOrigin(backtests)).orElse(null);
     ForecastBlend blend = blend(weights, shock == null ? backtests : shock.removedFrom(backtests));
     ForecastPreparation blended = forecast.withBlend(blend);
     ForecastCharts charts = new ForecastCharts(blended, blend.margins(), backtests);
@@ -52,6 +55,7 @@ record ForecastAssessor(ForecastPreparation forecast) {
 
   private ForecastBlend blend(Map<String, Double> weights, List<Backtest> withoutShock) {
     List<Double> margins = new ConformalIntervals(forecast).fitMargins(withoutShock);
-    return new ForecastBlend(weights, margins, new HorizonTotals(forecast).fitWidthFraction(withoutShock, margins));
+    return new ForecastBlend(
+        weights, margins, new HorizonTotals(forecast).fitWidthFraction(withoutShock, margins));
   }
 }

@@ -11,16 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects the data of the forecast charts that the control center and the report draw.
- */
+/** Collects the data of the forecast charts that the control center and the report draw. */
 record ForecastCharts(ForecastPreparation model, List<Double> margins, List<Backtest> backtests) {
   private static final int MIN_VALUES = 120;
   private static final int MAX_VALUES = 1500;
 
-  /**
- * Chooses the series with the largest values among those that have backtests.
- */
+  /** Chooses the series with the largest values among those that have backtests. */
   List<Series> shown(List<Series> all) {
     Set<List<String>> tested =
         backtests.stream().map(backtest -> backtest.past().id()).collect(Collectors.toSet());
@@ -52,9 +48,7 @@ record ForecastCharts(ForecastPreparation model, List<Double> margins, List<Back
         parts(series, first));
   }
 
-  /**
- * Chooses backtests that do not overlap, going back from the latest one.
- */
+  /** Chooses backtests that do not overlap, going back from the latest one. */
   private List<ForecastChart.Part> parts(Series series, long first) {
     List<ForecastChart.Part> parts = new ArrayList<>();
     long laterOrigin = Long.MAX_VALUE;
@@ -64,10 +58,13 @@ record ForecastCharts(ForecastPreparation model, List<Double> margins, List<Back
           && backtest.origin() >= first
           && backtest.origin() + model.horizon() <= laterOrigin) {
         List<PredictedNumber> steps =
-            new ConformalIntervals(model).predictionIntervals(backtest.mean(), backtest.past(), margins);
+            new ConformalIntervals(model)
+                .predictionIntervals(backtest.mean(), backtest.past(), margins);
         int observedSteps = (int) Math.min(steps.size(), series.end() - backtest.origin());
         parts.add(
-            0, new ForecastChart.Part((int) (backtest.origin() - first), steps.subList(0, observedSteps)));
+            0,
+            new ForecastChart.Part(
+                (int) (backtest.origin() - first), steps.subList(0, observedSteps)));
         laterOrigin = backtest.origin();
       }
     }

@@ -16,13 +16,9 @@ import java.util.Map;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/**
- * The forecasters of a model by their names. The model predicts their weighted mean.
- */
+/** The forecasters of a model by their names. The model predicts their weighted mean. */
 record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byName) {
-  /**
- * Creates all members. This is the only place that lists them.
- */
+  /** Creates all members. This is the only place that lists them. */
   static ForecastEnsemble of(ForecastPreparation model, InferenceModel inference) {
     Map<String, Forecaster> all = new LinkedHashMap<>();
     all.put(MemberScore.NETWORK, new NetworkForecaster(model, inference.network()));
@@ -35,8 +31,9 @@ record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byNam
   }
 
   /**
- * Returns each member's forecast for each series. The effects of special days are removed from the past, and applied to the forecasts afterwards.
- */
+   * Returns each member's forecast for each series. The effects of special days are removed from
+   * the past, and applied to the forecasts afterwards.
+   */
   List<Map<String, double[]>> forecast(List<Series> pasts) {
     List<Map<String, double[]>> all = new ArrayList<>();
     pasts.forEach(past -> all.add(new LinkedHashMap<>()));
@@ -50,7 +47,8 @@ record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byNam
         (name, member) -> {
           List<double[]> forecasts = member.forecast(adjusted);
           for (int i = 0; i < forecasts.size(); i++) {
-            all.get(i).put(name, withSpecialDays(forecasts.get(i), pasts.get(i).end(), special.get(i)));
+            all.get(i)
+                .put(name, withSpecialDays(forecasts.get(i), pasts.get(i).end(), special.get(i)));
           }
         });
     return all;
@@ -62,12 +60,11 @@ record ForecastEnsemble(ForecastPreparation model, Map<String, Forecaster> byNam
         .toArray();
   }
 
-  /**
- * Returns the weighted mean, which is never negative if the past never was.
- */
+  /** Returns the weighted mean, which is never negative if the past never was. */
   static double[] mean(Series past, Map<String, double[]> forecasts, Map<String, Double> weights) {
     double[] mean = new double[forecasts.values().iterator().next().length];
-    double total = forecasts.keySet().stream().mapToDouble(name -> weights.getOrDefault(name, 0.0)).sum();
+    double total =
+        forecasts.keySet().stream().mapToDouble(name -> weights.getOrDefault(name, 0.0)).sum();
     forecasts.forEach(
         (name, forecast) -> {
           double weight =

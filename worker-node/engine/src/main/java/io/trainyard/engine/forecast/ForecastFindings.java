@@ -44,9 +44,7 @@ record ForecastFindings(ForecastPreparation model, List<Series> all, BacktestMet
     return found.stream().limit(Finding.MAX_PER_RUN).toList();
   }
 
-  /**
- * Weekly series have no special days, and the backtests may not have covered Christmas.
- */
+  /** Weekly series have no special days, and the backtests may not have covered Christmas. */
   private boolean missesChristmas() {
     long end = all.stream().mapToLong(Series::end).max().orElseThrow();
     return model.step().word().equals("week")

@@ -20,11 +20,11 @@ import io.trainyard.engine.export.KindExport;
 import io.trainyard.engine.export.OnnxInputs;
 import io.trainyard.engine.export.OnnxRefusedException;
 import io.trainyard.engine.export.Templates;
-import io.trainyard.engine.novelty.NoveltyFeatures;
-import io.trainyard.engine.kind.ModelAdvice;
 import io.trainyard.engine.kind.InferenceModel;
+import io.trainyard.engine.kind.ModelAdvice;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.kind.WholeTablePredictor;
+import io.trainyard.engine.novelty.NoveltyFeatures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +33,8 @@ import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /**
- * The models of time series: a network on features of the past, in an ensemble with other forecasters.
+ * The models of time series: a network on features of the past, in an ensemble with other
+ * forecasters.
  */
 public record ForecastKind(ForecastPreparation forecast)
     implements ModelKind, WholeTablePredictor, KindExport {
@@ -85,7 +86,8 @@ public record ForecastKind(ForecastPreparation forecast)
   }
 
   @Override
-  public void predict(InferenceModel inference, DatasetFile table, Path scratch, PredictionSink sink)
+  public void predict(
+      InferenceModel inference, DatasetFile table, Path scratch, PredictionSink sink)
       throws IOException {
     HorizonTotals totals = new HorizonTotals(forecast);
     if (sink.onlyTotals() && !totals.areMeaningful()) {
@@ -101,7 +103,8 @@ public record ForecastKind(ForecastPreparation forecast)
         .predict(history.series(), (series, steps) -> emit(series, steps, totals, sink));
   }
 
-  private void emit(Series series, List<PredictedNumber> steps, HorizonTotals totals, PredictionSink sink)
+  private void emit(
+      Series series, List<PredictedNumber> steps, HorizonTotals totals, PredictionSink sink)
       throws IOException {
     ForecastTotal total = totals.of(series, steps);
     if (sink.onlyTotals()) {

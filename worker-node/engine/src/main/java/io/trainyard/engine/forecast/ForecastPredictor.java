@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * Forecasts series from their ends, with prediction intervals.
- */
+/** Forecasts series from their ends, with prediction intervals. */
 record ForecastPredictor(ForecastPreparation model, ForecastEnsemble ensemble) {
   private static final int BATCH_SIZE = 32;
 
@@ -20,9 +18,7 @@ record ForecastPredictor(ForecastPreparation model, ForecastEnsemble ensemble) {
     void accept(Series series, List<PredictedNumber> steps) throws IOException;
   }
 
-  /**
- * Passes on the forecasts batch by batch, so that the receiver can stop the rest by throwing.
- */
+  /** Passes on the forecasts batch by batch, so that the receiver can stop the rest by throwing. */
   void predict(List<Series> all, Receiver receiver) throws IOException {
     ConformalIntervals intervals = new ConformalIntervals(model);
     ForecastBlend blend =
@@ -37,7 +33,8 @@ record ForecastPredictor(ForecastPreparation model, ForecastEnsemble ensemble) {
       List<Map<String, double[]>> forecasts = ensemble.forecast(pasts);
       for (int i = 0; i < batch.size(); i++) {
         double[] mean = ForecastEnsemble.mean(pasts.get(i), forecasts.get(i), blend.weights());
-        receiver.accept(batch.get(i), intervals.predictionIntervals(mean, pasts.get(i), blend.margins()));
+        receiver.accept(
+            batch.get(i), intervals.predictionIntervals(mean, pasts.get(i), blend.margins()));
       }
     }
   }

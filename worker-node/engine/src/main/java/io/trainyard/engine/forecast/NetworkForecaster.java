@@ -9,7 +9,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The global model: one network that was trained on all series, blended with its trees if it has any.
+ * The global model: one network that was trained on all series, blended with its trees if it has
+ * any.
+ *
  * @param network returns the outputs for the features of some steps
  */
 record NetworkForecaster(ForecastPreparation model, Function<List<float[]>, float[][]> network)

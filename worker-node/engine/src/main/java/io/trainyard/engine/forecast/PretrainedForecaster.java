@@ -14,7 +14,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Forecasts with a pretrained model (Chronos). It chooses the context length and the covariates within a budget of tokens, because every token costs the same time.
+ * Forecasts with a pretrained model (Chronos). It chooses the context length and the covariates
+ * within a budget of tokens, because every token costs the same time.
+ *
  * @param model returns the forecast of each group, which is a series with its covariates
  */
 record PretrainedForecaster(
@@ -23,14 +25,10 @@ record PretrainedForecaster(
     int horizon,
     Function<List<ChronosTokens>, List<double[]>> model)
     implements Forecaster {
-  /**
- * These tokens take one thread about 0.3 s. Only horizons of several hundred steps need more.
- */
+  /** These tokens take one thread about 0.3 s. Only horizons of several hundred steps need more. */
   private static final int TOKEN_BUDGET = 96;
 
-  /**
- * Covariates never shorten the context below this many steps, or below two horizons.
- */
+  /** Covariates never shorten the context below this many steps, or below two horizons. */
   private static final int MIN_CONTEXT = 192;
 
   private static final double SECONDS_PER_TOKEN = 0.0035;
@@ -43,9 +41,7 @@ record PretrainedForecaster(
         groups -> inference.pretrained().apply(encoder, groups));
   }
 
-  /**
- * Returns roughly how long one thread needs for one series.
- */
+  /** Returns roughly how long one thread needs for one series. */
   static double seconds(ForecastPreparation model) {
     int variates = 1 + model.source().inputs().size();
     int all = variates * ChronosTokens.count(model.scaling().longest(), model.horizon());
@@ -60,9 +56,11 @@ record PretrainedForecaster(
   private ChronosTokens group(Series series) {
     int minContext = Math.min(series.length(), Math.max(MIN_CONTEXT, 2 * horizon));
     int maxCovariates = Math.max(0, TOKEN_BUDGET / ChronosTokens.count(minContext, horizon) - 1);
-    List<Integer> inputs = bestCovariates(series.before(series.end(), source, horizon, minContext), maxCovariates);
+    List<Integer> inputs =
+        bestCovariates(series.before(series.end(), source, horizon, minContext), maxCovariates);
     int patches = TOKEN_BUDGET / (1 + inputs.size()) - ChronosTokens.count(0, horizon);
-    int contextLength = Math.min(series.length(), Math.max(minContext, patches * ChronosTokens.PATCH));
+    int contextLength =
+        Math.min(series.length(), Math.max(minContext, patches * ChronosTokens.PATCH));
     Series context = series.before(series.end(), source, horizon, contextLength);
     if (context.known().findAny().isEmpty()) {
       float last = (float) series.known().reduce((earlier, later) -> later).orElseThrow();
@@ -73,9 +71,7 @@ record PretrainedForecaster(
     return new ChronosTokens(variates, contextLength, horizon);
   }
 
-  /**
- * Prefers covariates that are known in advance, and drops constant ones.
- */
+  /** Prefers covariates that are known in advance, and drops constant ones. */
   private List<Integer> bestCovariates(Series recent, int maxCount) {
     int season = step.season(recent.length() / 2);
     double[] relevance =
@@ -93,8 +89,9 @@ record PretrainedForecaster(
   }
 
   /**
- * Returns the absolute correlation of the seasonal differences, so that a shared trend or season, which the model sees anyway, does not count. It is NaN if either has only differences of 0.
- */
+   * Returns the absolute correlation of the seasonal differences, so that a shared trend or season,
+   * which the model sees anyway, does not count. It is NaN if either has only differences of 0.
+   */
   private static double relevance(float[] values, float[] input, int season) {
     double products = 0;
     double valueSquares = 0;

@@ -6,25 +6,23 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 
 /**
- * The range of origins around one event that the backtests missed by far, such as a lockdown. It says nothing about normal times, but spoils several backtests and would dominate the prediction intervals.
+ * The range of origins around one event that the backtests missed by far, such as a lockdown. It
+ * says nothing about normal times, but spoils several backtests and would dominate the prediction
+ * intervals.
  */
 record Shock(long first, long last) {
   private static final int MIN_ORIGINS = 8;
 
-  /**
- * A shock has a peak of this many times the median error of the origins.
- */
+  /** A shock has a peak of this many times the median error of the origins. */
   private static final double PEAK_FACTOR = 6;
 
-
-/**
- * Adjacent origins belong to the shock while their error is this many times the median.
- */
+  /** Adjacent origins belong to the shock while their error is this many times the median. */
   private static final double NEAR_FACTOR = 2;
 
   /**
- * Returns empty if there is no shock, if it has not ended, or if there are several, which makes them normal.
- */
+   * Returns empty if there is no shock, if it has not ended, or if there are several, which makes
+   * them normal.
+   */
   static Optional<Shock> among(SortedMap<Long, Double> errorsByOrigin) {
     List<Long> origins = List.copyOf(errorsByOrigin.keySet());
     List<Double> errors = List.copyOf(errorsByOrigin.values());
@@ -33,7 +31,9 @@ record Shock(long first, long last) {
     }
     double median = errors.stream().sorted().toList().get((errors.size() - 1) / 2);
     int[] peaks =
-        IntStream.range(0, errors.size()).filter(i -> errors.get(i) > PEAK_FACTOR * median).toArray();
+        IntStream.range(0, errors.size())
+            .filter(i -> errors.get(i) > PEAK_FACTOR * median)
+            .toArray();
     if (peaks.length == 0 || median == 0) {
       return Optional.empty();
     }

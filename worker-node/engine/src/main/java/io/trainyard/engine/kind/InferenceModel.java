@@ -9,6 +9,7 @@ import java.util.function.Function;
 
 /**
  * What a kind of data needs of a model to make predictions with it, on a worker or on the master.
+ *
  * @param network returns the outputs for the inputs of some items; it is not thread-safe
  * @param pretrained returns the forecasts of a pretrained model, which it loads if necessary
  */

@@ -16,67 +16,54 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Predicts for a kind of data whose predictions depend on a whole table, as forecasts do. Held-out items cannot score such models, so it also assesses them. Its methods block.
+ * Predicts for a kind of data whose predictions depend on a whole table, as forecasts do. Held-out
+ * items cannot score such models, so it also assesses them. Its methods block.
  */
 public interface WholeTablePredictor {
   /**
- * The result of an assessment.
- * @param preparation the model's preparation with what the assessment has fitted
- * @param errors the metrics that replace those of the test items
- */
+   * The result of an assessment.
+   *
+   * @param preparation the model's preparation with what the assessment has fitted
+   * @param errors the metrics that replace those of the test items
+   */
   record Assessed(Preparation preparation, Assessment assessment, NumberErrors errors) {}
 
-  /**
- * Receives the predictions for a table.
- */
+  /** Receives the predictions for a table. */
   interface PredictionSink {
-    /**
- * Returns the order in which the request writes dates.
- */
+    /** Returns the order in which the request writes dates. */
     default DateOrder dates() {
       return DateOrder.AS_TRAINED;
     }
 
-    /**
- * Is called once before the first prediction, with notes about the table for the user.
- */
+    /** Is called once before the first prediction, with notes about the table for the user. */
     void begin(List<String> columns, List<String> notes) throws IOException;
 
     void add(List<String> cells, PredictedNumber prediction) throws IOException;
 
-    /**
- * Returns whether the request asks for the total of each series instead of its steps.
- */
+    /** Returns whether the request asks for the total of each series instead of its steps. */
     boolean onlyTotals();
 
-    /**
- * Is called after the steps of a series whose values can be added up.
- */
+    /** Is called after the steps of a series whose values can be added up. */
     void total(ForecastTotal total);
   }
 
-  /**
- * Returns the error for a request for the totals of a model that has none.
- */
+  /** Returns the error for a request for the totals of a model that has none. */
   static TrainyardException withoutTotals() {
     return TrainyardException.of(
         ErrorCode.INVALID_REQUEST, CodedReason.of(ReasonCode.FORECAST_WITHOUT_TOTALS));
   }
 
-  /**
- * Returns roughly how long a pretrained model keeps one thread busy during the assessment.
- */
+  /** Returns roughly how long a pretrained model keeps one thread busy during the assessment. */
   double pretrainedSeconds();
 
-  /**
- * Assesses a model. The check is called between pieces of work, and may throw to stop.
- */
+  /** Assesses a model. The check is called between pieces of work, and may throw to stop. */
   Assessed assess(InferenceModel inference, Runnable cancelCheck) throws IOException;
 
   /**
- * Predicts for a table. An empty file stands for the history that the model contains.
- * @param scratch a folder for temporary files, which the caller deletes
- */
+   * Predicts for a table. An empty file stands for the history that the model contains.
+   *
+   * @param scratch a folder for temporary files, which the caller deletes
+   */
   void predict(InferenceModel inference, DatasetFile table, Path scratch, PredictionSink sink)
       throws IOException;
 }

@@ -1,6 +1,4 @@
-/**
- * The interfaces that each kind of data, such as tables or pictures, implements for the engine.
- */
+/** The interfaces that each kind of data, such as tables or pictures, implements for the engine. */
 @NullMarked
 package io.trainyard.engine.kind;
 

@@ -16,8 +16,12 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * The ranges that the columns of a table had in the training, as a network receives them. A categorical column has the value 1 for a known category and 0 for any other. Model files store this record under these names.
- * @param lowest the minimum of each column; for a categorical column, 0 means that new categories are expected
+ * The ranges that the columns of a table had in the training, as a network receives them. A
+ * categorical column has the value 1 for a known category and 0 for any other. Model files store
+ * this record under these names.
+ *
+ * @param lowest the minimum of each column; for a categorical column, 0 means that new categories
+ *     are expected
  * @param highest the maximum of each column
  * @param slack how far a number may be outside its range, as a multiple of the range's width
  */
@@ -26,9 +30,7 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
 
   private static final int MAX_NAMED_CELLS = 3;
 
-  /**
- * A float has seven significant digits, and standardising loses one.
- */
+  /** A float has seven significant digits, and standardising loses one. */
   private static final int SIGNIFICANT_DIGITS = 6;
 
   private static final double SECONDS_PER_DAY = 24 * 60 * 60;
@@ -40,16 +42,12 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
     NoveltyDetector.require(slack >= 0 && Float.isFinite(slack));
   }
 
-  /**
- * Returns at least one standard deviation, so that a constant column also has a width.
- */
+  /** Returns at least one standard deviation, so that a constant column also has a width. */
   static float width(float lowest, float highest) {
     return Math.max(1, highest - lowest);
   }
 
-  /**
- * Returns the value of each column in an item.
- */
+  /** Returns the value of each column in an item. */
   static float[] values(float[] item, List<InputColumn> inputs) {
     float[] values = new float[inputs.size()];
     int offset = 0;
@@ -63,16 +61,12 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
     return values;
   }
 
-  /**
- * Returns how many of a column's first features are checked. Derived features are not.
- */
+  /** Returns how many of a column's first features are checked. Derived features are not. */
   static int checkedFeatures(InputColumn input) {
     return input instanceof CategoryInput category ? category.values().size() : 1;
   }
 
-  /**
- * Returns how many features of an item these columns fill.
- */
+  /** Returns how many features of an item these columns fill. */
   public static int size(List<InputColumn> inputs) {
     return inputs.stream().mapToInt(InputColumn::size).sum();
   }
@@ -114,9 +108,7 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
         : UnfamiliarCell.ofWord(input.name());
   }
 
-  /**
- * Formats a value without the digits that come only from rounding to a float.
- */
+  /** Formats a value without the digits that come only from rounding to a float. */
   private static String text(NumberInput column, float standardised) {
     double scale = column.deviation() * Math.max(1, Math.abs(standardised));
     double value = standardised * column.deviation() + column.mean();
@@ -134,9 +126,7 @@ public record ColumnRanges(float[] lowest, float[] highest, float slack) {
     };
   }
 
-  /**
- * Rounds to whole days, unless all dates lie close together.
- */
+  /** Rounds to whole days, unless all dates lie close together. */
   private static double date(double seconds, NumberInput column) {
     double step = column.deviation() > SECONDS_PER_DAY ? SECONDS_PER_DAY : 1;
     return Math.rint(seconds / step) * step;

@@ -9,22 +9,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Fits the {@link ColumnRanges} in one pass over the rows. It is not thread-safe.
- */
+/** Fits the {@link ColumnRanges} in one pass over the rows. It is not thread-safe. */
 public final class ColumnRangesFitter {
 
   private static final float MIN_SLACK = 0.25f;
   private static final float MAX_SLACK = 10;
 
-  /**
- * The fraction of new rows from the same distribution that may be outside a range.
- */
+  /** The fraction of new rows from the same distribution that may be outside a range. */
   private static final double FALSE_POSITIVE_RATE = 0.02;
 
   /**
- * If more rows than this fraction would have a new category, a column's new categories are not flagged.
- */
+   * If more rows than this fraction would have a new category, a column's new categories are not
+   * flagged.
+   */
   private static final double MAX_NEW_CATEGORY_RATE = 0.01;
 
   private final List<InputColumn> inputs;
@@ -40,9 +37,7 @@ public final class ColumnRangesFitter {
     this.oneHotCounts = new long[ColumnRanges.size(inputs)];
   }
 
-  /**
- * Tracks the largest value with its row, and the second largest value.
- */
+  /** Tracks the largest value with its row, and the second largest value. */
   private static final class Extreme {
     private float first = Float.NEGATIVE_INFINITY;
     private float second = Float.NEGATIVE_INFINITY;
@@ -57,9 +52,7 @@ public final class ColumnRangesFitter {
     }
   }
 
-  /**
- * Adds a row as the features that a network receives.
- */
+  /** Adds a row as the features that a network receives. */
   public void add(float[] item) {
     float[] values = ColumnRanges.values(item, inputs);
     for (int column = 0; column < values.length; column++) {
@@ -78,7 +71,8 @@ public final class ColumnRangesFitter {
     float[] highest = new float[lows.size()];
     for (int column = 0, offset = 0; column < lowest.length; column++) {
       InputColumn input = inputs.get(column);
-      boolean open = input instanceof CategoryInput category && expectsNewCategories(offset, category);
+      boolean open =
+          input instanceof CategoryInput category && expectsNewCategories(offset, category);
       lowest[column] = input instanceof CategoryInput ? (open ? 0 : 1) : -lows.get(column).first;
       highest[column] = highs.get(column).first;
       offset += input.size();
@@ -87,8 +81,10 @@ public final class ColumnRangesFitter {
   }
 
   /**
- * Uses the Good-Turing estimate: new categories are as frequent as those that occurred once. Categories without an input of their own count as new, and lists and codes with parts are always expected to be new.
- */
+   * Uses the Good-Turing estimate: new categories are as frequent as those that occurred once.
+   * Categories without an input of their own count as new, and lists and codes with parts are
+   * always expected to be new.
+   */
   private boolean expectsNewCategories(int from, CategoryInput column) {
     int to = from + column.values().size();
     long repeated = Arrays.stream(oneHotCounts, from, to).filter(count -> count > 1).sum();
@@ -96,8 +92,9 @@ public final class ColumnRangesFitter {
   }
 
   /**
- * Checks each row against the ranges of all other rows, and returns the slack that only a few exceed.
- */
+   * Checks each row against the ranges of all other rows, and returns the slack that only a few
+   * exceed.
+   */
   private float slack() {
     Map<Long, Float> excessByRow = new HashMap<>();
     for (int column = 0; column < lows.size(); column++) {

@@ -5,9 +5,7 @@ import io.trainyard.engine.graph.OnnxGraph;
 import java.util.Arrays;
 import java.util.Optional;
 
-/**
- * A range of an item's features, such as its embedding. Model files store it under these names.
- */
+/** A range of an item's features, such as its embedding. Model files store it under these names. */
 public record FeatureSlice(int from, int size) implements NoveltyFeatures {
 
   /** Larger items are compared only by a sketch or by their embeddings. */
@@ -17,9 +15,7 @@ public record FeatureSlice(int from, int size) implements NoveltyFeatures {
     NoveltyDetector.require(from >= 0 && size > 0);
   }
 
-  /**
- * Returns all features of an item, or empty if there are too many.
- */
+  /** Returns all features of an item, or empty if there are too many. */
   public static Optional<NoveltyFeatures> whole(ItemShape input) {
     return input.size() > MAX_WHOLE_ITEM
         ? Optional.empty()

@@ -8,13 +8,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Clusters points with Lloyd's k-means (1982). The same points in the same order give the same centroids.
+ * Clusters points with Lloyd's k-means (1982). The same points in the same order give the same
+ * centroids.
  */
 final class KMeans {
 
-  /**
- * Every centroid averages at least this many points, so that none reveals a training item.
- */
+  /** Every centroid averages at least this many points, so that none reveals a training item. */
   static final int MIN_POINTS = 5;
 
   private static final int ITERATIONS = 4;
@@ -22,9 +21,10 @@ final class KMeans {
   private KMeans() {}
 
   /**
- * Returns between 1 and k centroids.
- * @param points at least {@value #MIN_POINTS} points
- */
+   * Returns between 1 and k centroids.
+   *
+   * @param points at least {@value #MIN_POINTS} points
+   */
   static List<float[]> means(List<float[]> points, int k) {
     List<float[]> centroids =
         IntStream.range(0, k).mapToObj(i -> points.get(i * points.size() / k)).toList();

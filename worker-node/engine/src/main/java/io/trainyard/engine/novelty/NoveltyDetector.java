@@ -11,7 +11,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognises unfamiliar (out-of-distribution) items from a small summary of the training data, which contains none of its items. It is immutable, and model files store it under these names.
+ * Recognises unfamiliar (out-of-distribution) items from a small summary of the training data,
+ * which contains none of its items. It is immutable, and model files store it under these names.
+ *
  * @param columns checks the columns of a table other than its texts
  * @param prototypes checks pictures, sounds, recordings and texts
  */
@@ -23,32 +25,33 @@ public record NoveltyDetector(@Nullable ColumnRanges columns, @Nullable Prototyp
   }
 
   /**
- * The result for one item.
- * @param cells the first few cells that make a row unfamiliar
- */
+   * The result for one item.
+   *
+   * @param cells the first few cells that make a row unfamiliar
+   */
   public record Novelty(boolean unfamiliar, List<UnfamiliarCell> cells) {}
 
   /**
- * Returns whether this fits the items of a model. A detector from a file may belong to another model.
- */
+   * Returns whether this fits the items of a model. A detector from a file may belong to another
+   * model.
+   */
   public boolean fits(ItemShape input, List<InputColumn> inputs) {
     return (columns == null || columns.fits(inputs, input))
         && (prototypes == null || prototypes.view().fits(input));
   }
 
-  /**
- * Checks the features that a network receives for an item.
- */
+  /** Checks the features that a network receives for an item. */
   public Novelty check(float[] item, List<InputColumn> inputs) {
     List<UnfamiliarCell> cells = columns == null ? List.of() : columns.outside(item, inputs);
     return new Novelty(!cells.isEmpty() || (prototypes != null && prototypes.isFar(item)), cells);
   }
 
   /**
- * Adds the same check to an ONNX graph.
- * @param items a tensor with one row of features for each item, in the item's own order
- * @return a boolean tensor with one value for each item
- */
+   * Adds the same check to an ONNX graph.
+   *
+   * @param items a tensor with one row of features for each item, in the item's own order
+   * @return a boolean tensor with one value for each item
+   */
   public String addTo(OnnxGraph graph, String items, List<InputColumn> inputs) {
     List<String> tests = new ArrayList<>();
     if (columns != null) {

@@ -7,24 +7,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The novelty features of a picture without an encoder: for each cell of a coarse grid, the mean colour and the mean horizontal and vertical gradient. Unlike pixels, they hardly change with small shifts. Model files store this record under these names.
+ * The novelty features of a picture without an encoder: for each cell of a coarse grid, the mean
+ * colour and the mean horizontal and vertical gradient. Unlike pixels, they hardly change with
+ * small shifts. Model files store this record under these names.
  */
 public record PictureSketch(int rows, int columns, int channels) implements NoveltyFeatures {
 
   private static final int GRID = 4;
 
-  /**
- * This weight makes edges count about as much as colours.
- */
+  /** This weight makes edges count about as much as colours. */
   private static final float EDGE_WEIGHT = 8;
 
   public PictureSketch {
     NoveltyDetector.require(rows > GRID && columns > GRID && (channels == 1 || channels == 3));
   }
 
-  /**
- * Returns empty if the items are not pictures, or are too small for the grid.
- */
+  /** Returns empty if the items are not pictures, or are too small for the grid. */
   public static Optional<PictureSketch> forShape(ItemShape shape) {
     return shape.pictureChannels() > 0 && Math.min(shape.length(0), shape.length(1)) > GRID
         ? Optional.of(new PictureSketch(shape.length(0), shape.length(1), shape.pictureChannels()))
@@ -42,8 +40,9 @@ public record PictureSketch(int rows, int columns, int channels) implements Nove
   }
 
   /**
- * Leaves out the last row and column, which have no neighbours, and pixels that do not fill a cell.
- */
+   * Leaves out the last row and column, which have no neighbours, and pixels that do not fill a
+   * cell.
+   */
   private static int cellSize(int length) {
     return (length - 1) / GRID;
   }
@@ -66,7 +65,8 @@ public record PictureSketch(int rows, int columns, int channels) implements Nove
     for (int channel = 0; channel < channels; channel++) {
       int index = pixel + channel;
       sketch[channel * GRID * GRID + cellIndex] += pixelWeight * item[index];
-      sketch[channels * GRID * GRID + cellIndex] += edgeWeight * Math.abs(item[index + channels] - item[index]);
+      sketch[channels * GRID * GRID + cellIndex] +=
+          edgeWeight * Math.abs(item[index + channels] - item[index]);
       sketch[(channels + 1) * GRID * GRID + cellIndex] +=
           edgeWeight * Math.abs(item[index + columns * channels] - item[index]);
     }
@@ -94,7 +94,8 @@ public record PictureSketch(int rows, int columns, int channels) implements Nove
 
   private String shifted(OnnxGraph graph, String planes, long down, long right) {
     String ends =
-        graph.integers(down + (long) GRID * cellSize(rows), right + (long) GRID * cellSize(columns));
+        graph.integers(
+            down + (long) GRID * cellSize(rows), right + (long) GRID * cellSize(columns));
     return graph.apply("Slice", planes, graph.integers(down, right), ends, graph.integers(2, 3));
   }
 

@@ -11,42 +11,37 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Fits {@link Prototypes} with k-means. The distance limit is a conformal quantile over items that were not clustered.
+ * Fits {@link Prototypes} with k-means. The distance limit is a conformal quantile over items that
+ * were not clustered.
+ *
  * @param cancelCheck is called after each piece of work, and may throw to stop
  */
 public record PrototypeFitter(NoveltyFeatures view, Runnable cancelCheck) {
 
-  /**
- * The fraction of new items from the same distribution that are within the limit.
- */
+  /** The fraction of new items from the same distribution that are within the limit. */
   private static final double COVERAGE = 0.95;
 
   private static final int MAX_CENTROIDS = 64;
 
-  /**
- * This limits all centroids together. Small classes may add as many floats again.
- */
+  /** This limits all centroids together. Small classes may add as many floats again. */
   private static final int MAX_FLOATS = 100_000;
 
   private static final int POINTS_PER_CENTROID = 8;
 
-  /**
- * With fewer held-out items, cross-validation on the training items supplies more distances.
- */
+  /** With fewer held-out items, cross-validation on the training items supplies more distances. */
   private static final int ENOUGH_DISTANCES = 100;
 
   private static final int FOLDS = 5;
   private static final float ROUNDING_TOLERANCE = 1e-5f;
 
   /**
- * The novelty features of an item, with its class as the group. Without classes, all items are in group 0.
- */
+   * The novelty features of an item, with its class as the group. Without classes, all items are in
+   * group 0.
+   */
   @SuppressWarnings("ArrayRecordComponent")
   public record Point(float[] features, int group) {}
 
-  /**
- * Returns empty if there are too few distinct items.
- */
+  /** Returns empty if there are too few distinct items. */
   public Optional<Prototypes> fit(List<Point> training, List<Point> heldOut) {
     Set<FloatBuffer> seen = new HashSet<>();
     List<Point> distinct =
@@ -65,7 +60,8 @@ public record PrototypeFitter(NoveltyFeatures view, Runnable cancelCheck) {
     int rank = (int) Math.min(maxRank, Math.ceil(COVERAGE * (distances.size() + 1)));
     // The tolerance keeps rounding errors from flagging nearly identical items.
     return Optional.of(
-        new Prototypes(view, centroids, distances.get(rank - 1) + ROUNDING_TOLERANCE * view.size()));
+        new Prototypes(
+            view, centroids, distances.get(rank - 1) + ROUNDING_TOLERANCE * view.size()));
   }
 
   private List<Float> outOfFoldDistances(List<Point> points, int fold) {
@@ -87,7 +83,8 @@ public record PrototypeFitter(NoveltyFeatures view, Runnable cancelCheck) {
     List<float[]> centroids = new ArrayList<>();
     for (List<float[]> group : groups(points, maxCentroids)) {
       cancelCheck.run();
-      int k = Math.min(group.size() / POINTS_PER_CENTROID, maxCentroids * group.size() / points.size());
+      int k =
+          Math.min(group.size() / POINTS_PER_CENTROID, maxCentroids * group.size() / points.size());
       centroids.addAll(KMeans.means(group, Math.max(1, k)));
     }
     FloatBuffer all = FloatBuffer.allocate(centroids.size() * view.size());
@@ -96,8 +93,9 @@ public record PrototypeFitter(NoveltyFeatures view, Runnable cancelCheck) {
   }
 
   /**
- * Groups the points by class, so that a rare class gets its own centroid. The rarest classes share one group.
- */
+   * Groups the points by class, so that a rare class gets its own centroid. The rarest classes
+   * share one group.
+   */
   private static List<List<float[]>> groups(List<Point> points, int maxCentroids) {
     Map<Integer, List<float[]>> classes = new TreeMap<>();
     points.forEach(

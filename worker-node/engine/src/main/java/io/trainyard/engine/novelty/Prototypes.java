@@ -7,7 +7,9 @@ import io.trainyard.engine.vectors.Vectors;
 import java.util.List;
 
 /**
- * The k-means centroids of the training items. An item that is far from all of them is unfamiliar. Model files store this record under these names.
+ * The k-means centroids of the training items. An item that is far from all of them is unfamiliar.
+ * Model files store this record under these names.
+ *
  * @param view extracts the features that are compared
  * @param means the centroids, with the shape (centroid, feature)
  * @param limit the largest squared distance of a familiar item from its nearest centroid
@@ -25,9 +27,7 @@ public record Prototypes(NoveltyFeatures view, float[] means, float limit) {
     return nearest(means, view.of(item)) > limit;
   }
 
-  /**
- * Returns the squared distance of a point from the nearest centroid.
- */
+  /** Returns the squared distance of a point from the nearest centroid. */
   static float nearest(float[] means, float[] point) {
     float minDistance = Float.POSITIVE_INFINITY;
     for (int offset = 0; offset < means.length; offset += point.length) {

@@ -10,12 +10,14 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * The novelty features of a recording without an encoder: for each channel, its mean, and its mean absolute change at lags of 1, 2, 4 and more steps. Unlike the raw values, they hardly depend on when something happens. Model files store this record under these names.
+ * The novelty features of a recording without an encoder: for each channel, its mean, and its mean
+ * absolute change at lags of 1, 2, 4 and more steps. Unlike the raw values, they hardly depend on
+ * when something happens. Model files store this record under these names.
  */
 public record RecordingSketch(int channels, int steps) implements NoveltyFeatures {
   /**
- * This is added before taking the logarithm of a change, so that all smaller changes look alike.
- */
+   * This is added before taking the logarithm of a change, so that all smaller changes look alike.
+   */
   private static final float MIN_CHANGE = 0.01f;
 
   public RecordingSketch {
@@ -43,7 +45,8 @@ public record RecordingSketch(int channels, int steps) implements NoveltyFeature
     for (int first = 0; first < channels * steps; first += steps) {
       sketch.put((float) mean(first, steps, index -> item[index]));
       for (int lag : lags()) {
-        double change = mean(first, steps - lag, index -> Math.abs(item[index + lag] - item[index]));
+        double change =
+            mean(first, steps - lag, index -> Math.abs(item[index + lag] - item[index]));
         sketch.put((float) StrictMath.log(change + MIN_CHANGE));
       }
     }

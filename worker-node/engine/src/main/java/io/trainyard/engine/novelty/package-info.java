@@ -1,5 +1,6 @@
 /**
- * Novelty detection, which flags items that are unlike the training data, in Java and in ONNX graphs.
+ * Novelty detection, which flags items that are unlike the training data, in Java and in ONNX
+ * graphs.
  */
 @NullMarked
 package io.trainyard.engine.novelty;

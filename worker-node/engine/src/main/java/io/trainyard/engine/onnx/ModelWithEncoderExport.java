@@ -20,18 +20,21 @@ import java.util.Set;
 import onnx.Onnx.ModelProto;
 
 /**
- * Exports a model that has an {@link Embedding} for use without Trainyard. The zip has the entries of the model file, which plain DL4J opens, {@code encoder.onnx}, and a program that runs both. It is thread-safe.
+ * Exports a model that has an {@link Embedding} for use without Trainyard. The zip has the entries
+ * of the model file, which plain DL4J opens, {@code encoder.onnx}, and a program that runs both. It
+ * is thread-safe.
  */
 public final class ModelWithEncoderExport {
   private ModelWithEncoderExport() {}
 
   /**
- * Writes the zip without closing the stream. The same model always gives the same bytes.
- * @param modelFile a stored model whose provenance has an embedding
- * @param preparation how the model's items are made from rows or pictures
- * @param weights is asked before anything is written
- * @throws OnnxRefusedException before anything is written, if the kind of data has no ONNX export
- */
+   * Writes the zip without closing the stream. The same model always gives the same bytes.
+   *
+   * @param modelFile a stored model whose provenance has an embedding
+   * @param preparation how the model's items are made from rows or pictures
+   * @param weights is asked before anything is written
+   * @throws OnnxRefusedException before anything is written, if the kind of data has no ONNX export
+   */
   public static void write(
       Path modelFile, Preparation preparation, WeightsSource weights, OutputStream to)
       throws IOException {

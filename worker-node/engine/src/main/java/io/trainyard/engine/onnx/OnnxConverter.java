@@ -4,7 +4,6 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.model.Remarks;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.export.OnnxInputs;
-import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import io.trainyard.engine.model.ModelExports;
@@ -12,6 +11,7 @@ import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.NetworkConfiguration;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.targets.TemperatureScaling;
 import io.trainyard.engine.trees.OnnxTrees;
 import java.io.IOException;
@@ -27,9 +27,7 @@ import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 final class OnnxConverter {
   private OnnxConverter() {}
 
-  /**
- * Creates the content of the file. The parameters are not read until it is written.
- */
+  /** Creates the content of the file. The parameters are not read until it is written. */
   static ModelProto of(ModelParameters model, OnnxInputs inputs, WeightsSource weights)
       throws IOException {
     ModelProvenance provenance = model.provenance();
@@ -85,12 +83,13 @@ final class OnnxConverter {
     }
     String clipped = graph.apply("Max", outputs, graph.scalar(TemperatureScaling.MIN_PROBABILITY));
     String logits = graph.apply("Log", clipped);
-    return graph.apply("Softmax", graph.apply("Div", logits, graph.scalar(temperature.floatValue())));
+    return graph.apply(
+        "Softmax", graph.apply("Div", logits, graph.scalar(temperature.floatValue())));
   }
 
   /**
- * Works like {@link #of}, but the graph ends with the features that the network would receive.
- */
+   * Works like {@link #of}, but the graph ends with the features that the network would receive.
+   */
   static ModelProto encoder(ModelProvenance provenance, OnnxInputs inputs, WeightsSource weights)
       throws IOException {
     OnnxGraph graph = OnnxGraph.forEncoders();
@@ -99,9 +98,7 @@ final class OnnxConverter {
     return graph.toModel(provenance.versions().trainyard(), Map.of());
   }
 
-  /**
- * Returns the class names in the order of the probabilities, and the id of the dataset.
- */
+  /** Returns the class names in the order of the probabilities, and the id of the dataset. */
   private static Map<String, String> metadata(ModelProvenance provenance) {
     Map<String, String> metadata = new LinkedHashMap<>();
     metadata.put("labels", Json.text(provenance.labels()));

@@ -32,7 +32,9 @@ import org.nd4j.shade.protobuf.ByteString;
 import org.nd4j.shade.protobuf.UnsafeByteOperations;
 
 /**
- * Adds the layers of a DL4J network to an ONNX graph. DL4J stores all parameters in one vector, layer by layer, with weight matrices in column-major order. ONNX reads the same floats as the transposed matrices in row-major order.
+ * Adds the layers of a DL4J network to an ONNX graph. DL4J stores all parameters in one vector,
+ * layer by layer, with weight matrices in column-major order. ONNX reads the same floats as the
+ * transposed matrices in row-major order.
  */
 final class OnnxLayers {
   private static final int LSTM_GATES = 4;
@@ -45,9 +47,7 @@ final class OnnxLayers {
     this.parameters = parameters.duplicate();
   }
 
-  /**
- * Returns the output of the last layer for a tensor of items in the network's input shape.
- */
+  /** Returns the output of the last layer for a tensor of items in the network's input shape. */
   static String add(
       OnnxGraph graph, MultiLayerConfiguration network, ByteBuffer parameters, String items) {
     OnnxLayers layers = new OnnxLayers(graph, parameters);
@@ -112,9 +112,7 @@ final class OnnxLayers {
     throw new IllegalArgumentException("no ONNX for " + layer.getClass().getSimpleName());
   }
 
-  /**
- * Repeats each column, with its copies next to each other.
- */
+  /** Repeats each column, with its copies next to each other. */
   private String repeated(String input, long columns, int copies) {
     long[] sources = LongStream.range(0, columns * copies).map(i -> i / copies).toArray();
     return graph.columns(input, sources);
@@ -140,7 +138,10 @@ final class OnnxLayers {
     int kernelHeight = layer.getKernelSize()[0];
     int columns = layer.getKernelSize()[1];
     String biases = graph.floats(List.of(outputSize), next(outputSize));
-    String weights = graph.floats(List.of(outputSize, inputSize, kernelHeight, columns), next(outputSize * inputSize * kernelHeight * columns));
+    String weights =
+        graph.floats(
+            List.of(outputSize, inputSize, kernelHeight, columns),
+            next(outputSize * inputSize * kernelHeight * columns));
 
     return graph.add(
         "Conv",
@@ -149,14 +150,17 @@ final class OnnxLayers {
   }
 
   /**
- * DL4J stores these weights as (kernel position, input channel, output channel), unlike those of a 2D convolution.
- */
+   * DL4J stores these weights as (kernel position, input channel, output channel), unlike those of
+   * a 2D convolution.
+   */
   private String convolution1d(Convolution1DLayer layer, String input) {
     int inputSize = (int) layer.getNIn();
     int outputSize = (int) layer.getNOut();
     int kernelSize = layer.getKernelSize()[0];
     String biases = graph.floats(List.of(outputSize), next(outputSize));
-    String stored = graph.floats(List.of(kernelSize, inputSize, outputSize), next(kernelSize * inputSize * outputSize));
+    String stored =
+        graph.floats(
+            List.of(kernelSize, inputSize, outputSize), next(kernelSize * inputSize * outputSize));
     String weights = graph.transpose(stored, 2, 1, 0);
     return graph.add(
         "Conv",
@@ -164,17 +168,13 @@ final class OnnxLayers {
         OnnxAttribute.of("strides", new long[] {layer.getStride()[0]}));
   }
 
-  /**
- * Takes (step, batch, input) and returns (batch, hidden).
- */
+  /** Takes (step, batch, input) and returns (batch, hidden). */
   private String lstmLastHiddenState(LSTM layer, String input) {
     String last = graph.addForSecondOutput("LSTM", lstmInputs(layer, input), size(layer));
     return graph.reshape(last, -1, layer.getNOut());
   }
 
-  /**
- * Takes (step, batch, input) and returns (step, batch, hidden).
- */
+  /** Takes (step, batch, input) and returns (step, batch, hidden). */
   private String lstmAllHiddenStates(LSTM layer, String input) {
     String all = graph.add("LSTM", lstmInputs(layer, input), size(layer));
     // ONNX gives (step, direction, batch, hidden). The 0 keeps the number of steps.
@@ -185,15 +185,16 @@ final class OnnxLayers {
     return OnnxAttribute.of("hidden_size", layer.getNOut());
   }
 
-  /**
- * Returns the inputs X, W, R and B of ONNX's LSTM operator.
- */
+  /** Returns the inputs X, W, R and B of ONNX's LSTM operator. */
   private List<String> lstmInputs(LSTM layer, String input) {
     int inputSize = (int) layer.getNIn();
     int hiddenSize = (int) layer.getNOut();
-    String inputWeights = graph.floats(List.of(1, LSTM_GATES * hiddenSize, inputSize), nextGates(hiddenSize * inputSize));
+    String inputWeights =
+        graph.floats(
+            List.of(1, LSTM_GATES * hiddenSize, inputSize), nextGates(hiddenSize * inputSize));
     String recurrentWeights =
-        graph.floats(List.of(1, LSTM_GATES * hiddenSize, hiddenSize), nextGates(hiddenSize * hiddenSize));
+        graph.floats(
+            List.of(1, LSTM_GATES * hiddenSize, hiddenSize), nextGates(hiddenSize * hiddenSize));
     // ONNX adds a second row of biases, which DL4J does not have.
     ByteString zeros = ByteString.copyFrom(new byte[LSTM_GATES * hiddenSize * Float.BYTES]);
     String bothBiases =
@@ -201,9 +202,7 @@ final class OnnxLayers {
     return List.of(input, inputWeights, recurrentWeights, bothBiases);
   }
 
-  /**
- * Reverses the gates, which DL4J stores in the order candidate, forget, output, input.
- */
+  /** Reverses the gates, which DL4J stores in the order candidate, forget, output, input. */
   private ByteString nextGates(int floatsPerGate) {
     ByteString gates = ByteString.EMPTY;
     for (int gate = 0; gate < LSTM_GATES; gate++) {
@@ -239,8 +238,8 @@ final class OnnxLayers {
   }
 
   /**
- * Returns a view and not a copy, because one layer can have more weights than fit in the heap.
- */
+   * Returns a view and not a copy, because one layer can have more weights than fit in the heap.
+   */
   private ByteString next(int floats) {
     ByteBuffer part = parameters.slice(parameters.position(), floats * Float.BYTES);
     parameters.position(parameters.position() + part.capacity());

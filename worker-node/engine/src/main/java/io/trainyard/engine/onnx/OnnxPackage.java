@@ -21,17 +21,19 @@ import java.util.Map;
 import onnx.Onnx.ModelProto;
 
 /**
- * Writes a zip with a model in ONNX format, a README that shows how to use it, and the example programs of that README. It is thread-safe.
+ * Writes a zip with a model in ONNX format, a README that shows how to use it, and the example
+ * programs of that README. It is thread-safe.
  */
 public final class OnnxPackage {
   private OnnxPackage() {}
 
   /**
- * Writes the zip without closing the stream. The same model always gives the same bytes.
- * @param preparation how the model's items are made from rows or pictures
- * @param weights is asked only for a model with an encoder, and before anything is written
- * @throws OnnxRefusedException before anything is written, if the kind of data has no ONNX export
- */
+   * Writes the zip without closing the stream. The same model always gives the same bytes.
+   *
+   * @param preparation how the model's items are made from rows or pictures
+   * @param weights is asked only for a model with an encoder, and before anything is written
+   * @throws OnnxRefusedException before anything is written, if the kind of data has no ONNX export
+   */
   public static void write(
       ModelParameters model, Preparation preparation, WeightsSource weights, OutputStream to)
       throws IOException {
@@ -54,9 +56,7 @@ public final class OnnxPackage {
     zip.finish();
   }
 
-  /**
- * Returns the tokenizer file of the model's encoder by its name, if it has one.
- */
+  /** Returns the tokenizer file of the model's encoder by its name, if it has one. */
   static Map<String, Path> tokenizer(ModelProvenance provenance, WeightsSource weights)
       throws IOException {
     List<WeightsFile> files =

@@ -19,9 +19,7 @@ import onnx.Onnx.TypeProto;
 import onnx.Onnx.ValueInfoProto;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects the templates and values for the README and the example programs of an ONNX export.
- */
+/** Collects the templates and values for the README and the example programs of an ONNX export. */
 final class OnnxReadme {
   private static final Map<String, String> TYPE_NAMES =
       Map.of("string", "text", "float", "float32", "double", "float64");
@@ -29,8 +27,9 @@ final class OnnxReadme {
   private OnnxReadme() {}
 
   /**
- * Returns the templates for a whole model. The names of the outputs are read from its graph, because a column may already have taken the usual name.
- */
+   * Returns the templates for a whole model. The names of the outputs are read from its graph,
+   * because a column may already have taken the usual name.
+   */
   static Templates templates(ModelParameters model, OnnxInputs inputs, ModelProto graph) {
     List<ValueInfoProto> outputs = graph.getGraph().getOutputList();
     int last = outputs.size() - 1;
@@ -45,9 +44,7 @@ final class OnnxReadme {
             model.sums() == null ? null : new SumsSentences(Sentences.PLAIN).of(model.sums()));
   }
 
-  /**
- * Returns the templates and values that do not depend on the outputs.
- */
+  /** Returns the templates and values that do not depend on the outputs. */
   static Templates templates(ModelProvenance model, @Nullable Double threshold, OnnxInputs inputs) {
     Optional<Encoder> encoder = Encoder.inFrontOf(model.hyperparameters());
     Templates shared =

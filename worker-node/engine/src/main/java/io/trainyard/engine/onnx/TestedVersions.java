@@ -20,26 +20,21 @@ final class TestedVersions {
   static final String ONNX_RUNTIME = "1.23.2";
   static final String TOKENIZERS = "ai.djl.huggingface:tokenizers:0.29.0";
 
-  /**
- * This overrides the version that the tokenizers depend on, which has CVE-2025-0851.
- */
+  /** This overrides the version that the tokenizers depend on, which has CVE-2025-0851. */
   static final String DJL_API = "ai.djl:api:0.31.1";
 
-  /**
- * The Python packages, each as {@code name==version}.
- */
+  /** The Python packages, each as {@code name==version}. */
   static final List<String> PIP = lines("tested/pip.txt");
 
-  /**
- * The JavaScript packages, each as {@code name@version}.
- */
+  /** The JavaScript packages, each as {@code name@version}. */
   static final List<String> NPM = lines("tested/npm.txt");
 
   private TestedVersions() {}
 
   /**
- * Adds the Java libraries, and a section that appends the tested version to each package inside it.
- */
+   * Adds the Java libraries, and a section that appends the tested version to each package inside
+   * it.
+   */
   static Templates addTo(Templates templates) {
     Mustache.Lambda pinned =
         (names, out) ->

@@ -1,6 +1,4 @@
-/**
- * Exports trained models to ONNX, with their preprocessing and class names inside the graph.
- */
+/** Exports trained models to ONNX, with their preprocessing and class names inside the graph. */
 @NullMarked
 package io.trainyard.engine.onnx;
 

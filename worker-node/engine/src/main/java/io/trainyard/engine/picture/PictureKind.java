@@ -13,12 +13,12 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.PictureEmbedding;
 import io.trainyard.engine.export.KindExport;
-import io.trainyard.engine.novelty.FeatureSlice;
-import io.trainyard.engine.novelty.NoveltyFeatures;
-import io.trainyard.engine.novelty.PictureSketch;
 import io.trainyard.engine.kind.ModelAdvice;
 import io.trainyard.engine.kind.ModelAdvice.Approach;
 import io.trainyard.engine.kind.ModelKind;
+import io.trainyard.engine.novelty.FeatureSlice;
+import io.trainyard.engine.novelty.NoveltyFeatures;
+import io.trainyard.engine.novelty.PictureSketch;
 import io.trainyard.engine.picture.export.PictureExport;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record PictureKind(@Nullable PicturePreparation picture) implements ModelKind {
   /**
- * A worker does not know how many workers there are, and assumes the number in a local cluster.
- */
+   * A worker does not know how many workers there are, and assumes the number in a local cluster.
+   */
   private static final int USUAL_WORKERS = 2;
 
   @Override
@@ -78,7 +78,9 @@ public record PictureKind(@Nullable PicturePreparation picture) implements Model
 
   @Override
   public Optional<NoveltyFeatures> noveltyFeatures(ItemShape input, Optional<Embedding> embedding) {
-    return PictureSketch.forShape(input).map(NoveltyFeatures.class::cast).or(() -> FeatureSlice.whole(input));
+    return PictureSketch.forShape(input)
+        .map(NoveltyFeatures.class::cast)
+        .or(() -> FeatureSlice.whole(input));
   }
 
   @Override
@@ -96,9 +98,7 @@ public record PictureKind(@Nullable PicturePreparation picture) implements Model
     return true;
   }
 
-  /**
- * Only embeddings have useful centroids. The mean of a class's pixels says nothing.
- */
+  /** Only embeddings have useful centroids. The mean of a class's pixels says nothing. */
   @Override
   public boolean hasClassCentroids(ItemShape input) {
     return input.rank() == 1;
@@ -115,9 +115,7 @@ public record PictureKind(@Nullable PicturePreparation picture) implements Model
         : Optional.empty();
   }
 
-  /**
- * Without a preparation, pictures must already have the size of the items.
- */
+  /** Without a preparation, pictures must already have the size of the items. */
   @Override
   public KindExport export(ItemShape item, Optional<Embedding> embedding) {
     PicturePreparation known =

@@ -1,6 +1,4 @@
-/**
- * The models of pictures and of plain arrays.
- */
+/** The models of pictures and of plain arrays. */
 @NullMarked
 package io.trainyard.engine.picture;
 

@@ -12,12 +12,12 @@ import io.trainyard.engine.architecture.ShapeObstacle;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.RecordingEmbedding;
 import io.trainyard.engine.export.KindExport;
-import io.trainyard.engine.novelty.FeatureSlice;
-import io.trainyard.engine.novelty.NoveltyFeatures;
-import io.trainyard.engine.novelty.RecordingSketch;
 import io.trainyard.engine.kind.ModelAdvice;
 import io.trainyard.engine.kind.ModelAdvice.Approach;
 import io.trainyard.engine.kind.ModelKind;
+import io.trainyard.engine.novelty.FeatureSlice;
+import io.trainyard.engine.novelty.NoveltyFeatures;
+import io.trainyard.engine.novelty.RecordingSketch;
 import io.trainyard.engine.recording.export.RecordingExport;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -30,8 +30,9 @@ public record RecordingKind(SeriesPreparation series) implements ModelKind {
   }
 
   /**
- * Datasets of recordings are often so small that a single network of any type is much worse than an ensemble of folds.
- */
+   * Datasets of recordings are often so small that a single network of any type is much worse than
+   * an ensemble of folds.
+   */
   @Override
   public Folds folds() {
     return Folds.ALWAYS;

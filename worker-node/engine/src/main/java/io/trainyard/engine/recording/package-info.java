@@ -1,6 +1,4 @@
-/**
- * The models of recordings, which are time series with one or more channels.
- */
+/** The models of recordings, which are time series with one or more channels. */
 @NullMarked
 package io.trainyard.engine.recording;
 

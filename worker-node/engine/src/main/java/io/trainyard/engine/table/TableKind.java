@@ -18,11 +18,11 @@ import io.trainyard.engine.encoder.HashedWords;
 import io.trainyard.engine.encoder.PictureEmbedding;
 import io.trainyard.engine.encoder.TextEmbedding;
 import io.trainyard.engine.export.KindExport;
-import io.trainyard.engine.novelty.FeatureSlice;
-import io.trainyard.engine.novelty.NoveltyFeatures;
 import io.trainyard.engine.kind.ModelAdvice;
 import io.trainyard.engine.kind.ModelAdvice.Approach;
 import io.trainyard.engine.kind.ModelKind;
+import io.trainyard.engine.novelty.FeatureSlice;
+import io.trainyard.engine.novelty.NoveltyFeatures;
 import io.trainyard.engine.table.export.TableExport;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +32,7 @@ import java.util.stream.Collectors;
 
 /** The models of a table, which may have columns of texts. */
 public record TableKind(TablePreparation table) implements ModelKind {
-  /**
- * The kind of early tables, which were stored without a preparation and have no texts.
- */
+  /** The kind of early tables, which were stored without a preparation and have no texts. */
   public static final TableKind WITHOUT_KNOWN_COLUMNS =
       new TableKind(new TablePreparation(List.of(), List.of(), true, "label", ",", List.of()));
 
@@ -60,8 +58,9 @@ public record TableKind(TablePreparation table) implements ModelKind {
   }
 
   /**
- * If an encoder is asked for a table without texts, this returns an embedding whose check refuses the rows.
- */
+   * If an encoder is asked for a table without texts, this returns an embedding whose check refuses
+   * the rows.
+   */
   @Override
   public Optional<Embedding> embedding(ModelType model, Hyperparameters settings, ItemShape item) {
     Optional<Encoder> encoder = Encoder.of(settings);
@@ -70,9 +69,7 @@ public record TableKind(TablePreparation table) implements ModelKind {
         : Optional.of(new TextEmbedding(encoder, table));
   }
 
-  /**
- * Only texts are compared with prototypes. The other columns are checked by their ranges.
- */
+  /** Only texts are compared with prototypes. The other columns are checked by their ranges. */
   @Override
   public Optional<NoveltyFeatures> noveltyFeatures(ItemShape input, Optional<Embedding> embedding) {
     if (!(embedding.orElse(null) instanceof TextEmbedding texts)) {
@@ -105,9 +102,7 @@ public record TableKind(TablePreparation table) implements ModelKind {
     return table.inputs();
   }
 
-  /**
- * The hashed words of all texts share their inputs, so all text columns count as one.
- */
+  /** The hashed words of all texts share their inputs, so all text columns count as one. */
   @Override
   public List<InputRange> inputRanges(int inputs) {
     List<InputRange> ranges = new ArrayList<>();

@@ -1,6 +1,4 @@
-/**
- * The models of tables.
- */
+/** The models of tables. */
 @NullMarked
 package io.trainyard.engine.table;
 

@@ -13,15 +13,18 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Exports the outputs of a multi-label model: the names of the predicted tags, and all probabilities.
+ * Exports the outputs of a multi-label model: the names of the predicted tags, and all
+ * probabilities.
  */
-public record MultiLabelExport(List<String> labels, Calibration calibration) implements LabelExport {
+public record MultiLabelExport(List<String> labels, Calibration calibration)
+    implements LabelExport {
 
   @Override
   public void addOutputs(OnnxGraph graph, String outputs) {
     String probabilities = calibration.tags() == null ? outputs : calibrated(graph, outputs);
     String predicted =
-        graph.apply("GreaterOrEqual", probabilities, constantPerTag(graph, PlattScaling::threshold));
+        graph.apply(
+            "GreaterOrEqual", probabilities, constantPerTag(graph, PlattScaling::threshold));
     String mask = graph.cast(predicted, TensorType.INT64);
     String nameIndices = graph.integers(LongStream.rangeClosed(1, labels.size()).toArray());
     String names = graph.texts(Stream.concat(Stream.of(""), labels.stream()).toList());
@@ -37,7 +40,8 @@ public record MultiLabelExport(List<String> labels, Calibration calibration) imp
     String negative = graph.apply("Sub", graph.scalar(1), positive);
     String logits = graph.apply("Log", graph.apply("Div", positive, negative));
     String scaled = graph.apply("Mul", logits, constantPerTag(graph, PlattScaling::slope));
-    return graph.apply("Sigmoid", graph.apply("Add", scaled, constantPerTag(graph, PlattScaling::offset)));
+    return graph.apply(
+        "Sigmoid", graph.apply("Add", scaled, constantPerTag(graph, PlattScaling::offset)));
   }
 
   private String constantPerTag(OnnxGraph graph, Function<PlattScaling, Float> parameter) {

@@ -10,10 +10,10 @@ import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.TagRates;
 import io.trainyard.engine.targets.Calibration;
-import io.trainyard.engine.targets.NaiveBaseline;
-import io.trainyard.engine.targets.Scorer;
-import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.ItemPosition;
+import io.trainyard.engine.targets.NaiveBaseline;
+import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.Scorer;
 import io.trainyard.engine.vectors.Vectors;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -24,28 +24,21 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Scores the predictions of a multi-label model by their micro F1.
- */
+/** Scores the predictions of a multi-label model by their micro F1. */
 record MultiLabelScorer(List<String> tagNames, Calibration calibration) implements Scorer {
 
-  /**
- * A label is doubtful if it lacks a tag that has at least this probability.
- */
+  /** A label is doubtful if it lacks a tag that has at least this probability. */
   private static final double MIN_DOUBTFUL_PROBABILITY = 0.97;
 
-  /**
- * A tag with fewer items may be missed by chance, or is a typo that the preview has reported.
- */
+  /** A tag with fewer items may be missed by chance, or is a typo that the preview has reported. */
   private static final int MIN_ITEMS_OF_MISSED_TAG = 5;
 
   @SuppressWarnings("ArrayRecordComponent") // They are never compared.
-  record TagPrediction(ItemPosition position, BitSet actual, BitSet predicted, float[] probabilities)
+  record TagPrediction(
+      ItemPosition position, BitSet actual, BitSet predicted, float[] probabilities)
       implements ScoredPrediction {
 
-    /**
- * Returns 1 minus the F1 of this item.
- */
+    /** Returns 1 minus the F1 of this item. */
     @Override
     public double error() {
       return errorOf(actual, predicted);
@@ -69,9 +62,7 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
       return actual.cardinality() + predicted.cardinality();
     }
 
-    /**
- * Returns the sum of the squared differences between the probabilities and the label.
- */
+    /** Returns the sum of the squared differences between the probabilities and the label. */
     double brierScore() {
       return IntStream.range(0, probabilities.length)
           .mapToDouble(tag -> Math.pow(probabilities[tag] - (actual.get(tag) ? 1 : 0), 2))
@@ -103,25 +94,32 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
   }
 
   /**
- * The tags of one item are correlated, so the confidence interval uses the variance of a ratio of sums over items.
- */
+   * The tags of one item are correlated, so the confidence interval uses the variance of a ratio of
+   * sums over items.
+   */
   @Override
   public Estimate estimate(List<ScoredPrediction> predictions, double effectiveSampleSize) {
     double truePositives = sum(predictions, TagPrediction::truePositives);
     double predicted = sum(predictions, prediction -> prediction.predicted().cardinality());
     double actual = sum(predictions, prediction -> prediction.actual().cardinality());
     double f1 = MultiLabelEvaluator.f1(truePositives, predicted, actual);
-    double sumOfSquares = sum(predictions, prediction -> Math.pow(2 * prediction.truePositives() - f1 * prediction.size(), 2));
+    double sumOfSquares =
+        sum(
+            predictions,
+            prediction -> Math.pow(2 * prediction.truePositives() - f1 * prediction.size(), 2));
     double trials =
         sumOfSquares == 0
             ? Math.min(predictions.size(), actual)
-            : Math.min(predicted + actual, f1 * (1 - f1) * Math.pow(predicted + actual, 2) / sumOfSquares);
+            : Math.min(
+                predicted + actual, f1 * (1 - f1) * Math.pow(predicted + actual, 2) / sumOfSquares);
     return Estimate.ofAccuracy(
             f1,
             NaiveBaseline.f1(classMetrics(predictions), predictions.size()),
             predictions.size(),
             Math.max(1, trials * effectiveSampleSize / predictions.size()))
-        .withTags(new TagRates(truePositives / Math.max(1, predicted), truePositives / Math.max(1, actual)));
+        .withTags(
+            new TagRates(
+                truePositives / Math.max(1, predicted), truePositives / Math.max(1, actual)));
   }
 
   @Override
@@ -140,34 +138,41 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
   }
 
   /**
- * Tests each tag alone, because one tag that nearly all items have raises the baseline of the micro F1, however well the others are predicted.
- */
+   * Tests each tag alone, because one tag that nearly all items have raises the baseline of the
+   * micro F1, however well the others are predicted.
+   */
   @Override
   public boolean beatsChance(List<ScoredPrediction> predictions) {
-    return classMetrics(predictions).stream().anyMatch(tag -> tagBeatsChance(tag, predictions.size()));
+    return classMetrics(predictions).stream()
+        .anyMatch(tag -> tagBeatsChance(tag, predictions.size()));
   }
 
-  /**
- * Requires four standard deviations, because one of many tags can be lucky.
- */
+  /** Requires four standard deviations, because one of many tags can be lucky. */
   private static boolean tagBeatsChance(ClassFigures tag, double items) {
     double prevalence = tag.items() / items;
-    double variance = tag.predicted() * prevalence * (1 - prevalence) * (1 - tag.predicted() / items);
+    double variance =
+        tag.predicted() * prevalence * (1 - prevalence) * (1 - tag.predicted() / items);
     return tag.correct() - tag.predicted() * prevalence > 4 * Math.sqrt(variance) + 2;
   }
 
   @Override
   public Stream<ScoredPrediction> worstMistakes(List<ScoredPrediction> predictions) {
-    return largestFirst(asTagPredictions(predictions).filter(prediction -> prediction.error() > 0), TagPrediction::brierScore);
+    return largestFirst(
+        asTagPredictions(predictions).filter(prediction -> prediction.error() > 0),
+        TagPrediction::brierScore);
   }
 
   /**
- * Looks only for missing tags, because people forget tags far more often than they add wrong ones.
- */
+   * Looks only for missing tags, because people forget tags far more often than they add wrong
+   * ones.
+   */
   @Override
-  public Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> predictions, List<ScoredPrediction> heldOut) {
+  public Stream<ScoredPrediction> doubtfulLabels(
+      List<ScoredPrediction> predictions, List<ScoredPrediction> heldOut) {
     return largestFirst(
-        asTagPredictions(predictions).filter(prediction -> prediction.maxFalsePositiveProbability() >= MIN_DOUBTFUL_PROBABILITY),
+        asTagPredictions(predictions)
+            .filter(
+                prediction -> prediction.maxFalsePositiveProbability() >= MIN_DOUBTFUL_PROBABILITY),
         TagPrediction::maxFalsePositiveProbability);
   }
 
@@ -189,9 +194,7 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
                 (int) Math.round(100 * (1 - heldOutError))));
   }
 
-  /**
- * Reports the most frequent tag that is never found.
- */
+  /** Reports the most frequent tag that is never found. */
   @Override
   public Optional<Finding> rareLabelMissed(List<ScoredPrediction> predictions, Estimate estimate) {
     return classMetrics(predictions).stream()
@@ -217,7 +220,8 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
     return IntStream.range(0, tagNames.size())
         .mapToObj(
             i ->
-                ClassFigures.of(new ClassAccuracy(tagNames.get(i), items[i], correct[i], predicted[i]))
+                ClassFigures.of(
+                        new ClassAccuracy(tagNames.get(i), items[i], correct[i], predicted[i]))
                     .ofTag(
                         Double.parseDouble(Float.toString(calibration.plattScaling(i).threshold())),
                         predicted[i] == 0 ? null : confidence[i] / predicted[i]))
@@ -241,7 +245,9 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
   private static double errorOf(BitSet first, BitSet second) {
     return first.equals(second)
         ? 0
-        : 1 - MultiLabelEvaluator.f1(intersectionSize(first, second), first.cardinality(), second.cardinality());
+        : 1
+            - MultiLabelEvaluator.f1(
+                intersectionSize(first, second), first.cardinality(), second.cardinality());
   }
 
   private static Stream<ScoredPrediction> largestFirst(
@@ -253,7 +259,8 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
         .map(Sized::prediction);
   }
 
-  private static double sum(List<ScoredPrediction> predictions, ToDoubleFunction<TagPrediction> value) {
+  private static double sum(
+      List<ScoredPrediction> predictions, ToDoubleFunction<TagPrediction> value) {
     return asTagPredictions(predictions).mapToDouble(value).sum();
   }
 

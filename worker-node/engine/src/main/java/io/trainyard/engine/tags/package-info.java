@@ -1,5 +1,6 @@
 /**
- * Multi-label classification, in which an item has any number of tags: its loss, calibration, metrics and export.
+ * Multi-label classification, in which an item has any number of tags: its loss, calibration,
+ * metrics and export.
  */
 @NullMarked
 package io.trainyard.engine.tags;

@@ -4,11 +4,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The corrections that a model applies to the outputs of its networks. They are fitted on held-out predictions after the training.
- * @param temperature the temperature of {@link TemperatureScaling}; null unless the model is a classifier
- * @param margin the half-width of the prediction interval, see {@link EvaluationResult#margin()}; null unless the model is a regressor
+ * The corrections that a model applies to the outputs of its networks. They are fitted on held-out
+ * predictions after the training.
+ *
+ * @param temperature the temperature of {@link TemperatureScaling}; null unless the model is a
+ *     classifier
+ * @param margin the half-width of the prediction interval, see {@link EvaluationResult#margin()};
+ *     null unless the model is a regressor
  * @param tags the Platt scaling of each tag; null unless the model is multi-label
- * @param shift the bias correction that is added to a regression output, so that the predictions add up to the total of the labels; null if there is none
+ * @param shift the bias correction that is added to a regression output, so that the predictions
+ *     add up to the total of the labels; null if there is none
  */
 public record Calibration(
     @Nullable Double temperature,
@@ -24,9 +29,7 @@ public record Calibration(
     this(temperature, margin, tags, null);
   }
 
-  /**
- * Turns the mean outputs of the networks into the calibrated outputs of the model.
- */
+  /** Turns the mean outputs of the networks into the calibrated outputs of the model. */
   public float[] apply(float[] outputs) {
     if (shift != null) {
       return new float[] {outputs[0] + shift.floatValue()};
@@ -42,7 +45,9 @@ public record Calibration(
   }
 
   public List<HeldOutPrediction> apply(List<HeldOutPrediction> predictions) {
-    return predictions.stream().map(item -> item.withOutputs(apply(item.outputs()), List.of())).toList();
+    return predictions.stream()
+        .map(item -> item.withOutputs(apply(item.outputs()), List.of()))
+        .toList();
   }
 
   public PlattScaling plattScaling(int tag) {

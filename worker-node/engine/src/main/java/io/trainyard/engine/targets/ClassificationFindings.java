@@ -14,17 +14,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * The findings about single classes: a rare class that is missed, or two that are confused.
- */
-record ClassificationFindings(List<ClassFigures> classes, List<ScoredPrediction.ClassPrediction> predictions) {
+/** The findings about single classes: a rare class that is missed, or two that are confused. */
+record ClassificationFindings(
+    List<ClassFigures> classes, List<ScoredPrediction.ClassPrediction> predictions) {
 
   private static final int MIN_RARE_ITEMS = 5;
   private static final int MIN_CONFUSIONS = 8;
 
   /**
- * Returns whether significantly more predictions are correct than if they were shuffled among the items. This tests Cohen's kappa against its standard error.
- */
+   * Returns whether significantly more predictions are correct than if they were shuffled among the
+   * items. This tests Cohen's kappa against its standard error.
+   */
   boolean beatsChance() {
     double items = predictions.size();
     double chanceAccuracy = 0;
@@ -35,16 +35,20 @@ record ClassificationFindings(List<ClassFigures> classes, List<ScoredPrediction.
       overlap += chanceAgreement * (figures.items() + figures.predicted()) / items;
     }
     double accuracy = classes.stream().mapToLong(ClassFigures::correct).sum() / items;
-    double standardError = Math.sqrt(Math.max(0, chanceAccuracy + chanceAccuracy * chanceAccuracy - overlap) / items);
+    double standardError =
+        Math.sqrt(Math.max(0, chanceAccuracy + chanceAccuracy * chanceAccuracy - overlap) / items);
     return accuracy - chanceAccuracy > 3 * standardError + 1 / items;
   }
 
   /**
- * Returns whether a class has at most a third as many items as the class of an average item. With two classes, that is at most 22 % of the items.
- */
+   * Returns whether a class has at most a third as many items as the class of an average item. With
+   * two classes, that is at most 22 % of the items.
+   */
   boolean isRare(ClassFigures figures) {
-    double sumOfSquares = classes.stream().mapToDouble(other -> (double) other.items() * other.items()).sum();
-    return figures.items() >= MIN_RARE_ITEMS && 3.0 * figures.items() * predictions.size() <= sumOfSquares;
+    double sumOfSquares =
+        classes.stream().mapToDouble(other -> (double) other.items() * other.items()).sum();
+    return figures.items() >= MIN_RARE_ITEMS
+        && 3.0 * figures.items() * predictions.size() <= sumOfSquares;
   }
 
   static boolean isMissed(ClassFigures figures) {
@@ -52,8 +56,9 @@ record ClassificationFindings(List<ClassFigures> classes, List<ScoredPrediction.
   }
 
   /**
- * Reports the rare class with the most misses, if its recall is below one half. The remedy is a threshold where one would help, and class weights otherwise.
- */
+   * Reports the rare class with the most misses, if its recall is below one half. The remedy is a
+   * threshold where one would help, and class weights otherwise.
+   */
   Optional<Finding> rareClassMissed(Estimate estimate) {
     Double threshold = estimate.rare() == null ? null : estimate.rare().threshold();
     return classes.stream()
@@ -82,8 +87,9 @@ record ClassificationFindings(List<ClassFigures> classes, List<ScoredPrediction.
   }
 
   /**
- * Reports a pair of classes that are confused in a fifth of their items, and that cause far more mistakes than an average pair.
- */
+   * Reports a pair of classes that are confused in a fifth of their items, and that cause far more
+   * mistakes than an average pair.
+   */
   Optional<Finding> classesConfused() {
     int classCount = classes.size();
     Map<Integer, Integer> confusionsByPair = new TreeMap<>();

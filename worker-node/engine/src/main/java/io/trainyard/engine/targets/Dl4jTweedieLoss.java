@@ -7,7 +7,8 @@ import org.nd4j.linalg.factory.Nd4j;
 import org.nd4j.linalg.lossfunctions.impl.LossL2;
 
 /**
- * Adapts {@link TweedieDeviance} for training with DL4J's own layers. It must never be written to a model file, because plain DL4J could not load that file.
+ * Adapts {@link TweedieDeviance} for training with DL4J's own layers. It must never be written to a
+ * model file, because plain DL4J could not load that file.
  */
 public final class Dl4jTweedieLoss extends LossL2 {
   private final TweedieDeviance deviance;
@@ -28,7 +29,8 @@ public final class Dl4jTweedieLoss extends LossL2 {
     return mapItems(outputs, labels, deviance::gradient);
   }
 
-  private static INDArray mapItems(INDArray outputs, INDArray labels, DoubleBinaryOperator function) {
+  private static INDArray mapItems(
+      INDArray outputs, INDArray labels, DoubleBinaryOperator function) {
     float[] values = new float[outputs.rows()];
     for (int item = 0; item < values.length; item++) {
       values[item] =

@@ -8,10 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The result of evaluating a network on a split. Checkpoints store it under these names.
+ *
  * @param loss the mean loss of the items
  * @param confusion the confusion matrix, indexed by [actual class][predicted class]
  * @param errors the regression metrics; null for other targets
- * @param margin the half-width of the 90 % prediction interval, on the scale of {@link RegressionLoss#residual}; null for other targets
+ * @param margin the half-width of the 90 % prediction interval, on the scale of {@link
+ *     RegressionLoss#residual}; null for other targets
  */
 public record EvaluationResult(
     long items,
@@ -27,16 +29,12 @@ public record EvaluationResult(
     confusion = confusion.stream().map(List::copyOf).toList();
   }
 
-  /**
- * Returns a copy without the confusion matrix and the regression metrics.
- */
+  /** Returns a copy without the confusion matrix and the regression metrics. */
   public EvaluationResult withoutDetails() {
     return new EvaluationResult(items, score, loss, List.of(), null, margin);
   }
 
-  /**
- * Returns whether the loss is NaN or infinite.
- */
+  /** Returns whether the loss is NaN or infinite. */
   public boolean hasDiverged() {
     return !Double.isFinite(loss);
   }

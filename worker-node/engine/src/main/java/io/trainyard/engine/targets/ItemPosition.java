@@ -5,9 +5,7 @@ import io.trainyard.data.item.Split;
 import java.util.Comparator;
 import java.util.Locale;
 
-/**
- * The position of an item in its dataset. It is stored as JSON under these names.
- */
+/** The position of an item in its dataset. It is stored as JSON under these names. */
 public record ItemPosition(Split split, long index) {
 
   public static final Comparator<ItemPosition> IN_ORDER =

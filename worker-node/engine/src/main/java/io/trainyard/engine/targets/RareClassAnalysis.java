@@ -10,22 +10,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the recall and precision of a classifier's only rare class.
+ *
  * @param groupOf gives items that are not independent the same number
  */
 record RareClassAnalysis(ClassificationFindings findings, ToIntFunction<ItemPosition> groupOf) {
-  /**
- * With fewer items, a recall cannot be stated even in tenths.
- */
+  /** With fewer items, a recall cannot be stated even in tenths. */
   private static final int MIN_ITEMS = 10;
 
-  /**
- * The ROC AUC must exceed 0.5 by this many standard errors.
- */
+  /** The ROC AUC must exceed 0.5 by this many standard errors. */
   private static final double MIN_Z_SCORE = 3;
 
   /**
- * Returns null unless exactly one class is rare and the model does significantly better than chance.
- */
+   * Returns null unless exactly one class is rare and the model does significantly better than
+   * chance.
+   */
   @Nullable RareClass find() {
     int[] rare =
         IntStream.range(0, findings.classes().size())
@@ -44,18 +42,20 @@ record RareClassAnalysis(ClassificationFindings findings, ToIntFunction<ItemPosi
       return null;
     }
     ThresholdCurve.Point proposed = roc.at(roc.proposedThreshold());
-    return ClassificationFindings.isMissed(rareClass) && proposed.recall() > withoutThreshold.recall()
-        ? new RareClass(rareClass.name(), proposed.recall(), proposed.precision(), proposed.threshold())
+    return ClassificationFindings.isMissed(rareClass)
+            && proposed.recall() > withoutThreshold.recall()
+        ? new RareClass(
+            rareClass.name(), proposed.recall(), proposed.precision(), proposed.threshold())
         : withoutThreshold;
   }
 
-  /**
- * Runs the Mann-Whitney U test, in which each group of items counts once.
- */
+  /** Runs the Mann-Whitney U test, in which each group of items counts once. */
   private boolean ranksBetterThanChance(double rocAuc) {
     double firstGroups = groupCount(0);
     double secondGroups = groupCount(1);
-    return rocAuc - 0.5 > MIN_Z_SCORE * Math.sqrt((firstGroups + secondGroups + 1) / (12 * firstGroups * secondGroups));
+    return rocAuc - 0.5
+        > MIN_Z_SCORE
+            * Math.sqrt((firstGroups + secondGroups + 1) / (12 * firstGroups * secondGroups));
   }
 
   private double groupCount(int label) {

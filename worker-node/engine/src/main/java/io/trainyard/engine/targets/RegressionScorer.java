@@ -18,27 +18,26 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Scores the predictions of a regressor by their mean absolute error.
- */
+/** Scores the predictions of a regressor by their mean absolute error. */
 record RegressionScorer(RegressionTarget target, Calibration calibration) implements Scorer {
 
   private static final int MAX_POINTS = 500;
 
   /**
- * A label is doubtful if its residual is this many times the 90th percentile of all residuals. For normal errors, that is five standard deviations. The median would not do, because it is near 0 for a label that is mostly 0.
- */
+   * A label is doubtful if its residual is this many times the 90th percentile of all residuals.
+   * For normal errors, that is five standard deviations. The median would not do, because it is
+   * near 0 for a label that is mostly 0.
+   */
   private static final double DOUBTFUL_RESIDUAL_FACTOR = 3;
 
-  /**
- * A label counts as predictable if the residuals are at most this fraction of the baseline's.
- */
+  /** A label counts as predictable if the residuals are at most this fraction of the baseline's. */
   private static final double MAX_RELATIVE_RESIDUAL = 0.5;
 
   @Override
   public NumberPrediction score(ItemPosition position, double[] label, float[] outputs) {
     double predicted = target.loss().scaling().valueOf(calibration.apply(outputs)[0]);
-    return new NumberPrediction(position, label[0], predicted, target.loss().distance(predicted, label[0]));
+    return new NumberPrediction(
+        position, label[0], predicted, target.loss().distance(predicted, label[0]));
   }
 
   @Override
@@ -47,16 +46,18 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
   }
 
   /**
- * Computes the mean absolute error, RMSE and R², and the error of {@link #baselinePrediction}.
- */
+   * Computes the mean absolute error, RMSE and R², and the error of {@link #baselinePrediction}.
+   */
   @Override
   public Estimate estimate(List<ScoredPrediction> predictions, double effectiveSampleSize) {
     List<NumberPrediction> all = asNumberPredictions(predictions);
     double mean = average(all, NumberPrediction::actual);
-    double variance = average(all, prediction -> (prediction.actual() - mean) * (prediction.actual() - mean));
+    double variance =
+        average(all, prediction -> (prediction.actual() - mean) * (prediction.actual() - mean));
     double meanSquaredError = average(all, prediction -> prediction.error() * prediction.error());
     double baseline = baselinePrediction(predictions);
-    boolean varies = all.stream().anyMatch(prediction -> prediction.actual() != all.get(0).actual());
+    boolean varies =
+        all.stream().anyMatch(prediction -> prediction.actual() != all.get(0).actual());
     NumberErrors errors =
         new NumberErrors(
             all.size(),
@@ -79,9 +80,7 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
     return new Gain(error - score(position, label, Vectors.mean(memberOutputs)).error(), error);
   }
 
-  /**
- * Runs a paired test against {@link #baselinePrediction}.
- */
+  /** Runs a paired test against {@link #baselinePrediction}. */
   @Override
   public boolean beatsChance(List<ScoredPrediction> predictions) {
     double baseline = baselinePrediction(predictions);
@@ -91,7 +90,8 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
                 Math.pow(target.loss().distance(baseline, item.actual()), 2)
                     - Math.pow(item.residual(), 2)
             : item -> NaiveBaseline.error(baseline, item.actual()) - item.error();
-    return SampleMean.of(asNumberPredictions(predictions).stream().mapToDouble(gain)).isSignificantlyPositive();
+    return SampleMean.of(asNumberPredictions(predictions).stream().mapToDouble(gain))
+        .isSignificantlyPositive();
   }
 
   @Override
@@ -100,7 +100,8 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
   }
 
   @Override
-  public Stream<ScoredPrediction> doubtfulLabels(List<ScoredPrediction> predictions, List<ScoredPrediction> heldOut) {
+  public Stream<ScoredPrediction> doubtfulLabels(
+      List<ScoredPrediction> predictions, List<ScoredPrediction> heldOut) {
     double usualResidual = upperQuantile(10, heldOut, NumberPrediction::residual);
     double baseline = baselinePrediction(heldOut);
     boolean predictable =
@@ -110,19 +111,20 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
                     10, heldOut, item -> target.loss().distance(baseline, item.actual()));
     // A label that is hard to predict can have a long tail, so only values far beyond it count.
     double limit =
-        DOUBTFUL_RESIDUAL_FACTOR * (predictable ? usualResidual : upperQuantile(100, heldOut, NumberPrediction::residual));
+        DOUBTFUL_RESIDUAL_FACTOR
+            * (predictable
+                ? usualResidual
+                : upperQuantile(100, heldOut, NumberPrediction::residual));
     return largestFirst(predictions, NumberPrediction::residual)
         .filter(prediction -> prediction.residual() > limit)
         .map(ScoredPrediction.class::cast);
   }
 
-
-/**
- * Returns the magnitude that one in {@code oneIn} predictions exceeds.
- */
+  /** Returns the magnitude that one in {@code oneIn} predictions exceeds. */
   private static double upperQuantile(
       int oneIn, List<ScoredPrediction> predictions, ToDoubleFunction<NumberPrediction> magnitude) {
-    double[] magnitudes = asNumberPredictions(predictions).stream().mapToDouble(magnitude).sorted().toArray();
+    double[] magnitudes =
+        asNumberPredictions(predictions).stream().mapToDouble(magnitude).sorted().toArray();
     return magnitudes[Math.max(0, magnitudes.length - 1 - Math.max(1, magnitudes.length / oneIn))];
   }
 
@@ -131,7 +133,11 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
     NumberPrediction numberPrediction = (NumberPrediction) prediction;
     String predicted = Words.answer(numberPrediction.predicted(), numberPrediction.actual());
     return new AssessedItem(
-        numberPrediction.position().place(), target.label().textOf(numberPrediction.actual()), predicted, null, similar);
+        numberPrediction.position().place(),
+        target.label().textOf(numberPrediction.actual()),
+        predicted,
+        null,
+        similar);
   }
 
   @Override
@@ -141,9 +147,7 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
             remedy, twoDigits(trainingError), twoDigits(heldOutError)));
   }
 
-  /**
- * Samples the predictions at even intervals.
- */
+  /** Samples the predictions at even intervals. */
   @Override
   public List<NumberErrors.Point> scatterPoints(List<ScoredPrediction> predictions) {
     List<NumberPrediction> all = asNumberPredictions(predictions);
@@ -155,8 +159,9 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
   }
 
   /**
- * Returns the median of the training labels. A model of expected values is compared with the mean instead, which is the only constant that adds up to the right total.
- */
+   * Returns the median of the training labels. A model of expected values is compared with the mean
+   * instead, which is the only constant that adds up to the right total.
+   */
   private double baselinePrediction(List<ScoredPrediction> predictions) {
     return target.deviance().isPresent()
         ? average(asNumberPredictions(predictions), NumberPrediction::actual)

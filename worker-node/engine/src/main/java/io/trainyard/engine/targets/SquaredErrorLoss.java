@@ -4,7 +4,8 @@ import io.trainyard.contract.dataset.NumberLabel;
 import java.util.List;
 
 /**
- * The mean squared error. It fits the mean of the targets, which is a typical value if the targets are logarithms.
+ * The mean squared error. It fits the mean of the targets, which is a typical value if the targets
+ * are logarithms.
  */
 record SquaredErrorLoss(NumberLabel.Targets scaling) implements RegressionLoss {
   @Override
@@ -22,9 +23,7 @@ record SquaredErrorLoss(NumberLabel.Targets scaling) implements RegressionLoss {
     return 2 * (output - target);
   }
 
-  /**
- * This is correct only for targets that are not logarithms.
- */
+  /** This is correct only for targets that are not logarithms. */
   @Override
   public double biasCorrection(List<HeldOutPrediction> heldOut) {
     return heldOut.stream()

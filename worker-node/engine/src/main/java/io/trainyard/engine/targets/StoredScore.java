@@ -13,7 +13,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.util.Map;
 
 /**
- * Stores a score in the JSON field "accuracy", as released checkpoints do. An accuracy is a plain number. Any other metric is an object, so that no version mistakes it for an accuracy.
+ * Stores a score in the JSON field "accuracy", as released checkpoints do. An accuracy is a plain
+ * number. Any other metric is an object, so that no version mistakes it for an accuracy.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @JacksonAnnotationsInside
@@ -21,9 +22,7 @@ import java.util.Map;
 @JsonSerialize(converter = StoredScore.Writer.class)
 @JsonDeserialize(converter = StoredScore.Reader.class)
 public @interface StoredScore {
-  /**
- * Writes a score, and refuses a metric that no target uses.
- */
+  /** Writes a score, and refuses a metric that no target uses. */
   final class Writer extends StdConverter<Score, Object> {
     @Override
     public Object convert(Score score) {
@@ -35,13 +34,12 @@ public @interface StoredScore {
     }
   }
 
-  /**
- * Reads a score, and refuses a value outside the range of its metric.
- */
+  /** Reads a score, and refuses a value outside the range of its metric. */
   final class Reader extends StdConverter<JsonNode, Score> {
     @Override
     public Score convert(JsonNode stored) {
-      ScoreMetric namedMetric = stored.has(ScoreMetric.F1.word()) ? ScoreMetric.F1 : ScoreMetric.ERROR;
+      ScoreMetric namedMetric =
+          stored.has(ScoreMetric.F1.word()) ? ScoreMetric.F1 : ScoreMetric.ERROR;
       ScoreMetric metric = stored.isObject() ? namedMetric : ScoreMetric.ACCURACY;
       JsonNode number = stored.isObject() ? stored.path(metric.word()) : stored;
       double value = number.isNumber() ? number.doubleValue() : Double.NaN;

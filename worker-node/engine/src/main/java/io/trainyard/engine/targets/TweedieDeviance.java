@@ -4,32 +4,37 @@ import io.trainyard.contract.dataset.NumberLabel;
 import java.util.List;
 
 /**
- * The Tweedie deviance with power 1.5 and a log link, which fits the expected value of a skewed amount such as an insurance claim. The output is {@code log(expected value / unit)}. Stored models depend on how {@link #of} derives the unit.
+ * The Tweedie deviance with power 1.5 and a log link, which fits the expected value of a skewed
+ * amount such as an insurance claim. The output is {@code log(expected value / unit)}. Stored
+ * models depend on how {@link #of} derives the unit.
+ *
  * @param unit approximately the mean of the label
  */
 public record TweedieDeviance(double unit, NumberLabel.Targets scaling) implements RegressionLoss {
-  /**
- * Larger outputs occur only when a training diverges, and would overflow.
- */
+  /** Larger outputs occur only when a training diverges, and would overflow. */
   static final double MAX_OUTPUT = 30;
 
   /**
- * Labels are clipped at this multiple of the highest usual value, which new rows can exceed. An import warns about values beyond it.
- */
+   * Labels are clipped at this multiple of the highest usual value, which new rows can exceed. An
+   * import warns about values beyond it.
+   */
   private static final double HEADROOM = 3;
 
   static TweedieDeviance of(NumberLabel label) {
-    // Datasets do not store their mean. This estimate is exact if most labels are zero, and close for log-normal ones.
+    // Datasets do not store their mean. This estimate is exact if most labels are zero, and close
+    // for log-normal ones.
     double unit = StrictMath.hypot(label.median(), label.levels().spread());
     NumberLabel.Targets standard = label.targets();
-    double lowest = standard.lowest() > 0 ? standard.lowest() : Math.min(unit, standard.highest()) / 100;
+    double lowest =
+        standard.lowest() > 0 ? standard.lowest() : Math.min(unit, standard.highest()) / 100;
     return new TweedieDeviance(
         unit, new NumberLabel.Targets(lowest, standard.highest(), 0.0, StrictMath.log(unit), 1));
   }
 
   /**
- * Returns whether a label is non-negative and skewed. For other labels, the squared error fits expected values well. Stored models depend on this rule.
- */
+   * Returns whether a label is non-negative and skewed. For other labels, the squared error fits
+   * expected values well. Stored models depend on this rule.
+   */
   static boolean suits(NumberLabel label) {
     return label.targets().lowest() >= 0
         && (label.targets().logOffset() != null || label.levels().spread() >= label.median());
@@ -58,24 +63,24 @@ public record TweedieDeviance(double unit, NumberLabel.Targets scaling) implemen
     return 2 * (sqrtMean - target / sqrtMean);
   }
 
-  /**
- * Returns the square root of the expected value, measured in multiples of the unit.
- */
+  /** Returns the square root of the expected value, measured in multiples of the unit. */
   public static double sqrtMean(double output) {
     return StrictMath.exp(Math.max(-MAX_OUTPUT, Math.min(MAX_OUTPUT, output)) / 2);
   }
 
   /**
- * A constant prediction has a loss of up to 8, and twice that on a batch with one of very few non-zero amounts.
- */
+   * A constant prediction has a loss of up to 8, and twice that on a batch with one of very few
+   * non-zero amounts.
+   */
   @Override
   public double baselineLoss() {
     return 16;
   }
 
   /**
- * The residual is relative, so that all labels of 0 have the same one, and an interval covers either all of them or none.
- */
+   * The residual is relative, so that all labels of 0 have the same one, and an interval covers
+   * either all of them or none.
+   */
   @Override
   public double residual(double output, double value) {
     return Math.abs(value / scaling.valueOf(output) - 1);
@@ -92,8 +97,9 @@ public record TweedieDeviance(double unit, NumberLabel.Targets scaling) implemen
   }
 
   /**
- * Corrects the total, which early stopping and averaging logarithms both lower. A pseudo-count of one unit keeps the ratio finite.
- */
+   * Corrects the total, which early stopping and averaging logarithms both lower. A pseudo-count of
+   * one unit keeps the ratio finite.
+   */
   @Override
   public double biasCorrection(List<HeldOutPrediction> heldOut) {
     double actual = heldOut.stream().mapToDouble(item -> encode(item.label()[0])).sum();

@@ -3,12 +3,14 @@ package io.trainyard.engine.trees;
 import java.util.Arrays;
 
 /**
- * A feature whose values are sorted into at most 256 quantile bins, for the histograms of the split search.
+ * A feature whose values are sorted into at most 256 quantile bins, for the histograms of the split
+ * search.
  */
 final class BinnedColumn {
   /**
- * A threshold lies at this fraction of the gap between two values. It is not one half, because new rows often lie exactly there, and rounding would then decide their side.
- */
+   * A threshold lies at this fraction of the gap between two values. It is not one half, because
+   * new rows often lie exactly there, and rounding would then decide their side.
+   */
   private static final double THRESHOLD_POSITION = 0.4937;
 
   private final float[] thresholds;
@@ -23,9 +25,7 @@ final class BinnedColumn {
     }
   }
 
-  /**
- * Chooses bins with about equally many rows. A frequent value takes only one bin.
- */
+  /** Chooses bins with about equally many rows. A frequent value takes only one bin. */
   private static float[] thresholds(float[] values, int maxBins) {
     float[] sorted = values.clone();
     Arrays.sort(sorted);
@@ -53,9 +53,7 @@ final class BinnedColumn {
     return gaps;
   }
 
-  /**
- * Returns a threshold away from both values, because an export may round them differently.
- */
+  /** Returns a threshold away from both values, because an export may round them differently. */
   private static float between(float lower, float higher) {
     double threshold = lower + THRESHOLD_POSITION * (higher - (double) lower);
     // Adding zero turns -0 into 0, which a binary search would treat as different values.
@@ -70,9 +68,7 @@ final class BinnedColumn {
     return bins[row] & 0xFF;
   }
 
-  /**
- * Returns the threshold below which values are in this bin or a lower one.
- */
+  /** Returns the threshold below which values are in this bin or a lower one. */
   float thresholdAfter(int bin) {
     return thresholds[bin];
   }

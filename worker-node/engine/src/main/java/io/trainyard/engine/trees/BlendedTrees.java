@@ -5,9 +5,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 
-/**
- * The tree ensembles that are blended with one network. The network has the remaining weight.
- */
+/** The tree ensembles that are blended with one network. The network has the remaining weight. */
 public record BlendedTrees(Map<TreeKind, TreeEnsemble> byKind) {
   public static final BlendedTrees NONE = new BlendedTrees(Map.of());
 
@@ -26,8 +24,9 @@ public record BlendedTrees(Map<TreeKind, TreeEnsemble> byKind) {
   }
 
   /**
- * Replaces the network's outputs, with the shape (item, output), by their weighted mean with those of the trees.
- */
+   * Replaces the network's outputs, with the shape (item, output), by their weighted mean with
+   * those of the trees.
+   */
   public float[] blendInto(float[] outputs, Batch batch) {
     if (byKind.isEmpty()) {
       return outputs;

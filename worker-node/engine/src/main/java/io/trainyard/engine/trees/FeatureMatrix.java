@@ -15,7 +15,9 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
 /**
- * The training rows of the trees, with the shape (row, column). The columns are the plain inputs, followed by the target encodings of the categories. A large split is cut off, which leaves a fair sample because stored splits are interleaved.
+ * The training rows of the trees, with the shape (row, column). The columns are the plain inputs,
+ * followed by the target encodings of the categories. A large split is cut off, which leaves a fair
+ * sample because stored splits are interleaved.
  */
 final class FeatureMatrix {
   private static final int MAX_ROWS = 500_000;
@@ -32,7 +34,8 @@ final class FeatureMatrix {
   private final List<TargetEncoding> encodings = new ArrayList<>();
   private int filledRows;
 
-  private FeatureMatrix(int inputSize, int outputSize, OneHotDetector detector, long items, int folds) {
+  private FeatureMatrix(
+      int inputSize, int outputSize, OneHotDetector detector, long items, int folds) {
     this.inputSize = inputSize;
     this.outputSize = outputSize;
     this.plainInputs = detector.plainInputs();
@@ -40,14 +43,14 @@ final class FeatureMatrix {
     this.rows =
         (int)
             Math.min(
-                items, Math.max(1, TreeHyperparameters.maxCells(outputSize, folds) / (width + outputSize)));
+                items,
+                Math.max(
+                    1, TreeHyperparameters.maxCells(outputSize, folds) / (width + outputSize)));
     this.cells = new float[rows * width];
     this.targets = new float[rows * outputSize];
   }
 
-  /**
- * Returns empty if it was stopped.
- */
+  /** Returns empty if it was stopped. */
   static Optional<FeatureMatrix> of(
       SplitData split, int inputSize, Target target, int folds, BooleanSupplier stopped)
       throws IOException {
@@ -56,7 +59,8 @@ final class FeatureMatrix {
     if (!read(split, inputSize, items, detector::add, stopped)) {
       return Optional.empty();
     }
-    FeatureMatrix matrix = new FeatureMatrix(inputSize, target.outputSize(), detector, items, folds);
+    FeatureMatrix matrix =
+        new FeatureMatrix(inputSize, target.outputSize(), detector, items, folds);
     if (!read(split, inputSize, matrix.rows, matrix.filler(target), stopped)) {
       return Optional.empty();
     }
@@ -65,10 +69,15 @@ final class FeatureMatrix {
   }
 
   private static boolean read(
-      SplitData split, int inputSize, long count, ObjIntConsumer<Batch> receiver, BooleanSupplier stopped)
+      SplitData split,
+      int inputSize,
+      long count,
+      ObjIntConsumer<Batch> receiver,
+      BooleanSupplier stopped)
       throws IOException {
     Batch batch =
-        new Batch(Math.max(1, FLOATS_PER_BATCH / inputSize), IntStream.range(0, inputSize).toArray());
+        new Batch(
+            Math.max(1, FLOATS_PER_BATCH / inputSize), IntStream.range(0, inputSize).toArray());
     try (ItemStream stream = split.inOrder()) {
       for (long done = 0; done < count && stream.next(batch); done += batch.items()) {
         for (int item = 0; item < Math.min(batch.items(), count - done); item++) {
@@ -85,16 +94,15 @@ final class FeatureMatrix {
   private ObjIntConsumer<Batch> filler(Target target) {
     return (batch, item) -> {
       for (int column = 0; column < plainInputs.length; column++) {
-        cells[filledRows * width + column] = batch.features()[item * inputSize + plainInputs[column]];
+        cells[filledRows * width + column] =
+            batch.features()[item * inputSize + plainInputs[column]];
       }
       float[] rowTargets = target.targetsFor(batch.labels()[item]);
       System.arraycopy(rowTargets, 0, targets, filledRows++ * outputSize, outputSize);
     };
   }
 
-  /**
- * Two classes need only one encoding. Many classes get one for each bit of the class index.
- */
+  /** Two classes need only one encoding. Many classes get one for each bit of the class index. */
   private int encodingsPerCategory() {
     if (outputSize > MAX_ENCODINGS_PER_CATEGORY) {
       return Integer.SIZE - Integer.numberOfLeadingZeros(outputSize - 1);
@@ -102,14 +110,15 @@ final class FeatureMatrix {
     return outputSize == 2 ? 1 : outputSize;
   }
 
-  /**
- * Returns for each row the value that one target encoding averages.
- */
+  /** Returns for each row the value that one target encoding averages. */
   private double[] encodingTargets(int encoding) {
     double[] values = new double[rows];
     for (int i = 0; i < targets.length; i++) {
       int output = i % outputSize;
-      boolean counts = outputSize > MAX_ENCODINGS_PER_CATEGORY ? (output >> encoding & 1) == 1 : output == encoding;
+      boolean counts =
+          outputSize > MAX_ENCODINGS_PER_CATEGORY
+              ? (output >> encoding & 1) == 1
+              : output == encoding;
       values[i / outputSize] += counts ? targets[i] : 0;
     }
     return values;
@@ -136,9 +145,7 @@ final class FeatureMatrix {
     return width;
   }
 
-  /**
- * Returns empty if it was stopped.
- */
+  /** Returns empty if it was stopped. */
   Optional<BinnedColumn[]> binned(int bins, BooleanSupplier stopped) {
     BinnedColumn[] columns = new BinnedColumn[width];
     float[] values = new float[rows];
@@ -154,16 +161,12 @@ final class FeatureMatrix {
     return Optional.of(columns);
   }
 
-  /**
- * Returns the targets with the shape (row, output).
- */
+  /** Returns the targets with the shape (row, output). */
   float[] targets() {
     return targets;
   }
 
-  /**
- * Returns the mean of a function of the targets.
- */
+  /** Returns the mean of a function of the targets. */
   double meanOf(DoubleUnaryOperator function) {
     return IntStream.range(0, targets.length)
         .mapToDouble(i -> targets[i])
@@ -188,10 +191,10 @@ final class FeatureMatrix {
     return encodings;
   }
 
-  /**
- * Returns the index that a column has among the inputs of a {@link TreeEnsemble}.
- */
+  /** Returns the index that a column has among the inputs of a {@link TreeEnsemble}. */
   int inputOf(int column) {
-    return column < plainInputs.length ? plainInputs[column] : inputSize + column - plainInputs.length;
+    return column < plainInputs.length
+        ? plainInputs[column]
+        : inputSize + column - plainInputs.length;
   }
 }

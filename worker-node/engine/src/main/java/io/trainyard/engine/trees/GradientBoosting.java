@@ -5,7 +5,8 @@ import io.trainyard.engine.targets.TweedieDeviance;
 import java.util.function.IntPredicate;
 
 /**
- * Gradient boosting: each tree takes a Newton step on the loss that the earlier trees have left. The loss is the squared error, the Tweedie deviance or the cross-entropy.
+ * Gradient boosting: each tree takes a Newton step on the loss that the earlier trees have left.
+ * The loss is the squared error, the Tweedie deviance or the cross-entropy.
  */
 final class GradientBoosting implements EnsembleMethod {
   private final Target target;
@@ -15,9 +16,7 @@ final class GradientBoosting implements EnsembleMethod {
   private final boolean balanced;
   private final boolean tweedie;
 
-/**
- * The sum of all trees so far, before any softmax, with the shape (row, output).
- */
+  /** The sum of all trees so far, before any softmax, with the shape (row, output). */
   private final float[] rawScores;
 
   GradientBoosting(FeatureMatrix matrix, Target target, boolean balanced) {
@@ -43,8 +42,9 @@ final class GradientBoosting implements EnsembleMethod {
   }
 
   /**
- * A balanced model drops the log priors, so it predicts as if all classes were equally frequent. Class weights would instead make the trees overfit the few rare rows.
- */
+   * A balanced model drops the log priors, so it predicts as if all classes were equally frequent.
+   * Class weights would instead make the trees overfit the few rare rows.
+   */
   @Override
   public float[] initialScores() {
     return balanced ? new float[outputSize] : initialScores.clone();
@@ -64,9 +64,7 @@ final class GradientBoosting implements EnsembleMethod {
     return row -> true;
   }
 
-  /**
- * The hessian of the cross-entropy is doubled, because all logits move at once.
- */
+  /** The hessian of the cross-entropy is doubled, because all logits move at once. */
   private void setGradients(int row, float[] outputs, GradientsAndHessians gradients) {
     if (tweedie) {
       double root = TweedieDeviance.sqrtMean(rawScores[row]);

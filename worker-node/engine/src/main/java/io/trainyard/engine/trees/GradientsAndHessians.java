@@ -1,7 +1,9 @@
 package io.trainyard.engine.trees;
 
 /**
- * The gradient and the hessian of the loss, which the next tree fits, with the shape (row, output, 2). With two classes it stores only the first, because the second follows from it. It is not thread-safe.
+ * The gradient and the hessian of the loss, which the next tree fits, with the shape (row, output,
+ * 2). With two classes it stores only the first, because the second follows from it. It is not
+ * thread-safe.
  */
 final class GradientsAndHessians {
   /** A hessian of zero would mark a bin as empty. */
@@ -15,16 +17,12 @@ final class GradientsAndHessians {
     this.pairs = new float[rows * stride];
   }
 
-  /**
- * Returns the number of outputs that are stored.
- */
+  /** Returns the number of outputs that are stored. */
   int outputs() {
     return stride / 2;
   }
 
-  /**
- * Returns the number of values for one row, one bin of a histogram, or one node.
- */
+  /** Returns the number of values for one row, one bin of a histogram, or one node. */
   int stride() {
     return stride;
   }
@@ -42,10 +40,7 @@ final class GradientsAndHessians {
     return sums;
   }
 
-
-/**
- * Adds a range of rows to a histogram with the shape (bin, output, 2).
- */
+  /** Adds a range of rows to a histogram with the shape (bin, output, 2). */
   void addByBin(int[] rows, int from, int to, BinnedColumn column, double[] histogram) {
     if (stride == 2) {
       addPairsByBin(rows, from, to, column, histogram);
@@ -56,9 +51,7 @@ final class GradientsAndHessians {
     }
   }
 
-  /**
- * Handles the usual case of one stored output. This is the innermost loop of the training.
- */
+  /** Handles the usual case of one stored output. This is the innermost loop of the training. */
   private void addPairsByBin(
       int[] rows, int from, int to, BinnedColumn column, double[] histogram) {
     for (int i = from; i < to; i++) {

@@ -5,12 +5,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the split of a node that lowers the second-order approximation of the loss most (Chen and Guestrin, 2016). For each column, one pass over the rows fills a histogram of gradients and hessians, and one pass over its bins scores the splits. It is not thread-safe.
+ * Finds the split of a node that lowers the second-order approximation of the loss most (Chen and
+ * Guestrin, 2016). For each column, one pass over the rows fills a histogram of gradients and
+ * hessians, and one pass over its bins scores the splits. It is not thread-safe.
  */
 final class HistogramSplitFinder {
-  /**
- * A smaller gain is only a rounding error.
- */
+  /** A smaller gain is only a rounding error. */
   private static final double MIN_GAIN = 1e-6;
 
   private final BinnedColumn[] columns;
@@ -21,7 +21,8 @@ final class HistogramSplitFinder {
   private final double[] leftSums;
   private double bestScore;
 
-  HistogramSplitFinder(BinnedColumn[] columns, GradientsAndHessians gradients, TreeHyperparameters.Growth growth) {
+  HistogramSplitFinder(
+      BinnedColumn[] columns, GradientsAndHessians gradients, TreeHyperparameters.Growth growth) {
     this.columns = columns;
     this.gradients = gradients;
     this.growth = growth;
@@ -30,9 +31,7 @@ final class HistogramSplitFinder {
     this.leftSums = new double[stride];
   }
 
-  /**
- * Returns null if no split on the first {@code count} candidate columns lowers the loss.
- */
+  /** Returns null if no split on the first {@code count} candidate columns lowers the loss. */
   @Nullable Split best(TreeNode node, int[] rows, int[] candidates, int count) {
     bestScore = MIN_GAIN;
     for (int i = 0; i < stride; i += 2) {
@@ -49,8 +48,8 @@ final class HistogramSplitFinder {
   }
 
   /**
- * Returns the bin of a split that beats the best one so far, or -1. It also clears the histogram.
- */
+   * Returns the bin of a split that beats the best one so far, or -1. It also clears the histogram.
+   */
   private int betterBin(int bins, double[] nodeSums) {
     Arrays.fill(leftSums, 0);
     int better = -1;
@@ -87,7 +86,8 @@ final class HistogramSplitFinder {
       rightHessianSum += rightHessian;
     }
     double minHessianSum = growth.minSumHessian() * stride / 2;
-    boolean best = score > bestScore && leftHessianSum >= minHessianSum && rightHessianSum >= minHessianSum;
+    boolean best =
+        score > bestScore && leftHessianSum >= minHessianSum && rightHessianSum >= minHessianSum;
     bestScore = best ? score : bestScore;
     return best;
   }

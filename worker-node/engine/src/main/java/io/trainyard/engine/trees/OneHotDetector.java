@@ -9,26 +9,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds one-hot encoded categories among the inputs: adjacent inputs that are always 0 or 1, and of which no row has two set. It needs no description of the table, which early datasets lack.
+ * Finds one-hot encoded categories among the inputs: adjacent inputs that are always 0 or 1, and of
+ * which no row has two set. It needs no description of the table, which early datasets lack.
  */
 final class OneHotDetector {
-  /**
- * A tree can split a category with fewer values without target encoding.
- */
+  /** A tree can split a category with fewer values without target encoding. */
   private static final int MIN_VALUES = 5;
 
-  /**
- * A value of a category remains a feature of its own if one row in this many has it.
- */
+  /** A value of a category remains a feature of its own if one row in this many has it. */
   private static final int FREQUENT_ONE_IN = 20;
 
   private final List<BitSet> rowsWithOne;
   private final BitSet nonBinary = new BitSet();
   private int rows;
 
-  /**
- * A category whose one-hot inputs range from {@code first} to {@code end}, exclusive.
- */
+  /** A category whose one-hot inputs range from {@code first} to {@code end}, exclusive. */
   record Category(int first, int end) {}
 
   OneHotDetector(int inputSize) {
@@ -63,15 +58,17 @@ final class OneHotDetector {
   private int endOfCategory(int first) {
     BitSet taken = new BitSet();
     int end = first;
-    while (end < rowsWithOne.size() && !nonBinary.get(end) && !taken.intersects(rowsWithOne.get(end))) {
+    while (end < rowsWithOne.size()
+        && !nonBinary.get(end)
+        && !taken.intersects(rowsWithOne.get(end))) {
       taken.or(rowsWithOne.get(end++));
     }
     return end;
   }
 
   /**
- * Returns the inputs that trees get unchanged, which are all but the rare values of categories.
- */
+   * Returns the inputs that trees get unchanged, which are all but the rare values of categories.
+   */
   int[] plainInputs() {
     BitSet rare = new BitSet();
     categories().stream()
@@ -82,14 +79,16 @@ final class OneHotDetector {
   }
 
   /**
- * Returns the index of the category's value in each of the first rows, or -1 if a row has none.
- */
+   * Returns the index of the category's value in each of the first rows, or -1 if a row has none.
+   */
   int[] valuesOf(Category category, int firstRows) {
     int[] values = new int[firstRows];
     Arrays.fill(values, -1);
     for (int input = category.first(); input < category.end(); input++) {
       int value = input - category.first();
-      rowsWithOne.get(input).stream().filter(row -> row < firstRows).forEach(row -> values[row] = value);
+      rowsWithOne.get(input).stream()
+          .filter(row -> row < firstRows)
+          .forEach(row -> values[row] = value);
     }
     return values;
   }

@@ -9,15 +9,14 @@ import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/**
- * Adds tree ensembles to an ONNX graph as TreeEnsembleRegressor operators.
- */
+/** Adds tree ensembles to an ONNX graph as TreeEnsembleRegressor operators. */
 public final class OnnxTrees {
   private final TreeEnsemble trees;
 
   /**
- * For each node of all trees, these hold its offset in the array, its tree, and its index in that tree.
- */
+   * For each node of all trees, these hold its offset in the array, its tree, and its index in that
+   * tree.
+   */
   private final int[] nodeOffsets;
 
   private final int[] treeIds;
@@ -38,8 +37,9 @@ public final class OnnxTrees {
   }
 
   /**
- * Returns the weighted mean of a network's outputs and those of the trees. The items must be flat.
- */
+   * Returns the weighted mean of a network's outputs and those of the trees. The items must be
+   * flat.
+   */
   public static String blend(OnnxGraph graph, BlendedTrees blended, String items, String outputs) {
     if (blended.byKind().isEmpty()) {
       return outputs;
@@ -73,11 +73,15 @@ public final class OnnxTrees {
                 "nodes_values", nodeOffsets.length, node -> isLeaf(node) ? 0 : number(node, 1)),
             OnnxAttribute.of("nodes_truenodeids", ofBranches(node -> nodeIds[node + 1])),
             OnnxAttribute.of("nodes_falsenodeids", ofBranches(node -> nodeIds[rightChild(node)])),
-            OnnxAttribute.of("target_treeids", longs(targets, i -> treeIds[leaves[i / outputSize]])),
-            OnnxAttribute.of("target_nodeids", longs(targets, i -> nodeIds[leaves[i / outputSize]])),
+            OnnxAttribute.of(
+                "target_treeids", longs(targets, i -> treeIds[leaves[i / outputSize]])),
+            OnnxAttribute.of(
+                "target_nodeids", longs(targets, i -> nodeIds[leaves[i / outputSize]])),
             OnnxAttribute.of("target_ids", longs(targets, i -> i % outputSize)),
             OnnxAttribute.ofFloats(
-                "target_weights", targets, i -> number(leaves[i / outputSize], 1 + i % outputSize)));
+                "target_weights",
+                targets,
+                i -> number(leaves[i / outputSize], 1 + i % outputSize)));
     return trees.hasSoftmax() ? graph.apply("Softmax", rawScores) : rawScores;
   }
 
@@ -95,7 +99,8 @@ public final class OnnxTrees {
     }
     String end = graph.integers(first + encodedValues.length);
     String values = graph.apply("Slice", items, graph.integers(first), end, graph.integers(1));
-    return graph.apply("MatMul", values, graph.floats(List.of(encodedValues.length, 1), encodedValues));
+    return graph.apply(
+        "MatMul", values, graph.floats(List.of(encodedValues.length, 1), encodedValues));
   }
 
   private List<String> modes() {

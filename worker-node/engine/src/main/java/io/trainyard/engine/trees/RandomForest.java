@@ -6,12 +6,13 @@ import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
 
 /**
- * A random forest. Each tree fits the squared error from a prediction of 0, so the value of a leaf is the mean target of its rows.
+ * A random forest. Each tree fits the squared error from a prediction of 0, so the value of a leaf
+ * is the mean target of its rows.
  */
 final class RandomForest implements EnsembleMethod {
   /**
- * A smaller class is oversampled, or the trees would get hardly any rows of the other classes.
- */
+   * A smaller class is oversampled, or the trees would get hardly any rows of the other classes.
+   */
   private static final int MIN_ROWS_PER_CLASS = 30;
 
   private final FeatureMatrix matrix;
@@ -19,16 +20,18 @@ final class RandomForest implements EnsembleMethod {
   private final float treeWeight;
   private final SplittableRandom random;
 
-  /**
- * How often a tree gets a row of each class on average. It is empty if every row counts once.
- */
+  /** How often a tree gets a row of each class on average. It is empty if every row counts once. */
   private final float[] samplingRates;
 
   private final boolean logLink;
   private final double zeroFraction;
 
   RandomForest(
-      FeatureMatrix matrix, Target target, double treeWeight, boolean balanced, SplittableRandom random) {
+      FeatureMatrix matrix,
+      Target target,
+      double treeWeight,
+      boolean balanced,
+      SplittableRandom random) {
     this.logLink = target.deviance().isPresent();
     this.zeroFraction = matrix.meanOf(value -> value == 0 ? 1 : 0);
     this.matrix = matrix;
@@ -39,8 +42,9 @@ final class RandomForest implements EnsembleMethod {
   }
 
   /**
- * Gives each tree about equally many rows of each class (Chen, Liaw and Breiman, 2004). Class weights alone would have no effect, because deep trees have pure leaves.
- */
+   * Gives each tree about equally many rows of each class (Chen, Liaw and Breiman, 2004). Class
+   * weights alone would have no effect, because deep trees have pure leaves.
+   */
   private static float[] balancedSamplingRates(int[] counts) {
     int smallest = Arrays.stream(counts).filter(count -> count > 0).min().orElseThrow();
     float[] samplingRates = new float[counts.length];
@@ -72,8 +76,9 @@ final class RandomForest implements EnsembleMethod {
   }
 
   /**
- * With a log link, each leaf gets a prior of up to one average row, because a mean of 0 has no logarithm.
- */
+   * With a log link, each leaf gets a prior of up to one average row, because a mean of 0 has no
+   * logarithm.
+   */
   @Override
   public double leafValue(double gradient, double hessian, TreeHyperparameters.Growth growth) {
     double prior = zeroFraction + growth.lambdaL2();

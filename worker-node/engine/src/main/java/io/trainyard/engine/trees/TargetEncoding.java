@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Target encoding (Micci-Barreca, 2001): each value of a category becomes the difference between its mean target and that of all rows. Without it, a tree could split off only one value at a time.
+ * Target encoding (Micci-Barreca, 2001): each value of a category becomes the difference between
+ * its mean target and that of all rows. Without it, a tree could split off only one value at a
+ * time.
  */
 final class TargetEncoding {
-  /**
- * The mean of a value is shrunk as if it also had at most this many average rows.
- */
+  /** The mean of a value is shrunk as if it also had at most this many average rows. */
   private static final float MAX_SMOOTHING = 3;
 
   private static final float MIN_SMOOTHING = 0.1f;
@@ -23,11 +23,12 @@ final class TargetEncoding {
   private final double smoothing;
 
   /**
- * Fits the encoding.
- * @param firstInput the index of the category's first one-hot input
- * @param valueOfRow the index of the value in each row, or -1 if it has none
- * @param targets the target of each row
- */
+   * Fits the encoding.
+   *
+   * @param firstInput the index of the category's first one-hot input
+   * @param valueOfRow the index of the value in each row, or -1 if it has none
+   * @param targets the target of each row
+   */
   TargetEncoding(int firstInput, int valueCount, int[] valueOfRow, double[] targets) {
     this.firstInput = firstInput;
     this.valueOfRow = valueOfRow;
@@ -44,8 +45,9 @@ final class TargetEncoding {
   }
 
   /**
- * Returns the empirical Bayes smoothing: the variance within values divided by that between them. If the category largely decides the label, two rows of a value say more than the overall mean.
- */
+   * Returns the empirical Bayes smoothing: the variance within values divided by that between them.
+   * If the category largely decides the label, two rows of a value say more than the overall mean.
+   */
   private double smoothing(double[] deviations) {
     double totalVariance =
         Arrays.stream(deviations).map(deviation -> deviation * deviation).average().orElseThrow();
@@ -54,25 +56,28 @@ final class TargetEncoding {
             .mapToDouble(
                 row ->
                     deviations[row]
-                        - (valueOfRow[row] < 0 ? 0 : mean(valueOfRow[row], foldOf(row), MIN_SMOOTHING)))
+                        - (valueOfRow[row] < 0
+                            ? 0
+                            : mean(valueOfRow[row], foldOf(row), MIN_SMOOTHING)))
             .map(residual -> residual * residual)
             .average()
             .orElseThrow();
     return withinVariance >= totalVariance
         ? MAX_SMOOTHING
-        : Math.max(MIN_SMOOTHING, Math.min(MAX_SMOOTHING, withinVariance / (totalVariance - withinVariance)));
+        : Math.max(
+            MIN_SMOOTHING,
+            Math.min(MAX_SMOOTHING, withinVariance / (totalVariance - withinVariance)));
   }
 
   /**
- * Returns the out-of-fold encoding of a training row, so that its label does not leak into its features.
- */
+   * Returns the out-of-fold encoding of a training row, so that its label does not leak into its
+   * features.
+   */
   float ofRow(int row) {
     return valueOfRow[row] < 0 ? 0 : mean(valueOfRow[row], foldOf(row), smoothing);
   }
 
-  /**
- * Returns the encoding for new rows in the format of {@link TreeEnsemble}.
- */
+  /** Returns the encoding for new rows in the format of {@link TreeEnsemble}. */
   float[] toFloats() {
     float[] floats = new float[2 + sums.length];
     floats[0] = firstInput;

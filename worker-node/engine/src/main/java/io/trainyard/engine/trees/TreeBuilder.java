@@ -10,7 +10,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Builds one decision tree at a time, level by level, for the current gradients. It is not thread-safe.
+ * Builds one decision tree at a time, level by level, for the current gradients. It is not
+ * thread-safe.
  */
 final class TreeBuilder {
   private final BinnedColumn[] columns;
@@ -20,9 +21,7 @@ final class TreeBuilder {
   private final SplittableRandom random;
   private final int[] candidates;
 
-  /**
- * The sampled rows. Those of each node are adjacent and in ascending order.
- */
+  /** The sampled rows. Those of each node are adjacent and in ascending order. */
   private final int[] rowIndices;
 
   private final int[] rightRows;
@@ -43,16 +42,15 @@ final class TreeBuilder {
     this.rightRows = new int[rowCount];
   }
 
-  /**
- * Builds a tree on a random fraction of the usable rows, and returns its root.
- */
+  /** Builds a tree on a random fraction of the usable rows, and returns its root. */
   TreeNode build(IntPredicate usable) {
     TreeNode root = node(0, sampleRows(usable), 0);
     Queue<TreeNode> open = new ArrayDeque<>(List.of(root));
     for (int leaves = 1; leaves < growth.maxLeaves() && !open.isEmpty(); ) {
       TreeNode node = open.remove();
       boolean mayGrow = node.depth < growth.maxDepth() && node.to - node.from > 1;
-      Split split = mayGrow ? splitFinder.best(node, rowIndices, candidates, sampleColumns()) : null;
+      Split split =
+          mayGrow ? splitFinder.best(node, rowIndices, candidates, sampleColumns()) : null;
       if (split != null) {
         Branch branch = divide(node, split);
         node.branch = branch;
@@ -73,9 +71,7 @@ final class TreeBuilder {
     return count;
   }
 
-  /**
- * Moves random columns to the front of the candidates, and returns their number.
- */
+  /** Moves random columns to the front of the candidates, and returns their number. */
   private int sampleColumns() {
     int count = Math.min(candidates.length, growth.featuresPerSplit());
     for (int i = 0; i < count; i++) {
@@ -94,8 +90,9 @@ final class TreeBuilder {
   }
 
   /**
- * Moves the rows of the left child to the front. It has no branch, which the processor could not predict.
- */
+   * Moves the rows of the left child to the front. It has no branch, which the processor could not
+   * predict.
+   */
   private int partition(int from, int to, BinnedColumn column, int bin) {
     int middle = from;
     int rightCount = 0;

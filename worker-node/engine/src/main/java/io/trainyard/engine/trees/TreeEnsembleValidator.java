@@ -1,12 +1,11 @@
 package io.trainyard.engine.trees;
 
 /**
- * Checks that untrusted floats are a {@link TreeEnsemble} whose trees end and whose indices are in range.
+ * Checks that untrusted floats are a {@link TreeEnsemble} whose trees end and whose indices are in
+ * range.
  */
 final class TreeEnsembleValidator {
-  /**
- * This is deeper than any tree that Trainyard builds, and shallow enough for the stack.
- */
+  /** This is deeper than any tree that Trainyard builds, and shallow enough for the stack. */
   private static final int MAX_DEPTH = 64;
 
   private final float[] data;
@@ -21,9 +20,7 @@ final class TreeEnsembleValidator {
     this.outputSize = outputSize;
   }
 
-  /**
- * Throws an IllegalArgumentException that names the position of the first invalid float.
- */
+  /** Throws an IllegalArgumentException that names the position of the first invalid float. */
   void run() {
     float weight = next();
     require(weight >= 0 && weight <= 1);

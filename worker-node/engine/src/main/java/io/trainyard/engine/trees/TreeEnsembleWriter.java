@@ -2,9 +2,7 @@ package io.trainyard.engine.trees;
 
 import java.util.Arrays;
 
-/**
- * Writes built trees in the flat format of {@link TreeEnsemble}.
- */
+/** Writes built trees in the flat format of {@link TreeEnsemble}. */
 final class TreeEnsembleWriter {
   private final FeatureMatrix matrix;
   private final BinnedColumn[] columns;
@@ -13,10 +11,9 @@ final class TreeEnsembleWriter {
   private float[] data = new float[1024];
   private int length;
 
-  /**
- * The initial scores are added to the leaves of the first tree.
- */
-  TreeEnsembleWriter(FeatureMatrix matrix, BinnedColumn[] columns, float[] initialScores, boolean softmax) {
+  /** The initial scores are added to the leaves of the first tree. */
+  TreeEnsembleWriter(
+      FeatureMatrix matrix, BinnedColumn[] columns, float[] initialScores, boolean softmax) {
     this.matrix = matrix;
     this.columns = columns;
     this.outputSize = initialScores.length;

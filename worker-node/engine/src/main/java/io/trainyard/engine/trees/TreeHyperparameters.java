@@ -1,7 +1,9 @@
 package io.trainyard.engine.trees;
 
 /**
- * Derives the hyperparameters of the trees from the size of the data. Work and model size are limited for all folds together, and never depend on measured time. docs/decisions/0032-trees.md has the reasons for the values.
+ * Derives the hyperparameters of the trees from the size of the data. Work and model size are
+ * limited for all folds together, and never depend on measured time. docs/decisions/0032-trees.md
+ * has the reasons for the values.
  */
 record TreeHyperparameters(int rows, int width, int outputs, int folds) {
   private static final int FOREST_TREES = 40;
@@ -13,24 +15,21 @@ record TreeHyperparameters(int rows, int width, int outputs, int folds) {
   private static final double LEARNING_RATE = 0.06;
   private static final double MAX_LEARNING_RATE = 0.3;
 
-  /**
- * The product of cells, outputs and boosting rounds that takes one core about half a minute.
- */
+  /** The product of cells, outputs and boosting rounds that takes one core about half a minute. */
   private static final double MAX_WORK = 4e9;
 
-  /**
- * Each kind of trees takes at most 4 MB in a model.
- */
+  /** Each kind of trees takes at most 4 MB in a model. */
   private static final int MAX_FLOATS = 1_000_000;
 
   /**
- * The hyperparameters of a single tree, mostly under LightGBM's names.
- * @param learningRate multiplies the values of the leaves
- * @param baggingFraction the fraction of the rows that each tree samples
- * @param featuresPerSplit the number of random columns among which each split chooses
- * @param lambdaL2 is added to the hessian of a leaf, which shrinks the values of small leaves
- * @param minSumHessian the smallest sum of hessians in a leaf, averaged over the outputs
- */
+   * The hyperparameters of a single tree, mostly under LightGBM's names.
+   *
+   * @param learningRate multiplies the values of the leaves
+   * @param baggingFraction the fraction of the rows that each tree samples
+   * @param featuresPerSplit the number of random columns among which each split chooses
+   * @param lambdaL2 is added to the hessian of a leaf, which shrinks the values of small leaves
+   * @param minSumHessian the smallest sum of hessians in a leaf, averaged over the outputs
+   */
   record Growth(
       double learningRate,
       int maxDepth,
@@ -42,8 +41,9 @@ record TreeHyperparameters(int rows, int width, int outputs, int folds) {
       double minSumHessian) {}
 
   /**
- * Returns the largest size of the feature matrix. It takes at most 32 MB, and keeps the smallest ensembles within a few times the limit on work.
- */
+   * Returns the largest size of the feature matrix. It takes at most 32 MB, and keeps the smallest
+   * ensembles within a few times the limit on work.
+   */
   static int maxCells(int outputs, int folds) {
     double affordable = 4 * MAX_WORK / folds / outputs / (MIN_ROUNDS + FOREST_TREES);
     return (int) Math.min(8_000_000, affordable);
@@ -68,37 +68,33 @@ record TreeHyperparameters(int rows, int width, int outputs, int folds) {
       case BOOSTED ->
           new Growth(
               Math.min(MAX_LEARNING_RATE, LEARNING_RATE * wantedRounds() / treeCount(kind)),
-              /* mostDepth= */ rows < 1000 ? 4 : rows < 3000 ? 5 : 6,
+              /* maxDepth= */ rows < 1000 ? 4 : rows < 3000 ? 5 : 6,
               maxLeaves,
-              /* shareOfRows= */ 0.7,
+              /* baggingFraction= */ 0.7,
               featuresPerSplit(0.25),
               maxBins(kind),
-              /* l2= */ 3,
-              /* leastWeight= */ outputs > 1 ? 0.3 : minRowsPerLeaf);
+              /* lambdaL2= */ 3,
+              /* minSumHessian= */ outputs > 1 ? 0.3 : minRowsPerLeaf);
       case FOREST ->
           new Growth(
               1.0 / FOREST_TREES,
-              /* mostDepth= */ 14,
+              /* maxDepth= */ 14,
               maxLeaves,
-              /* shareOfRows= */ 0.8,
+              /* baggingFraction= */ 0.8,
               featuresPerSplit(0.5),
               maxBins(kind),
-              /* l2= */ 0.001,
-              /* leastWeight= */ minRowsPerLeaf);
+              /* lambdaL2= */ 0.001,
+              /* minSumHessian= */ minRowsPerLeaf);
     };
   }
 
-  /**
- * Wide tables and many classes get coarser histograms.
- */
+  /** Wide tables and many classes get coarser histograms. */
   private int maxBins(TreeKind kind) {
     int wanted = kind == TreeKind.BOOSTED && rows >= 2000 ? 256 : 64;
     return Math.max(16, Math.min(wanted, 65_536 / width / outputs));
   }
 
-  /**
- * Keeps a minimum, because with too few candidate columns a node splits on noise.
- */
+  /** Keeps a minimum, because with too few candidate columns a node splits on noise. */
   private int featuresPerSplit(double fraction) {
     return Math.max(MIN_COLUMNS, (int) (fraction * width));
   }

@@ -1,12 +1,8 @@
 package io.trainyard.engine.trees;
 
-/**
- * The two kinds of tree ensemble. Blending them helps, because they make different mistakes.
- */
+/** The two kinds of tree ensemble. Blending them helps, because they make different mistakes. */
 public enum TreeKind {
-  /**
- * Gradient boosting (Friedman, 2001): small trees, each of which corrects the earlier ones.
- */
+  /** Gradient boosting (Friedman, 2001): small trees, each of which corrects the earlier ones. */
   BOOSTED("boosted"),
   /** A random forest (Breiman, 2001): the mean of deep trees. */
   FOREST("forest");
@@ -17,9 +13,7 @@ public enum TreeKind {
     this.key = key;
   }
 
-  /**
- * Returns the name that files, jobs and assessments use.
- */
+  /** Returns the name that files, jobs and assessments use. */
   public String key() {
     return key;
   }

@@ -1,6 +1,4 @@
-/**
- * Gradient-boosted trees and random forests, which are blended with the network of a table.
- */
+/** Gradient-boosted trees and random forests, which are blended with the network of a table. */
 @NullMarked
 package io.trainyard.engine.trees;
 

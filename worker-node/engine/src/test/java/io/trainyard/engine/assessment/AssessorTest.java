@@ -225,7 +225,8 @@ class AssessorTest {
       FinishedTraining cancelled =
           new FinishedTraining(was.model(), was.job(), was.heldOut(), cancel);
 
-      assertThatThrownBy(() -> Assessor.assess(cancelled, new ValidationLossCurve(), DataChanges.NONE))
+      assertThatThrownBy(
+              () -> Assessor.assess(cancelled, new ValidationLossCurve(), DataChanges.NONE))
           .hasMessage("cancelled");
     }
   }

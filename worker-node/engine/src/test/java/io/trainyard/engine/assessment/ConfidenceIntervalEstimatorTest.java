@@ -8,10 +8,10 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.ClassificationTarget;
-import io.trainyard.engine.targets.Scorer;
-import io.trainyard.engine.targets.ScoredPrediction;
-import io.trainyard.engine.targets.RegressionTarget;
 import io.trainyard.engine.targets.ItemPosition;
+import io.trainyard.engine.targets.RegressionTarget;
+import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.Scorer;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Predicate;
@@ -81,7 +81,8 @@ class ConfidenceIntervalEstimatorTest {
     Scorer scorer = new RegressionTarget(label).scorer(List.of(), Calibration.NONE);
 
     Estimate estimate =
-        new ConfidenceIntervalEstimator(position -> (int) position.index(), scorer).ofTestItems(answers);
+        new ConfidenceIntervalEstimator(position -> (int) position.index(), scorer)
+            .ofTestItems(answers);
 
     assertThat(List.of(estimate.value(), estimate.baseline())).containsExactly(3.5, 30.0);
     assertThat(estimate.rmse()).isEqualTo(Math.sqrt(12.5));
@@ -120,11 +121,13 @@ class ConfidenceIntervalEstimatorTest {
             .toList();
 
     assertThat(
-            two.beatsChance(new ConfidenceIntervalEstimator(place -> (int) place.index(), two).thinned(copies)))
+            two.beatsChance(
+                new ConfidenceIntervalEstimator(place -> (int) place.index(), two).thinned(copies)))
         .isTrue();
     assertThat(
             two.beatsChance(
-                new ConfidenceIntervalEstimator(place -> (int) place.index() % 20, two).thinned(copies)))
+                new ConfidenceIntervalEstimator(place -> (int) place.index() % 20, two)
+                    .thinned(copies)))
         .isFalse();
   }
 }

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 
 class ConservativeEstimateTest {
   private static final double[] FIRST = {0};
-  private static final Scorer JUDGE = new ClassificationTarget(2, 0).scorer(List.of("a", "b"), Calibration.NONE);
+  private static final Scorer JUDGE =
+      new ClassificationTarget(2, 0).scorer(List.of("a", "b"), Calibration.NONE);
 
   @Test
   void acceptedPredictionsDoNotRaiseTheVerdict() {

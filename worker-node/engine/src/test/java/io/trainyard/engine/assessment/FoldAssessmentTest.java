@@ -135,7 +135,8 @@ class FoldAssessmentTest {
       List<AssessmentItemReader.Item> fresh = sample.items(Split.TEST);
       double single =
           run.training().model().networks().stream()
-              .mapToDouble(network -> SampleMean.errorOf(answers.score(List.of(network), fresh)).value())
+              .mapToDouble(
+                  network -> SampleMean.errorOf(answers.score(List.of(network), fresh)).value())
               .average()
               .orElseThrow();
 

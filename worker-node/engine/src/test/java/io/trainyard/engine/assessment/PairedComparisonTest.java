@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.ScoreMetric;
-import io.trainyard.engine.assessment.StoredPredictions.Entry;
 import io.trainyard.engine.assessment.PairedComparison.History;
+import io.trainyard.engine.assessment.StoredPredictions.Entry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -209,7 +209,8 @@ class PairedComparisonTest {
             .toList());
   }
 
-  private static StoredPredictions all(ScoreMetric metric, List<Double> label, List<Double> answer) {
+  private static StoredPredictions all(
+      ScoreMetric metric, List<Double> label, List<Double> answer) {
     return new StoredPredictions(
         metric, IntStream.range(0, 40).mapToObj(at -> new Entry(at, at, label, answer)).toList());
   }
@@ -218,7 +219,8 @@ class PairedComparisonTest {
     return compare(before, after, History.NONE);
   }
 
-  private static Improvement compare(StoredPredictions before, StoredPredictions after, History history) {
+  private static Improvement compare(
+      StoredPredictions before, StoredPredictions after, History history) {
     return new PairedComparison(before, after, history).improvement("run", List.of());
   }
 }

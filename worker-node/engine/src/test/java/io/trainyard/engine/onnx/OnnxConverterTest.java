@@ -51,8 +51,8 @@ class OnnxConverterTest {
 
   @ParameterizedTest
   @MethodSource("pictures")
-  void predictsLikeTheNetworkForPictures(ModelType type, ItemShape shape, Map<String, Object> chosen)
-      throws Exception {
+  void predictsLikeTheNetworkForPictures(
+      ModelType type, ItemShape shape, Map<String, Object> chosen) throws Exception {
     Hyperparameters hyperparameters = new Hyperparameters(1, 16, 0.001, 7, chosen);
     TrainedModel model = TrainedSamples.train(type, shape, 10, null, hyperparameters);
     List<byte[]> items = TrainedSamples.items(shape, ITEMS, 1);

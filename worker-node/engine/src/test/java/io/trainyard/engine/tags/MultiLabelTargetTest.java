@@ -13,10 +13,10 @@ import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.HeldOutPrediction;
-import io.trainyard.engine.targets.Scorer;
-import io.trainyard.engine.targets.ScoredPrediction;
-import io.trainyard.engine.targets.PlattScaling;
 import io.trainyard.engine.targets.ItemPosition;
+import io.trainyard.engine.targets.PlattScaling;
+import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.Scorer;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -50,7 +50,10 @@ class MultiLabelTargetTest {
     assertThat(estimate.sentence())
         .startsWith("Expect about 50 % of the true tags to be found, and 67 % of the given tags")
         .endsWith("Always giving the most frequent tags has an F1 of 75 %.");
-    assertThat(JUDGE.worstMistakes(answers).map(answer -> JUDGE.describe(answer, List.of()).predicted()))
+    assertThat(
+            JUDGE
+                .worstMistakes(answers)
+                .map(answer -> JUDGE.describe(answer, List.of()).predicted()))
         .containsExactly("red", "red|big", "");
   }
 
@@ -132,7 +135,8 @@ class MultiLabelTargetTest {
         new Calibration(null, null, List.of(new PlattScaling(1, 0, 0.2f), PlattScaling.NONE));
 
     assertThat(TWO.calibrate(all)).isEqualTo(TWO.calibrate(List.of(validation)));
-    assertThat(TWO.calibratedTestResult(TWO.evaluate(all), all, low).score().value()).isEqualTo(2 / 3.0);
+    assertThat(TWO.calibratedTestResult(TWO.evaluate(all), all, low).score().value())
+        .isEqualTo(2 / 3.0);
   }
 
   @Test

@@ -75,7 +75,8 @@ class RareClassAnalysisTest {
                         1 - answer.ofActual()))
             .toList();
 
-    assertThat(new RocAnalysis(swapped).proposedThreshold()).isEqualTo(new RocAnalysis(answers).proposedThreshold());
+    assertThat(new RocAnalysis(swapped).proposedThreshold())
+        .isEqualTo(new RocAnalysis(answers).proposedThreshold());
   }
 
   @Test

@@ -29,7 +29,8 @@ class TemperatureFitterTest {
   @ParameterizedTest
   @ValueSource(doubles = {0.3, 1, 3})
   void undoesADistortion(double distortion) {
-    List<HeldOutPrediction> answers = Stream.generate(() -> answer(distortion)).limit(4000).toList();
+    List<HeldOutPrediction> answers =
+        Stream.generate(() -> answer(distortion)).limit(4000).toList();
 
     assertThat(TemperatureFitter.fit(answers) * distortion).isCloseTo(1, within(0.1));
   }
@@ -41,7 +42,8 @@ class TemperatureFitterTest {
 
     double fitted =
         TemperatureFitter.fit(
-            Collections.nCopies(18, new HeldOutPrediction(Split.TEST, 0, new double[] {0}, answer)));
+            Collections.nCopies(
+                18, new HeldOutPrediction(Split.TEST, 0, new double[] {0}, answer)));
 
     assertThat(TemperatureScaling.apply(answer, fitted)[0]).isCloseTo(0.95f, within(0.005f));
   }
@@ -65,6 +67,7 @@ class TemperatureFitterTest {
         TemperatureFitter.fit(
             List.of(new HeldOutPrediction(Split.TEST, 0, new double[] {1}, new float[] {1, 0})));
 
-    assertThat(fitted).isBetween(0.99 * TemperatureScaling.MAX_TEMPERATURE, TemperatureScaling.MAX_TEMPERATURE);
+    assertThat(fitted)
+        .isBetween(0.99 * TemperatureScaling.MAX_TEMPERATURE, TemperatureScaling.MAX_TEMPERATURE);
   }
 }

@@ -29,7 +29,8 @@ class TreeEnsembleTest {
     assertThat(trees.predict(items, 0)).containsExactly(11);
     assertThat(trees.predict(items, 3)).containsExactly(22);
     assertThat(trees.firstTrees(1, 0.25f).predict(items, 3)).containsExactly(20);
-    assertThat(TreeEnsemble.read(trees.firstTrees(1, 0.25f).bytes(), 3, 1).weight()).isEqualTo(0.25f);
+    assertThat(TreeEnsemble.read(trees.firstTrees(1, 0.25f).bytes(), 3, 1).weight())
+        .isEqualTo(0.25f);
   }
 
   @Test

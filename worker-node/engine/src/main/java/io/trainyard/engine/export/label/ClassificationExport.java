@@ -11,13 +11,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Exports the outputs of a classifier: the name of the predicted class, and all probabilities.
+ *
  * @param threshold see {@link Threshold}; null if the most probable class wins
  */
-public record ClassificationExport(List<String> labels, @Nullable Double threshold) implements LabelExport {
+public record ClassificationExport(List<String> labels, @Nullable Double threshold)
+    implements LabelExport {
   @Override
   public void addOutputs(OnnxGraph graph, String probabilities) {
     String classIndices =
-        threshold == null ? mostProbable(graph, probabilities) : byThreshold(graph, probabilities, threshold);
+        threshold == null
+            ? mostProbable(graph, probabilities)
+            : byThreshold(graph, probabilities, threshold);
     String label = graph.apply("Gather", graph.texts(labels), classIndices);
     graph.output("label", label, TensorType.STRING, List.of());
     graph.output("probabilities", probabilities, TensorType.FLOAT, List.of(labels.size()));

@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Exports the outputs of a regressor: the prediction and the bounds of its prediction interval.
- */
+/** Exports the outputs of a regressor: the prediction and the bounds of its prediction interval. */
 public record RegressionExport(String name, RegressionLoss loss, double shift, double margin)
     implements LabelExport {
   @Override
@@ -38,7 +36,10 @@ public record RegressionExport(String name, RegressionLoss loss, double shift, d
 
   private String clip(OnnxGraph graph, String output) {
     return applyConstant(
-        graph, "Max", applyConstant(graph, "Min", output, loss.scaling().most()), loss.scaling().least());
+        graph,
+        "Max",
+        applyConstant(graph, "Min", output, loss.scaling().most()),
+        loss.scaling().least());
   }
 
   private String value(OnnxGraph graph, String output) {
@@ -49,14 +50,14 @@ public record RegressionExport(String name, RegressionLoss loss, double shift, d
             applyConstant(graph, "Mul", output, loss.scaling().deviation()),
             loss.scaling().mean());
     Double offset = loss.scaling().logOffset();
-    return offset == null ? unscaled : applyConstant(graph, "Sub", graph.apply("Exp", unscaled), offset);
+    return offset == null
+        ? unscaled
+        : applyConstant(graph, "Sub", graph.apply("Exp", unscaled), offset);
   }
 
-
-/**
- * Applies a binary operator to a tensor and a constant.
- */
-  private static String applyConstant(OnnxGraph graph, String operator, String tensor, double number) {
+  /** Applies a binary operator to a tensor and a constant. */
+  private static String applyConstant(
+      OnnxGraph graph, String operator, String tensor, double number) {
     return graph.apply(operator, tensor, graph.doubles(number));
   }
 

@@ -1,6 +1,4 @@
-/**
- * The ONNX outputs, README parts and program endings for classification and regression.
- */
+/** The ONNX outputs, README parts and program endings for classification and regression. */
 @NullMarked
 package io.trainyard.engine.export.label;
 

@@ -9,12 +9,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Fits every {@link EtsModel} that a series allows, and averages their forecasts with Akaike weights. That is more stable than choosing one of several that fit about equally well.
+ * Fits every {@link EtsModel} that a series allows, and averages their forecasts with Akaike
+ * weights. That is more stable than choosing one of several that fit about equally well.
  */
 public record ExponentialSmoothing(TimeStep step, int horizon) implements Forecaster {
   /**
- * This flattens the weights, because the AICc measures one step ahead and not a whole horizon.
- */
+   * This flattens the weights, because the AICc measures one step ahead and not a whole horizon.
+   */
   private static final double WEIGHT_TEMPERATURE = 4;
 
   @Override

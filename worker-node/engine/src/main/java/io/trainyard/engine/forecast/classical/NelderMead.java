@@ -4,15 +4,11 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.ToDoubleFunction;
 
-/**
- * The simplex method of Nelder and Mead (1965), which minimises a function of a few parameters.
- */
+/** The simplex method of Nelder and Mead (1965), which minimises a function of a few parameters. */
 final class NelderMead {
   private static final int ITERATIONS_PER_PARAMETER = 25;
 
-  /**
- * The costs are log-likelihoods, for which smaller differences do not matter.
- */
+  /** The costs are log-likelihoods, for which smaller differences do not matter. */
   private static final double TOLERANCE = 0.02;
 
   @SuppressWarnings("ArrayRecordComponent") // Points are never compared.
@@ -33,9 +29,7 @@ final class NelderMead {
     }
   }
 
-  /**
- * Starts with a simplex whose edges from the start have length 1.
- */
+  /** Starts with a simplex whose edges from the start have length 1. */
   static Point minimum(ToDoubleFunction<double[]> cost, double[] start) {
     NelderMead simplex = new NelderMead(cost, start);
     Point[] points = simplex.points;

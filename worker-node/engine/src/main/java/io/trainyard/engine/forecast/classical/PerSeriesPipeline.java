@@ -8,24 +8,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The preprocessing that the classical methods share. It fills gaps, and removes the effects of covariates and all seasonality except one short season.
+ * The preprocessing that the classical methods share. It fills gaps, and removes the effects of
+ * covariates and all seasonality except one short season.
  */
 final class PerSeriesPipeline {
-  /**
- * A longer season, such as 52 weeks, has too many effects to estimate each one separately.
- */
+  /** A longer season, such as 52 weeks, has too many effects to estimate each one separately. */
   private static final int LONGEST_SHORT_SEASON = 48;
 
   /**
- * Once the weekly season is removed, a year need not be whole weeks, so holidays keep their dates.
- */
+   * Once the weekly season is removed, a year need not be whole weeks, so holidays keep their
+   * dates.
+   */
   private static final Map<Integer, Integer> YEAR_LENGTHS = Map.of(364, 365, 260, 261);
 
   @FunctionalInterface
   interface Method {
-    /**
- * The season length is 1 if there is none. Otherwise the values cover at least two seasons.
- */
+    /** The season length is 1 if there is none. Otherwise the values cover at least two seasons. */
     double[] forecast(double[] values, int season);
   }
 
@@ -63,13 +61,16 @@ final class PerSeriesPipeline {
     int first = seasons.isEmpty() ? 1 : seasons.get(0);
     if (first > LONGEST_SHORT_SEASON) {
       return Seasonality.regularized(values, first, true)
-          .around(values, adjusted -> withSeasons(adjusted, seasons.subList(1, seasons.size()), method));
+          .around(
+              values,
+              adjusted -> withSeasons(adjusted, seasons.subList(1, seasons.size()), method));
     }
     if (seasons.size() < 2) {
       return method.forecast(values, first);
     }
     Seasonality shorter = Seasonality.of(values, first, true);
-    return Seasonality.regularized(shorter.removedFrom(values), seasons.get(1), shorter.multiplicative())
+    return Seasonality.regularized(
+            shorter.removedFrom(values), seasons.get(1), shorter.multiplicative())
         .around(values, adjusted -> method.forecast(adjusted, first));
   }
 }

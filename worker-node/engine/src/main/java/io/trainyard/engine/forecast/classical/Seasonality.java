@@ -4,17 +4,14 @@ import java.util.Arrays;
 import java.util.function.UnaryOperator;
 
 /**
- * The seasonal component of a series: what each step of a season adds, or the factor that it applies.
+ * The seasonal component of a series: what each step of a season adds, or the factor that it
+ * applies.
  */
 final class Seasonality {
-  /**
- * Dividing by a smaller factor would amplify the noise too much.
- */
+  /** Dividing by a smaller factor would amplify the noise too much. */
   private static final double MIN_FACTOR = 0.05;
 
-  /**
- * The radii of the smoothing windows that {@link #regularized} tries.
- */
+  /** The radii of the smoothing windows that {@link #regularized} tries. */
   private static final int[] WINDOW_RADII = {0, 1, 3, 7, 15, 30};
 
   private final double[] effects;
@@ -31,9 +28,11 @@ final class Seasonality {
   }
 
   /**
- * Runs a classical decomposition, which averages the deviations from a moving average. It needs two seasons of values.
- * @param multiplicative is granted only if the values allow it
- */
+   * Runs a classical decomposition, which averages the deviations from a moving average. It needs
+   * two seasons of values.
+   *
+   * @param multiplicative is granted only if the values allow it
+   */
   static Seasonality of(double[] values, int length, boolean multiplicative) {
     boolean relative = multiplicative && Arrays.stream(values).allMatch(value -> value > 0);
     Sums sums = new Sums(deviations(values, length, relative), length);
@@ -42,8 +41,9 @@ final class Seasonality {
   }
 
   /**
- * Estimates a long season, of which the series has only a few. Leave-one-season-out validation chooses how much it is smoothed and shrunk, so pure noise gives almost no effects.
- */
+   * Estimates a long season, of which the series has only a few. Leave-one-season-out validation
+   * chooses how much it is smoothed and shrunk, so pure noise gives almost no effects.
+   */
   static Seasonality regularized(double[] values, int length, boolean multiplicative) {
     boolean relative = multiplicative && Arrays.stream(values).allMatch(value -> value > 0);
     double[] deviations = deviations(values, length, relative);
@@ -77,9 +77,7 @@ final class Seasonality {
     return multiplicative;
   }
 
-  /**
- * Returns the factor or the summand of each step, starting at the first value of the series.
- */
+  /** Returns the factor or the summand of each step, starting at the first value of the series. */
   double[] effects() {
     return Arrays.stream(effects).map(effect -> multiplicative ? 1 + effect : effect).toArray();
   }
@@ -91,12 +89,13 @@ final class Seasonality {
   }
 
   /**
- * Removes this season, forecasts the rest with the given method, and applies the season again.
- */
+   * Removes this season, forecasts the rest with the given method, and applies the season again.
+   */
   double[] around(double[] values, UnaryOperator<double[]> method) {
     double[] forecast = method.apply(removedFrom(values));
     int n = values.length;
-    Arrays.setAll(forecast, i -> multiplicative ? forecast[i] * (1 + at(n + i)) : forecast[i] + at(n + i));
+    Arrays.setAll(
+        forecast, i -> multiplicative ? forecast[i] * (1 + at(n + i)) : forecast[i] + at(n + i));
     return forecast;
   }
 
@@ -109,8 +108,9 @@ final class Seasonality {
   }
 
   /**
- * Returns the deviations from the centred moving average over one season. They are NaN at both ends.
- */
+   * Returns the deviations from the centred moving average over one season. They are NaN at both
+   * ends.
+   */
   private static double[] deviations(double[] values, int length, boolean relative) {
     double[] deviations = new double[values.length];
     Arrays.fill(deviations, Double.NaN);
@@ -127,8 +127,9 @@ final class Seasonality {
   }
 
   /**
- * Returns the dot product over the length of the first array, and skips products that are not finite.
- */
+   * Returns the dot product over the length of the first array, and skips products that are not
+   * finite.
+   */
   static double dot(double[] first, double[] second) {
     double sum = 0;
     for (int i = 0; i < first.length; i++) {
@@ -138,9 +139,7 @@ final class Seasonality {
     return sum;
   }
 
-  /**
- * The sums of the deviations for each step of the season.
- */
+  /** The sums of the deviations for each step of the season. */
   private static final class Sums {
     private final double[] deviations;
     private final double[] sums;
@@ -165,8 +164,9 @@ final class Seasonality {
     }
 
     /**
- * Returns for each deviation the mean of those at the same step in other seasons, or NaN if there are none.
- */
+     * Returns for each deviation the mean of those at the same step in other seasons, or NaN if
+     * there are none.
+     */
     double[] fromOtherSeasons(int radius) {
       double[] others = new double[deviations.length];
       Arrays.setAll(

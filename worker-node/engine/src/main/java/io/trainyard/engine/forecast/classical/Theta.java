@@ -11,9 +11,7 @@ import java.util.List;
  * (2003): a smoothed level that drifts with half the slope of the whole series.
  */
 public record Theta(TimeStep step, int horizon) implements Forecaster {
-  /**
- * The normal quantile of the usual seasonality test at the 90 % level.
- */
+  /** The normal quantile of the usual seasonality test at the 90 % level. */
   private static final double Z_SCORE = 1.645;
 
   @Override
@@ -43,8 +41,9 @@ public record Theta(TimeStep step, int horizon) implements Forecaster {
   }
 
   /**
- * Tests whether the autocorrelation at the seasonal lag is significant, with Bartlett's formula for its variance.
- */
+   * Tests whether the autocorrelation at the seasonal lag is significant, with Bartlett's formula
+   * for its variance.
+   */
   private static boolean isSeasonal(double[] values, int seasonLength) {
     double mean = Arrays.stream(values).average().orElseThrow();
     double[] covariances = new double[seasonLength + 1];
@@ -53,7 +52,10 @@ public record Theta(TimeStep step, int horizon) implements Forecaster {
         covariances[lag] += (values[i] - mean) * (values[i - lag] - mean);
       }
     }
-    double sumOfSquares = Arrays.stream(covariances, 1, seasonLength).map(covariance -> covariance * covariance).sum();
+    double sumOfSquares =
+        Arrays.stream(covariances, 1, seasonLength)
+            .map(covariance -> covariance * covariance)
+            .sum();
     double variance = (covariances[0] * covariances[0] + 2 * sumOfSquares) / values.length;
     return Math.abs(covariances[seasonLength]) > Z_SCORE * Math.sqrt(variance);
   }

@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Exports a model of recordings. The input has the raw values with the shape (batch, channel, step), and any number of steps.
+ * Exports a model of recordings. The input has the raw values with the shape (batch, channel,
+ * step), and any number of steps.
  */
 public record RecordingExport(SeriesPreparation series, Optional<Embedding> embedding)
     implements KindExport, OnnxInputs {
@@ -74,8 +75,9 @@ public record RecordingExport(SeriesPreparation series, Optional<Embedding> embe
   }
 
   /**
- * Resamples the steps by treating each recording as a picture of one row, which every runtime can resize.
- */
+   * Resamples the steps by treating each recording as a picture of one row, which every runtime can
+   * resize.
+   */
   private String stretched(OnnxGraph graph, String recordings) {
     String rows = graph.apply("Unsqueeze", recordings, graph.integers(2));
     String others =

@@ -11,15 +11,11 @@ import io.trainyard.engine.graph.TensorType;
 import java.io.IOException;
 import java.util.List;
 
-/**
- * Exports a model of sounds. The input has the samples of clips of any length.
- */
+/** Exports a model of sounds. The input has the samples of clips of any length. */
 public record SoundExport(SoundEmbedding embedding) implements KindExport, OnnxInputs {
   public static final String NAME = "samples";
 
-  /**
- * Every model of sounds has an embedding, so these templates need no README of their own.
- */
+  /** Every model of sounds has an embedding, so these templates need no README of their own. */
   @Override
   public Templates readme() {
     return templates();

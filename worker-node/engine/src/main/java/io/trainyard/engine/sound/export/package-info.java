@@ -1,6 +1,4 @@
-/**
- * The ONNX input, README parts and example programs for models of sounds.
- */
+/** The ONNX input, README parts and example programs for models of sounds. */
 @NullMarked
 package io.trainyard.engine.sound.export;
 

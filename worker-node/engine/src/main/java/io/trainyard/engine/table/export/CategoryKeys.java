@@ -7,13 +7,13 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * The strings that a categorical column recognises, each with the index of its category. ONNX compares strings exactly, so the usual spellings are listed. The parser that read the training data decides what each means.
+ * The strings that a categorical column recognises, each with the index of its category. ONNX
+ * compares strings exactly, so the usual spellings are listed. The parser that read the training
+ * data decides what each means.
  */
 @SuppressWarnings("ArrayRecordComponent")
 record CategoryKeys(List<String> keys, long[] indices) {
-  /**
- * The strings that Python's libraries and people write for a missing value.
- */
+  /** The strings that Python's libraries and people write for a missing value. */
   private static final List<String> GAPS = List.of("", "nan", "NaN", "NA", "None", "null");
 
   static CategoryKeys of(CategoryInput column) {
@@ -32,9 +32,7 @@ record CategoryKeys(List<String> keys, long[] indices) {
     return new CategoryKeys(keys, indices);
   }
 
-  /**
- * Returns the strings that mean a missing value in this column.
- */
+  /** Returns the strings that mean a missing value in this column. */
   static List<String> gaps(CategoryInput column) {
     CategoryCells cells = new CategoryCells(column.values());
     return GAPS.stream().filter(gap -> Double.isNaN(cells.parse(gap))).toList();

@@ -16,12 +16,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The ONNX inputs and preprocessing of a table. Each column has its own input, except in a wide table, which has one input for all numbers and one for all strings, because each input costs time. NaN, extreme numbers and empty strings count as missing values.
+ * The ONNX inputs and preprocessing of a table. Each column has its own input, except in a wide
+ * table, which has one input for all numbers and one for all strings, because each input costs
+ * time. NaN, extreme numbers and empty strings count as missing values.
  */
 public final class ColumnInputs {
-  /**
- * The largest number of columns that get separate inputs.
- */
+  /** The largest number of columns that get separate inputs. */
   public static final int MAX_SEPARATE = 100;
 
   static final String NUMBERS = "numbers";
@@ -71,20 +71,21 @@ public final class ColumnInputs {
     return graph.columns(concat(parts), order(table));
   }
 
-  private List<String> inputs(String combinedName, TensorType type, List<? extends InputColumn> columns) {
+  private List<String> inputs(
+      String combinedName, TensorType type, List<? extends InputColumn> columns) {
     if (separate) {
       return columns.stream().map(column -> graph.input(column.name(), type, List.of(1))).toList();
     }
-    return columns.isEmpty() ? List.of() : List.of(graph.input(combinedName, type, List.of(columns.size())));
+    return columns.isEmpty()
+        ? List.of()
+        : List.of(graph.input(combinedName, type, List.of(columns.size())));
   }
 
   private String concat(List<String> tensors) {
     return tensors.size() == 1 ? tensors.get(0) : graph.concat(1, tensors);
   }
 
-  /**
- * Applies {@link EpochTime#seconds} to the columns of dates.
- */
+  /** Applies {@link EpochTime#seconds} to the columns of dates. */
   private String withDatesInSeconds(String values) {
     if (numbers.stream().noneMatch(column -> column.syntax().isDate())) {
       return values;
@@ -105,8 +106,9 @@ public final class ColumnInputs {
   }
 
   /**
- * Returns the standardised numeric columns, followed by each kind of derived feature. It computes in doubles, because floats would lose the seconds of a date.
- */
+   * Returns the standardised numeric columns, followed by each kind of derived feature. It computes
+   * in doubles, because floats would lose the seconds of a date.
+   */
   private List<String> standardised(String values) {
     String means = graph.doubles(numbers.stream().mapToDouble(NumberInput::mean).toArray());
     String deviations =
@@ -118,7 +120,8 @@ public final class ColumnInputs {
         graph.apply("Less", graph.apply("Abs", scaled), graph.scalar(RowPreparer.FARTHEST));
     String standardised = graph.apply("Where", usable, scaled, standardisedFills());
     OnnxDerivedFeatures derivedFeatures = new OnnxDerivedFeatures(graph, numbers, values, usable);
-    return Stream.concat(Stream.of(standardised), derived.stream().map(derivedFeatures::of)).toList();
+    return Stream.concat(Stream.of(standardised), derived.stream().map(derivedFeatures::of))
+        .toList();
   }
 
   private String standardisedFills() {
@@ -130,9 +133,7 @@ public final class ColumnInputs {
     return graph.row(fills);
   }
 
-  /**
- * Encodes a column as one-hot. An unknown category gives only zeros.
- */
+  /** Encodes a column as one-hot. An unknown category gives only zeros. */
   private String oneHot(CategoryInput column, String texts) {
     CategoryKeys keys = CategoryKeys.of(column);
     String categoryIndex =
@@ -147,8 +148,9 @@ public final class ColumnInputs {
   }
 
   /**
- * Returns the index of each feature of an item in the concatenation, which has all numeric features before the categorical ones.
- */
+   * Returns the index of each feature of an item in the concatenation, which has all numeric
+   * features before the categorical ones.
+   */
   private long[] order(TablePreparation table) {
     long[] order = new long[table.inputs().stream().mapToInt(InputColumn::size).sum()];
     int position = 0;

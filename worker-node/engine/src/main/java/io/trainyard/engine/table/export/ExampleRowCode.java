@@ -23,8 +23,9 @@ public final class ExampleRowCode {
   private ExampleRowCode() {}
 
   /**
- * Returns the columns that the example fills. In a wide table, the programs leave the others empty.
- */
+   * Returns the columns that the example fills. In a wide table, the programs leave the others
+   * empty.
+   */
   public static List<InputColumn> filledColumns(TablePreparation table) {
     return ColumnInputs.isSeparate(table)
         ? table.inputs()
@@ -34,24 +35,21 @@ public final class ExampleRowCode {
             .toList();
   }
 
-  /**
- * Returns the entries of a Python dict or a JavaScript object.
- */
+  /** Returns the entries of a Python dict or a JavaScript object. */
   static String pairs(List<InputColumn> columns) {
     return wrapped(columns, column -> text(column.name()) + ": " + value(column));
   }
 
   /**
- * Returns Java array literals. They are ASCII, because Java 17 reads source files in the system's encoding.
- */
+   * Returns Java array literals. They are ASCII, because Java 17 reads source files in the system's
+   * encoding.
+   */
   static String javaArrays(List<InputColumn> columns) {
     return wrapped(
         columns, column -> "{" + ascii(text(column.name()) + ", " + value(column)) + "}");
   }
 
-  /**
- * Returns the arguments of Java's {@code Map.of}.
- */
+  /** Returns the arguments of Java's {@code Map.of}. */
   static String javaArguments(List<InputColumn> columns) {
     return wrapped(columns, column -> ascii(text(column.name()) + ", " + value(column)));
   }
@@ -81,8 +79,10 @@ public final class ExampleRowCode {
   }
 
   /**
- * Returns a string literal. Backticks are escaped, because three of them would end the code block in the README. {@code Json} is not used, because it writes an emoji as two escapes that Python does not join.
- */
+   * Returns a string literal. Backticks are escaped, because three of them would end the code block
+   * in the README. {@code Json} is not used, because it writes an emoji as two escapes that Python
+   * does not join.
+   */
   public static String text(String value) {
     return ("\"" + new String(JsonStringEncoder.getInstance().quoteAsString(value)) + "\"")
         .replace("`", "\\u0060");

@@ -11,20 +11,18 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Computes {@link CellParts} in an ONNX graph. ONNX can only test whether a string matches a pattern, so a number is assembled from the bits of its digits.
+ * Computes {@link CellParts} in an ONNX graph. ONNX can only test whether a string matches a
+ * pattern, so a number is assembled from the bits of its digits.
+ *
  * @param cells the tensor of one column's strings, with missing values filled
  */
 record OnnxCellParts(OnnxGraph graph, String cells) {
   private static final String WRAPPING = "[ \\t\\r\\n\\x{A0}\"'\\[\\]{}]*";
 
-  /**
- * The patterns of the digits in which the bits 1, 2, 4 and 8 are set.
- */
+  /** The patterns of the digits in which the bits 1, 2, 4 and 8 are set. */
   private static final List<String> BITS = List.of("[13579]", "[2367]", "[4-7]", "[89]");
 
-  /**
- * Returns one tensor for each part of a column.
- */
+  /** Returns one tensor for each part of a column. */
   static List<String> of(OnnxGraph graph, CategoryInput column, String texts) {
     if (column.parts().isEmpty()) {
       return List.of();
@@ -64,9 +62,7 @@ record OnnxCellParts(OnnxGraph graph, String cells) {
     return matches("\\D*(\\d+\\D+){" + part.position() + "}" + digits + "(\\D.*)?");
   }
 
-  /**
- * Returns a float tensor with 1 where the cell matches, and 0 elsewhere.
- */
+  /** Returns a float tensor with 1 where the cell matches, and 0 elsewhere. */
   private String matches(String pattern) {
     return graph.cast(
         graph.add("RegexFullMatch", List.of(cells), OnnxAttribute.of("pattern", "(?is)" + pattern)),

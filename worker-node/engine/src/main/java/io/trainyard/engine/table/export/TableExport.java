@@ -35,8 +35,8 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
   }
 
   /**
- * The example program gets the same words for missing values, units and months as an import uses.
- */
+   * The example program gets the same words for missing values, units and months as an import uses.
+   */
   @Override
   public Templates readme() {
     List<InputColumn> inputs = table.inputs();
@@ -62,8 +62,9 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
   }
 
   /**
- * Returns Java string literals. They are ASCII, because Java 17 reads source files in the system's encoding.
- */
+   * Returns Java string literals. They are ASCII, because Java 17 reads source files in the
+   * system's encoding.
+   */
   private static String literals(List<String> words) {
     StringBuilder code = new StringBuilder();
     int lineStart = 0;
@@ -127,9 +128,7 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
     };
   }
 
-  /**
- * Returns the README's note for a column in which dashes or empty cells mean 0.
- */
+  /** Returns the README's note for a column in which dashes or empty cells mean 0. */
   static String zeros(NumberInput input) {
     return switch (input.zeros() == null ? ZeroCells.NONE : input.zeros()) {
       case NONE -> "";
@@ -151,8 +150,9 @@ public record TableExport(TablePreparation table, Optional<Embedding> embedding)
   }
 
   /**
- * Returns an invented row as CSV. With a header, it has only the columns that the network was trained on.
- */
+   * Returns an invented row as CSV. With a header, it has only the columns that the network was
+   * trained on.
+   */
   private String example() {
     Map<String, String> examples = new LinkedHashMap<>();
     if (!table.header()) {

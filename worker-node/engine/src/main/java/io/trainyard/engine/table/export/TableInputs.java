@@ -87,9 +87,7 @@ record TableInputs(TablePreparation table, Optional<TextInputs> texts) implement
     };
   }
 
-  /**
- * For a wide table, returns files that list the columns of each input.
- */
+  /** For a wide table, returns files that list the columns of each input. */
   @Override
   public Map<String, String> files() {
     Map<String, String> files = new LinkedHashMap<>();

@@ -15,9 +15,7 @@ import java.util.stream.IntStream;
 
 /** The inputs for the texts of a table: their lengths, their hashed words, and their tokens. */
 record TextInputs(TextEmbedding embedding) {
-  /**
- * Returns a prefix for the names of these inputs with which no column's name starts.
- */
+  /** Returns a prefix for the names of these inputs with which no column's name starts. */
   private String prefix() {
     StringBuilder prefix = new StringBuilder("text_");
     while (startsColumn(prefix.toString())) {
@@ -48,9 +46,7 @@ record TextInputs(TextEmbedding embedding) {
     return graph.concat(1, parts);
   }
 
-  /**
- * Computes {@link TextColumn#lengthNumber} in the graph.
- */
+  /** Computes {@link TextColumn#lengthNumber} in the graph. */
   private String lengths(OnnxGraph graph) {
     List<TextColumn> texts = embedding.table().texts();
     float[] ofEmpty = new float[texts.size()];

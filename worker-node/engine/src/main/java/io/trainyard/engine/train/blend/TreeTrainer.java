@@ -63,7 +63,8 @@ public final class TreeTrainer {
 
   /** Returns how many jobs may run at a time. Together they may fill a third of the heap. */
   public int jobsAtOnce() {
-    long rows = (5L * grower.inputSize() + 16L * grower.target().outputSize()) * items.get(0).items();
+    long rows =
+        (5L * grower.inputSize() + 16L * grower.target().outputSize()) * items.get(0).items();
     long each = OTHER_BYTES + Math.min(MAX_BYTES_OF_ROWS, rows);
     long fitting = Math.max(1, Runtime.getRuntime().maxMemory() / 3 / each);
     return (int) Math.min(fitting, ComputeThreads.shared().allowed());
