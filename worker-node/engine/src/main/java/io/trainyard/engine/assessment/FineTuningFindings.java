@@ -77,8 +77,8 @@ public final class FineTuningFindings {
     if (unbiased.isEmpty() || frozen.isEmpty()) {
       return FindingCode.FINE_TUNING_UNPROVEN.with(Remedy.none(), 0);
     }
-    StoredPredictions after = judged(job, labels, unbiased);
-    StoredPredictions before = judged(job, labels, frozen).sharedWith(after);
+    StoredPredictions after = calibrateAndScore(job, labels, unbiased);
+    StoredPredictions before = calibrateAndScore(job, labels, frozen).sharedWith(after);
     Optional<RareClass> rare =
         rareClass(job, labels, before).or(() -> rareClass(job, labels, after));
     if (rare.isEmpty()) {
@@ -107,7 +107,7 @@ public final class FineTuningFindings {
                 scored, position -> job.groups().groupOf(position.split(), position.index())));
   }
 
-  private static StoredPredictions judged(
+  private static StoredPredictions calibrateAndScore(
       TrainingJob job, List<String> labels, List<HeldOutPrediction> predictions) {
     Target target = job.layout().target();
     Scorer scorer = target.scorer(labels, target.calibrate(predictions));

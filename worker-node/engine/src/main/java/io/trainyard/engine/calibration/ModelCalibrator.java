@@ -69,7 +69,8 @@ public final class ModelCalibrator {
     Target target = job.layout().target();
     Calibration calibration =
         model.networks().size() > 1 && job.test().items() > 0 && !outOfFold.isEmpty()
-            ? target.calibrateEnsemble(outOfFold, answers(model, job.test(), cancelCheck))
+            ? target.calibrateEnsemble(
+                outOfFold, ensemblePredictions(model, job.test(), cancelCheck))
             : target.calibrate(heldOut);
     return model.provenance().with(calibration);
   }
@@ -79,7 +80,7 @@ public final class ModelCalibrator {
    * interleaved. If the folds were trained on these items, the networks differ less on them, which
    * makes the correction conservative.
    */
-  private static EnsemblePredictions answers(
+  private static EnsemblePredictions ensemblePredictions(
       TrainedModel model, SplitData test, Runnable cancelCheck) throws IOException {
     List<Network> networks = model.networks();
     List<List<float[]>> items = new ArrayList<>();

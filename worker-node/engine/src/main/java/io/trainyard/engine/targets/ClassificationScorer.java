@@ -1,6 +1,5 @@
 package io.trainyard.engine.targets;
 
-
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.ConfusionCell;
