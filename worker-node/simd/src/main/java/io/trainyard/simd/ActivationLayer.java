@@ -2,38 +2,40 @@ package io.trainyard.simd;
 
 /** Applies an activation to the output of the layer before it, in place. */
 final class ActivationLayer implements Layer {
-  private final int numbers;
+  private final int size;
   private final SmoothActivation activation;
-  private final Matrix slopes = new Matrix();
+  private final Matrix derivatives = new Matrix();
 
-  ActivationLayer(int numbers, SmoothActivation activation) {
-    this.numbers = numbers;
+  ActivationLayer(int size, SmoothActivation activation) {
+    this.size = size;
     this.activation = activation;
   }
 
   @Override
   public int outputSize() {
-    return numbers;
+    return size;
   }
 
   @Override
-  public long heapFloats(int items) {
-    return (long) items * numbers;
+  public long heapFloats(int batchSize) {
+    return (long) batchSize * size;
   }
 
   @Override
   public Matrix forward(Matrix input, Pass pass) {
-    slopes.reserve(pass.batchSize(), numbers);
+    derivatives.reserve(pass.batchSize(), size);
     pass.forEachItem(
-        4L * numbers, item -> activation.forward(input.row(item), slopes.row(item), numbers));
+        4L * size, item -> activation.forward(input.row(item), derivatives.row(item), size));
     return input;
   }
 
   @Override
-  public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
+  public Matrix backward(Matrix gradOutput, Pass pass, GradientReceiver receiver) {
     pass.forEachItem(
-        numbers,
-        item -> Elementwise.multiply(slopes.row(pass.forwardRow(item)), error.row(item), numbers));
-    return error;
+        size,
+        item ->
+            Elementwise.multiply(
+                derivatives.row(pass.forwardRow(item)), gradOutput.row(item), size));
+    return gradOutput;
   }
 }

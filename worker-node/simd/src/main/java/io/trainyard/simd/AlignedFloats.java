@@ -11,11 +11,11 @@ import java.util.function.ToIntFunction;
  * wrong, or the garbage collector moves the array, only speed is lost.
  */
 public final class AlignedFloats {
-  private static final int LINE_BYTES = 64;
+  private static final int CACHE_LINE_BYTES = 64;
   private static final int HEADER_BYTES = 16;
 
   /** Unless the whole heap lies below 4 GB, compressed references count in steps of 8 bytes. */
-  private static final int SHIFT =
+  private static final int REFERENCE_SHIFT =
       System.getProperty("java.vm.compressedOopsMode", "32-bit").equals("32-bit") ? 0 : 3;
 
   private static final ToIntFunction<Object[]> FIRST_REFERENCE = referenceReader();
@@ -26,11 +26,12 @@ public final class AlignedFloats {
 
   /** Makes room for so many numbers from the origin on. The earlier ones are lost. */
   public AlignedFloats reserve(int length) {
-    if (array.length < length + LINE_BYTES / Float.BYTES) {
-      array = new float[length + LINE_BYTES / Float.BYTES];
+    if (array.length < length + CACHE_LINE_BYTES / Float.BYTES) {
+      array = new float[length + CACHE_LINE_BYTES / Float.BYTES];
     }
-    int address = (FIRST_REFERENCE.applyAsInt(new Object[] {array}) << SHIFT) + HEADER_BYTES;
-    origin = Math.floorMod(-address, LINE_BYTES) / Float.BYTES;
+    int address =
+        (FIRST_REFERENCE.applyAsInt(new Object[] {array}) << REFERENCE_SHIFT) + HEADER_BYTES;
+    origin = Math.floorMod(-address, CACHE_LINE_BYTES) / Float.BYTES;
     return this;
   }
 

@@ -18,38 +18,38 @@ final class BatchImportanceSampling {
   private static final double ADDED_VARIANCE = 0.02;
 
   /** With the usual noise, an LSTM loses a little accuracy. */
-  private static final double ADDED_VARIANCE_OF_LSTM = ADDED_VARIANCE / 4;
+  private static final double LSTM_ADDED_VARIANCE = ADDED_VARIANCE / 4;
 
   /** With more of the items, a sample saves too little time to be worth any noise. */
-  private static final double LARGEST_SHARE = 0.8;
+  private static final double MAX_SAMPLED_FRACTION = 0.8;
 
   private final double addedVariance;
 
   BatchImportanceSampling(List<Layer> layers) {
     boolean recurrent = layers.stream().anyMatch(LstmLayer.class::isInstance);
-    this.addedVariance = recurrent ? ADDED_VARIANCE_OF_LSTM : ADDED_VARIANCE;
+    this.addedVariance = recurrent ? LSTM_ADDED_VARIANCE : ADDED_VARIANCE;
   }
 
   /** Returns the backward pass of a forward pass, and scales the errors of its items. */
-  Pass draw(Matrix errors, int outputs, Pass forward) {
-    double[] lengths = new double[forward.batchSize()];
-    double squares = 0;
-    for (int item = 0; item < lengths.length; item++) {
-      lengths[item] = length(errors.row(item), outputs);
-      squares += lengths[item] * lengths[item];
+  Pass draw(Matrix gradLogits, int outputSize, Pass forward) {
+    double[] norms = new double[forward.batchSize()];
+    double sumOfSquares = 0;
+    for (int item = 0; item < norms.length; item++) {
+      norms[item] = norm(gradLogits.row(item), outputSize);
+      sumOfSquares += norms[item] * norms[item];
     }
     // Errors that are not finite must reach the weights, to show that the training has diverged.
-    if (squares == 0 || !Double.isFinite(squares)) {
+    if (sumOfSquares == 0 || !Double.isFinite(sumOfSquares)) {
       return forward;
     }
-    double threshold = threshold(lengths, addedVariance * squares);
-    if (expectedSize(lengths, threshold) > LARGEST_SHARE * lengths.length) {
+    double threshold = threshold(norms, addedVariance * sumOfSquares);
+    if (expectedSize(norms, threshold) > MAX_SAMPLED_FRACTION * norms.length) {
       return forward;
     }
     // The seeds of dropout lie above that of the batch.
-    int[] items = choose(lengths, threshold, forward.seed() - 1 - forward.firstItem());
+    int[] items = choose(norms, threshold, forward.seed() - 1 - forward.firstItem());
     for (int item : items) {
-      scale(errors.row(item), outputs, Math.max(1, threshold / lengths[item]));
+      scale(gradLogits.row(item), outputSize, Math.max(1, threshold / norms[item]));
     }
     return forward.subset(items);
   }
@@ -58,52 +58,52 @@ final class BatchImportanceSampling {
    * A length n below the threshold t adds the variance n (t - n). The longest error always takes
    * part, so a sample is never empty.
    */
-  private static double threshold(double[] lengths, double variance) {
-    double[] sorted = lengths.clone();
+  private static double threshold(double[] norms, double variance) {
+    double[] sorted = norms.clone();
     Arrays.sort(sorted);
     double sum = 0;
-    double squares = 0;
-    for (double length : sorted) {
-      if (length * sum - squares > variance) {
-        return (variance + squares) / sum;
+    double sumOfSquares = 0;
+    for (double norm : sorted) {
+      if (norm * sum - sumOfSquares > variance) {
+        return (variance + sumOfSquares) / sum;
       }
-      sum += length;
-      squares += length * length;
+      sum += norm;
+      sumOfSquares += norm * norm;
     }
     return sorted[sorted.length - 1];
   }
 
-  private static double expectedSize(double[] lengths, double threshold) {
+  private static double expectedSize(double[] norms, double threshold) {
     double size = 0;
-    for (double length : lengths) {
-      size += Math.min(1, length / threshold);
+    for (double norm : norms) {
+      size += Math.min(1, norm / threshold);
     }
     return size;
   }
 
-  private static int[] choose(double[] lengths, double threshold, long seed) {
+  private static int[] choose(double[] norms, double threshold, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    int[] chosen = new int[lengths.length];
+    int[] chosen = new int[norms.length];
     int count = 0;
-    for (int item = 0; item < lengths.length; item++) {
-      if (random.nextDouble() < lengths[item] / threshold) {
+    for (int item = 0; item < norms.length; item++) {
+      if (random.nextDouble() < norms[item] / threshold) {
         chosen[count++] = item;
       }
     }
     return Arrays.copyOf(chosen, count);
   }
 
-  private static double length(float[] error, int outputs) {
-    double squares = 0;
-    for (int i = 0; i < outputs; i++) {
-      squares += (double) error[i] * error[i];
+  private static double norm(float[] gradient, int outputSize) {
+    double sumOfSquares = 0;
+    for (int i = 0; i < outputSize; i++) {
+      sumOfSquares += (double) gradient[i] * gradient[i];
     }
-    return Math.sqrt(squares);
+    return Math.sqrt(sumOfSquares);
   }
 
-  private static void scale(float[] error, int outputs, double factor) {
-    for (int i = 0; i < outputs; i++) {
-      error[i] = (float) (error[i] * factor);
+  private static void scale(float[] gradient, int outputSize, double factor) {
+    for (int i = 0; i < outputSize; i++) {
+      gradient[i] = (float) (gradient[i] * factor);
     }
   }
 }

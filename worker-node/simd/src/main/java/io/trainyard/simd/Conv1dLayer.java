@@ -11,63 +11,64 @@ import java.util.stream.IntStream;
  */
 final class Conv1dLayer implements Layer {
   private final Shape shape;
-  private final boolean passesError;
+  private final boolean needsGradInput;
   private final DenseLayer dense;
   private final LayerParameters parameters;
-  private final int firstOfDense;
+  private final int denseOffset;
 
   /** The parameters, or their gradient. */
   private final float[] values;
 
   /** For each parameter of the dense layer, its index in the values. */
-  private final int[] places;
+  private final int[] parameterIndices;
 
-  private final FloatBuffer ofDense;
+  private final FloatBuffer denseParameters;
 
   private final Matrix patches = new Matrix();
-  private final Matrix patchErrors = new Matrix();
+  private final Matrix gradDenseOutput = new Matrix();
   private final Matrix output = new Matrix();
-  private final Matrix inputError = new Matrix();
+  private final Matrix gradInput = new Matrix();
 
-  record Shape(int channels, int steps, int filters, int kernel, int stride) {
-    int outputSteps() {
-      return (steps - kernel) / stride + 1;
+  record Shape(int inChannels, int length, int outChannels, int kernelSize, int stride) {
+    int outputLength() {
+      return (length - kernelSize) / stride + 1;
     }
 
-    int patch() {
-      return channels * kernel;
+    int patchSize() {
+      return inChannels * kernelSize;
     }
 
     /** A dense layer has its weights by filter, channel and place, and then its biases. */
-    int placeOf(int ofDense) {
-      int weights = patch() * filters;
-      int inPatch = ofDense % patch();
-      return ofDense >= weights
-          ? ofDense - weights
-          : filters * (1 + inPatch % kernel * channels + inPatch / kernel) + ofDense / patch();
+    int parameterIndex(int denseIndex) {
+      int weights = patchSize() * outChannels;
+      int inPatch = denseIndex % patchSize();
+      return denseIndex >= weights
+          ? denseIndex - weights
+          : outChannels * (1 + inPatch % kernelSize * inChannels + inPatch / kernelSize)
+              + denseIndex / patchSize();
     }
   }
 
   Conv1dLayer(LayerParameters parameters, Shape shape) {
     this.shape = shape;
-    this.passesError = !parameters.isFirstLayer();
+    this.needsGradInput = !parameters.isFirstLayer();
     this.parameters = parameters;
-    this.values = new float[(shape.patch() + 1) * shape.filters];
-    this.places = IntStream.range(0, values.length).map(shape::placeOf).toArray();
+    this.values = new float[(shape.patchSize() + 1) * shape.outChannels];
+    this.parameterIndices = IntStream.range(0, values.length).map(shape::parameterIndex).toArray();
     // A dense layer passes on its error only if its parameters are not the first.
-    this.firstOfDense = passesError ? 1 : 0;
-    this.ofDense = FloatBuffer.allocate(firstOfDense + values.length);
+    this.denseOffset = needsGradInput ? 1 : 0;
+    this.denseParameters = FloatBuffer.allocate(denseOffset + values.length);
     this.dense =
         new DenseLayer(
-            new LayerParameters(ofDense, firstOfDense),
-            shape.patch(),
-            shape.filters,
+            new LayerParameters(denseParameters, denseOffset),
+            shape.patchSize(),
+            shape.outChannels,
             /* relu= */ true);
   }
 
   @Override
   public int outputSize() {
-    return shape.filters * shape.outputSteps();
+    return shape.outChannels * shape.outputLength();
   }
 
   @Override
@@ -76,30 +77,32 @@ final class Conv1dLayer implements Layer {
   }
 
   @Override
-  public long heapFloats(int items) {
-    long own =
-        (long) shape.patch() * shape.outputSteps()
+  public long heapFloats(int batchSize) {
+    long floatsPerItem =
+        (long) shape.patchSize() * shape.outputLength()
             + 2L * outputSize()
-            + (long) shape.channels * shape.steps;
-    return 3L * values.length + items * own + dense.heapFloats(items * shape.outputSteps());
+            + (long) shape.inChannels * shape.length;
+    return 3L * values.length
+        + batchSize * floatsPerItem
+        + dense.heapFloats(batchSize * shape.outputLength());
   }
 
   @Override
   public Matrix forward(Matrix input, Pass pass) {
-    int steps = shape.outputSteps();
-    patches.reserve(pass.batchSize() * steps, shape.patch());
-    for (int row = 0; row < pass.batchSize() * steps; row++) {
-      gather(input.row(row / steps), row % steps * shape.stride, patches.row(row));
+    int outputLength = shape.outputLength();
+    patches.reserve(pass.batchSize() * outputLength, shape.patchSize());
+    for (int row = 0; row < pass.batchSize() * outputLength; row++) {
+      gather(input.row(row / outputLength), row % outputLength * shape.stride, patches.row(row));
     }
     loadParameters();
-    Matrix filtered = dense.forward(patches, ofPatches(pass));
+    Matrix denseOutput = dense.forward(patches, patchPass(pass));
     output.reserve(pass.batchSize(), outputSize());
     for (int item = 0; item < pass.batchSize(); item++) {
-      for (int t = 0; t < steps; t++) {
-        float[] filters = filtered.row(item * steps + t);
+      for (int t = 0; t < outputLength; t++) {
+        float[] denseRow = denseOutput.row(item * outputLength + t);
         float[] sequence = output.row(item);
-        for (int filter = 0; filter < shape.filters; filter++) {
-          sequence[filter * steps + t] = filters[filter];
+        for (int filter = 0; filter < shape.outChannels; filter++) {
+          sequence[filter * outputLength + t] = denseRow[filter];
         }
       }
     }
@@ -107,69 +110,79 @@ final class Conv1dLayer implements Layer {
   }
 
   @Override
-  public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
-    int steps = shape.outputSteps();
-    patchErrors.reserve(pass.batchSize() * steps, shape.filters);
-    for (int row = 0; row < pass.batchSize() * steps; row++) {
-      float[] sequence = error.row(row / steps);
-      float[] filters = patchErrors.row(row);
-      for (int filter = 0, at = row % steps; filter < shape.filters; filter++, at += steps) {
-        filters[filter] = sequence[at];
+  public Matrix backward(Matrix gradOutput, Pass pass, GradientReceiver receiver) {
+    int outputLength = shape.outputLength();
+    gradDenseOutput.reserve(pass.batchSize() * outputLength, shape.outChannels);
+    for (int row = 0; row < pass.batchSize() * outputLength; row++) {
+      float[] sequence = gradOutput.row(row / outputLength);
+      float[] denseRow = gradDenseOutput.row(row);
+      for (int filter = 0, at = row % outputLength;
+          filter < shape.outChannels;
+          filter++, at += outputLength) {
+        denseRow[filter] = sequence[at];
       }
     }
-    Matrix ofPatches = dense.backward(patchErrors, ofPatches(pass), this::keepGradient);
-    gradient.accept(parameters.offset(), values, 0, shape.filters, false);
-    gradient.accept(
-        parameters.offset() + shape.filters,
+    Matrix gradPatches = dense.backward(gradDenseOutput, patchPass(pass), this::storeGradient);
+    receiver.accept(parameters.offset(), values, 0, shape.outChannels, false);
+    receiver.accept(
+        parameters.offset() + shape.outChannels,
         values,
-        shape.filters,
-        values.length - shape.filters,
+        shape.outChannels,
+        values.length - shape.outChannels,
         true);
-    if (passesError) {
-      inputError.clear(pass.batchSize(), shape.channels * shape.steps);
-      for (int row = 0; row < pass.batchSize() * steps; row++) {
-        addBack(ofPatches.row(row), row % steps * shape.stride, inputError.row(row / steps));
+    if (needsGradInput) {
+      gradInput.clear(pass.batchSize(), shape.inChannels * shape.length);
+      for (int row = 0; row < pass.batchSize() * outputLength; row++) {
+        addBack(
+            gradPatches.row(row),
+            row % outputLength * shape.stride,
+            gradInput.row(row / outputLength));
       }
     }
-    return inputError;
+    return gradInput;
   }
 
   private void loadParameters() {
     parameters.read(0, values, 0, values.length);
-    for (int i = 0; i < places.length; i++) {
-      ofDense.put(firstOfDense + i, values[places[i]]);
+    for (int i = 0; i < parameterIndices.length; i++) {
+      denseParameters.put(denseOffset + i, values[parameterIndices[i]]);
     }
   }
 
-  private void keepGradient(
-      int parameter, float[] gradient, int from, int length, boolean weights) {
+  private void storeGradient(int offset, float[] gradient, int from, int length, boolean decays) {
     for (int i = 0; i < length; i++) {
-      values[places[parameter - firstOfDense + i]] = gradient[from + i];
+      values[parameterIndices[offset - denseOffset + i]] = gradient[from + i];
     }
   }
 
-  private Pass ofPatches(Pass pass) {
-    int steps = shape.outputSteps();
-    Pass all = new Pass(0, pass.batchSize() * steps, pass.training(), pass.seed(), pass.splitter());
+  private Pass patchPass(Pass pass) {
+    int outputLength = shape.outputLength();
+    Pass all =
+        new Pass(0, pass.batchSize() * outputLength, pass.training(), pass.seed(), pass.splitter());
     if (pass.sampledRows() == null) {
       return all;
     }
     int[] rows = new int[all.batchSize()];
-    Arrays.setAll(rows, row -> pass.forwardRow(row / steps) * steps + row % steps);
+    Arrays.setAll(
+        rows, row -> pass.forwardRow(row / outputLength) * outputLength + row % outputLength);
     return all.subset(rows);
   }
 
   private void gather(float[] sequence, int start, float[] patch) {
-    for (int channel = 0; channel < shape.channels; channel++) {
+    for (int channel = 0; channel < shape.inChannels; channel++) {
       System.arraycopy(
-          sequence, channel * shape.steps + start, patch, channel * shape.kernel, shape.kernel);
+          sequence,
+          channel * shape.length + start,
+          patch,
+          channel * shape.kernelSize,
+          shape.kernelSize);
     }
   }
 
   private void addBack(float[] patch, int start, float[] sequence) {
-    for (int channel = 0; channel < shape.channels; channel++) {
-      for (int i = 0; i < shape.kernel; i++) {
-        sequence[channel * shape.steps + start + i] += patch[channel * shape.kernel + i];
+    for (int channel = 0; channel < shape.inChannels; channel++) {
+      for (int i = 0; i < shape.kernelSize; i++) {
+        sequence[channel * shape.length + start + i] += patch[channel * shape.kernelSize + i];
       }
     }
   }

@@ -22,25 +22,25 @@ final class DenseLayer implements Layer {
   static final int UNIT_STEP = Math.max(16, LANES);
 
   private final LayerParameters parameters;
-  private final int inputs;
-  private final int units;
+  private final int inputSize;
+  private final int outputSize;
   private final boolean relu;
-  private final float[] biases;
-  private final Matrix byUnit = new Matrix();
+  private final float[] bias;
+  private final Matrix unitMajor = new Matrix();
   private final Matrix output = new Matrix();
-  private final Matrix inputError = new Matrix();
-  private final MatMul packedInput = new MatMul();
+  private final Matrix gradInput = new Matrix();
+  private final MatMul inputMatMul = new MatMul();
   private final SparseInput sparseInput;
-  private boolean skipsZeros;
+  private boolean inputIsSparse;
   private Matrix input = new Matrix();
 
-  DenseLayer(LayerParameters parameters, int inputs, int units, boolean relu) {
+  DenseLayer(LayerParameters parameters, int inputSize, int outputSize, boolean relu) {
     this.parameters = parameters;
-    this.inputs = inputs;
-    this.units = units;
+    this.inputSize = inputSize;
+    this.outputSize = outputSize;
     this.relu = relu;
-    this.sparseInput = new SparseInput(parameters, inputs, units);
-    this.biases = new float[Matrix.roundUp(units, LANES)];
+    this.sparseInput = new SparseInput(parameters, inputSize, outputSize);
+    this.bias = new float[Matrix.roundUp(outputSize, LANES)];
   }
 
   SparseInput sparseInput() {
@@ -49,24 +49,24 @@ final class DenseLayer implements Layer {
 
   @Override
   public int outputSize() {
-    return units;
+    return outputSize;
   }
 
   @Override
   public int parameterCount() {
-    return (inputs + 1) * units;
+    return (inputSize + 1) * outputSize;
   }
 
   @Override
-  public long heapFloats(int items) {
-    return items * (inputs + 2L * units + BLOCK_INPUTS)
+  public long heapFloats(int batchSize) {
+    return batchSize * (inputSize + 2L * outputSize + BLOCK_INPUTS)
         + 2L * BLOCK_INPUTS * BLOCK_UNITS
-        + sparseInput.heapNumbers(items);
+        + sparseInput.heapFloats(batchSize);
   }
 
   @Override
-  public long extraHeapFloats(int items) {
-    return sparseInput.paddingNumbers(items);
+  public long extraHeapFloats(int batchSize) {
+    return sparseInput.paddingFloats(batchSize);
   }
 
   /**
@@ -76,127 +76,134 @@ final class DenseLayer implements Layer {
   @Override
   public Matrix forward(Matrix in, Pass pass) {
     input = in;
-    int items = pass.batchSize();
-    parameters.read(inputs * units, biases, 0, units);
-    output.reserve(items, Matrix.roundUp(units, SparsePanel.WIDTH));
-    skipsZeros = sparseInput.tryLoad(in, pass);
-    if (skipsZeros) {
-      sparseInput.forward(biases, lowest(), output, pass);
+    int batchSize = pass.batchSize();
+    parameters.read(inputSize * outputSize, bias, 0, outputSize);
+    output.reserve(batchSize, Matrix.roundUp(outputSize, SparsePanel.WIDTH));
+    inputIsSparse = sparseInput.tryLoad(in, pass);
+    if (inputIsSparse) {
+      sparseInput.forward(bias, floor(), output, pass);
       return output;
     }
-    byUnit.reserve(units, items);
-    for (int from = 0; from < inputs; from += BLOCK_INPUTS) {
-      Columns columns = columnsFrom(from);
-      packedInput.packTransposed(in.from(0, from), items, columns.count, pass.splitter());
+    unitMajor.reserve(outputSize, batchSize);
+    for (int from = 0; from < inputSize; from += BLOCK_INPUTS) {
+      InputRange inputs = inputsFrom(from);
+      inputMatMul.packTransposed(in.from(0, from), batchSize, inputs.count, pass.splitter());
       splitUnits(
           pass,
-          (long) columns.count * (1 + items / PRODUCTS_PER_COPY),
-          (first, end) -> addSums(first, end, columns, items));
+          (long) inputs.count * (1 + batchSize / PRODUCTS_PER_COPY),
+          (first, end) -> forwardUnits(first, end, inputs, batchSize));
     }
     return output;
   }
 
-  private void addSums(int first, int end, Columns columns, int items) {
+  private void forwardUnits(int first, int end, InputRange inputs, int batchSize) {
     for (int unit = first; unit < end; unit += BLOCK_UNITS) {
       int count = Math.min(BLOCK_UNITS, end - unit);
-      packedInput.multiply(
-          weightsFrom(unit * inputs + columns.first),
+      inputMatMul.multiply(
+          weightsFrom(unit * inputSize + inputs.first),
           count,
-          byUnit.from(unit, 0),
-          columns.first > 0);
-      if (columns.first + columns.count == inputs) {
-        finishUnits(unit, count, items);
+          unitMajor.from(unit, 0),
+          inputs.first > 0);
+      if (inputs.first + inputs.count == inputSize) {
+        addBiasAndActivate(unit, count, batchSize);
       }
     }
   }
 
-  private void finishUnits(int first, int count, int items) {
+  private void addBiasAndActivate(int first, int count, int batchSize) {
     for (int unit = first; unit < first + count; unit++) {
-      Elementwise.addBias(byUnit.row(unit), items, biases[unit], lowest());
+      Elementwise.addBias(unitMajor.row(unit), batchSize, bias[unit], floor());
     }
-    output.from(0, first).putTransposed(byUnit.from(first, 0), count, items);
+    output.from(0, first).putTransposed(unitMajor.from(first, 0), count, batchSize);
   }
 
-  private float lowest() {
+  private float floor() {
     return relu ? 0 : Float.NEGATIVE_INFINITY;
   }
 
   @Override
-  public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
-    int items = pass.batchSize();
-    Arrays.fill(biases, 0);
-    splitUnits(pass, 6L * items, (first, end) -> takeError(error, first, end, pass));
-    gradient.accept(parameters.offset() + inputs * units, biases, 0, units, false);
-    inputError.reserve(parameters.isFirstLayer() ? 0 : items, inputs);
+  public Matrix backward(Matrix gradOutput, Pass pass, GradientReceiver receiver) {
+    int batchSize = pass.batchSize();
+    Arrays.fill(bias, 0);
+    splitUnits(
+        pass, 6L * batchSize, (first, end) -> reluAndBiasBackward(gradOutput, first, end, pass));
+    receiver.accept(parameters.offset() + inputSize * outputSize, bias, 0, outputSize, false);
+    gradInput.reserve(parameters.isFirstLayer() ? 0 : batchSize, inputSize);
     if (!parameters.isFirstLayer()) {
-      long cost = (long) units * (2 + items / PRODUCTS_PER_COPY);
+      long cost = (long) outputSize * (2 + batchSize / PRODUCTS_PER_COPY);
       pass.splitter()
-          .split(inputs, GemmTile.WIDTH, cost, (first, end) -> passError(error, first, end, items));
+          .split(
+              inputSize,
+              GemmTile.WIDTH,
+              cost,
+              (first, end) -> inputBackward(gradOutput, first, end, batchSize));
     }
-    if (skipsZeros) {
-      sparseInput.passGradient(error, pass, gradient);
+    if (inputIsSparse) {
+      sparseInput.weightBackward(gradOutput, pass, receiver);
     } else {
-      passGradient(pass, gradient);
+      weightBackward(pass, receiver);
     }
-    return inputError;
+    return gradInput;
   }
 
-  private void passGradient(Pass pass, GradientReceiver gradient) {
-    for (int from = 0; from < inputs; from += BLOCK_INPUTS) {
-      Columns columns = columnsFrom(from);
-      packedInput.pack(
-          pass.select(input).from(0, from), pass.batchSize(), columns.count, pass.splitter());
+  private void weightBackward(Pass pass, GradientReceiver receiver) {
+    for (int from = 0; from < inputSize; from += BLOCK_INPUTS) {
+      InputRange inputs = inputsFrom(from);
+      inputMatMul.pack(
+          pass.select(input).from(0, from), pass.batchSize(), inputs.count, pass.splitter());
       splitUnits(
           pass,
-          (long) columns.count * (4 + pass.batchSize() / PRODUCTS_PER_COPY),
-          (first, end) -> passGradient(first, end, columns, gradient));
+          (long) inputs.count * (4 + pass.batchSize() / PRODUCTS_PER_COPY),
+          (first, end) -> weightBackward(first, end, inputs, receiver));
     }
   }
 
   /** Computes the error of the sums of some units, and the gradient of their biases. */
-  private void takeError(Matrix error, int first, int end, Pass pass) {
-    int items = pass.batchSize();
-    for (int item = 0; item < items; item++) {
+  private void reluAndBiasBackward(Matrix gradOutput, int first, int end, Pass pass) {
+    int batchSize = pass.batchSize();
+    for (int item = 0; item < batchSize; item++) {
       if (relu) {
-        Elementwise.reluError(output.row(pass.forwardRow(item)), error.row(item), first, end);
+        Elementwise.reluBackward(
+            output.row(pass.forwardRow(item)), gradOutput.row(item), first, end);
       }
-      Elementwise.add(error.row(item), biases, first, end);
+      Elementwise.add(gradOutput.row(item), bias, first, end);
     }
-    if (!skipsZeros) {
-      byUnit.from(first, 0).putTransposed(error.from(0, first), items, end - first);
+    if (!inputIsSparse) {
+      unitMajor.from(first, 0).putTransposed(gradOutput.from(0, first), batchSize, end - first);
     }
   }
 
   /** Computes the error of some inputs. */
-  private void passError(Matrix error, int first, int end, int items) {
-    MatMul weights = Workspace.ofThread().panels;
+  private void inputBackward(Matrix gradOutput, int first, int end, int batchSize) {
+    MatMul weightMatMul = Workspace.current().matMul;
     for (int from = first; from < end; from += BLOCK_INPUTS) {
-      Columns columns = new Columns(from, Math.min(BLOCK_INPUTS, end - from));
-      for (int unit = 0; unit < units; unit += BLOCK_UNITS) {
-        int count = Math.min(BLOCK_UNITS, units - unit);
-        weights.pack(readWeights(unit, count, columns), count, columns.count, Splitter.NONE);
-        weights.multiply(error.from(0, unit), items, inputError.from(0, from), unit > 0);
+      InputRange inputs = new InputRange(from, Math.min(BLOCK_INPUTS, end - from));
+      for (int unit = 0; unit < outputSize; unit += BLOCK_UNITS) {
+        int count = Math.min(BLOCK_UNITS, outputSize - unit);
+        weightMatMul.pack(readWeights(unit, count, inputs), count, inputs.count, Splitter.NONE);
+        weightMatMul.multiply(
+            gradOutput.from(0, unit), batchSize, gradInput.from(0, from), unit > 0);
       }
     }
   }
 
-  private void passGradient(int first, int end, Columns columns, GradientReceiver gradient) {
+  private void weightBackward(int first, int end, InputRange inputs, GradientReceiver receiver) {
     for (int unit = first; unit < end; unit += BLOCK_UNITS) {
       int count = Math.min(BLOCK_UNITS, end - unit);
-      Matrix block = Workspace.ofThread().block.reserve(count, columns.count);
-      packedInput.multiply(byUnit.from(unit, 0), count, block.whole(), false);
+      Matrix gradWeight = Workspace.current().block.reserve(count, inputs.count);
+      inputMatMul.multiply(unitMajor.from(unit, 0), count, gradWeight.whole(), false);
       for (int row = 0; row < count; row++) {
-        int weight = parameters.offset() + (unit + row) * inputs + columns.first;
-        gradient.accept(weight, block.row(row), 0, columns.count, true);
+        int offset = parameters.offset() + (unit + row) * inputSize + inputs.first;
+        receiver.accept(offset, gradWeight.row(row), 0, inputs.count, true);
       }
     }
   }
 
-  private LeftOperand weightsFrom(int weight) {
+  private LeftOperand weightsFrom(int offset) {
     return (firstRow, rows, firstColumn, columns, packed) -> {
       for (int row = 0; row < rows; row++) {
         parameters.read(
-            weight + (firstRow + row) * inputs + firstColumn,
+            offset + (firstRow + row) * inputSize + firstColumn,
             packed,
             row * GemmTile.DEPTH,
             columns);
@@ -204,22 +211,22 @@ final class DenseLayer implements Layer {
     };
   }
 
-  private Matrix.Block readWeights(int unit, int count, Columns columns) {
-    Matrix block = Workspace.ofThread().block.reserve(count, columns.count);
+  private Matrix.Block readWeights(int unit, int count, InputRange inputs) {
+    Matrix block = Workspace.current().block.reserve(count, inputs.count);
     for (int row = 0; row < count; row++) {
-      parameters.read((unit + row) * inputs + columns.first, block.row(row), 0, columns.count);
+      parameters.read((unit + row) * inputSize + inputs.first, block.row(row), 0, inputs.count);
     }
     return block.whole();
   }
 
   private void splitUnits(Pass pass, long costEach, Splitter.Range range) {
-    pass.splitter().split(units, UNIT_STEP, costEach, range);
+    pass.splitter().split(outputSize, UNIT_STEP, costEach, range);
   }
 
-  private Columns columnsFrom(int from) {
-    return new Columns(from, Math.min(BLOCK_INPUTS, inputs - from));
+  private InputRange inputsFrom(int from) {
+    return new InputRange(from, Math.min(BLOCK_INPUTS, inputSize - from));
   }
 
   /** Consecutive inputs. */
-  private record Columns(int first, int count) {}
+  private record InputRange(int first, int count) {}
 }

@@ -7,60 +7,60 @@ import java.util.SplittableRandom;
  * only on the seed and the place of a number in the batch, so the backward pass repeats it.
  */
 final class DropoutLayer implements Layer {
-  private final int numbers;
-  private final double kept;
-  private final int layer;
+  private final int size;
+  private final double keepProbability;
+  private final int layerIndex;
   private final Matrix output = new Matrix();
 
   /**
-   * @param kept the share of the inputs that stay
-   * @param layer its number in the network
+   * @param keepProbability the share of the inputs that stay
+   * @param layerIndex its number in the network
    */
-  DropoutLayer(int numbers, double kept, int layer) {
-    this.numbers = numbers;
-    this.kept = kept;
-    this.layer = layer;
+  DropoutLayer(int size, double keepProbability, int layerIndex) {
+    this.size = size;
+    this.keepProbability = keepProbability;
+    this.layerIndex = layerIndex;
   }
 
   @Override
   public int outputSize() {
-    return numbers;
+    return size;
   }
 
   @Override
-  public long heapFloats(int items) {
-    return (long) items * numbers;
+  public long heapFloats(int batchSize) {
+    return (long) batchSize * size;
   }
 
   @Override
   public Matrix forward(Matrix input, Pass pass) {
-    return pass.training() ? drop(input, output.reserve(pass.batchSize(), numbers), pass) : input;
+    return pass.training() ? applyMask(input, output.reserve(pass.batchSize(), size), pass) : input;
   }
 
   @Override
-  public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
-    return drop(error, error, pass);
+  public Matrix backward(Matrix gradOutput, Pass pass, GradientReceiver receiver) {
+    return applyMask(gradOutput, gradOutput, pass);
   }
 
-  private Matrix drop(Matrix source, Matrix destination, Pass pass) {
-    long seed = pass.seed() + ((long) layer << Integer.SIZE) + pass.firstItem();
+  private Matrix applyMask(Matrix source, Matrix destination, Pass pass) {
+    long seed = pass.seed() + ((long) layerIndex << Integer.SIZE) + pass.firstItem();
     pass.forEachItem(
-        8L * numbers,
+        8L * size,
         item ->
-            drop(
+            applyMask(
                 source.row(item),
                 destination.row(item),
                 new SplittableRandom(seed + pass.forwardRow(item))));
     return destination;
   }
 
-  private void drop(float[] source, float[] destination, SplittableRandom random) {
+  private void applyMask(float[] source, float[] destination, SplittableRandom random) {
     // A look-up instead of a condition, which the processor could not predict.
-    float[] factors = {0, (float) (1 / kept)};
-    long limit = (long) (kept * (1L << Integer.SIZE));
-    for (int i = 0; i < numbers; i++) {
-      long below = (Integer.toUnsignedLong(random.nextInt()) - limit) >>> 63;
-      destination[i] = source[i] * factors[(int) below];
+    float[] factors = {0, (float) (1 / keepProbability)};
+    long keepThreshold = (long) (keepProbability * (1L << Integer.SIZE));
+    for (int i = 0; i < size; i++) {
+      long keep = (Integer.toUnsignedLong(random.nextInt()) - keepThreshold) >>> 63;
+      destination[i] = source[i] * factors[(int) keep];
     }
   }
 }

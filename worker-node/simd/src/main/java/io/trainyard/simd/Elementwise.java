@@ -38,36 +38,36 @@ public final class Elementwise {
 
   /** The destination may be any of the other arrays. */
   public static void multiplyAdd(
-      float[] left, float[] right, float[] terms, float[] destination, int length) {
+      float[] left, float[] right, float[] addends, float[] destination, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector factor = FloatVector.fromArray(FLOATS, right, i);
-      FloatVector term = FloatVector.fromArray(FLOATS, terms, i);
+      FloatVector term = FloatVector.fromArray(FLOATS, addends, i);
       FloatVector.fromArray(FLOATS, left, i).fma(factor, term).intoArray(destination, i);
     }
   }
 
   /** Adds a bias to the sums of a unit; the results are at least the lowest value. */
-  static void addBias(float[] values, int length, float bias, float lowest) {
+  static void addBias(float[] values, int length, float bias, float floor) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector value = FloatVector.fromArray(FLOATS, values, i).add(bias);
-      value.blend(lowest, value.lt(lowest)).intoArray(values, i);
+      value.blend(floor, value.lt(floor)).intoArray(values, i);
     }
   }
 
   /** The same for the sums of an item. */
-  static void addBiases(float[] values, float[] biases, int from, int to, float lowest) {
+  static void addBiases(float[] values, float[] biases, int from, int to, float floor) {
     for (int i = from; i < to; i += LANES) {
       FloatVector bias = FloatVector.fromArray(FLOATS, biases, i);
       FloatVector value = FloatVector.fromArray(FLOATS, values, i).add(bias);
-      value.blend(lowest, value.lt(lowest)).intoArray(values, i);
+      value.blend(floor, value.lt(floor)).intoArray(values, i);
     }
   }
 
   /** Turns the error of a ReLU's output into that of its input. */
-  static void reluError(float[] output, float[] error, int from, int to) {
+  static void reluBackward(float[] output, float[] gradient, int from, int to) {
     for (int i = from; i < to; i += LANES) {
       FloatVector value = FloatVector.fromArray(FLOATS, output, i);
-      FloatVector.fromArray(FLOATS, error, i).blend(0f, value.eq(0f)).intoArray(error, i);
+      FloatVector.fromArray(FLOATS, gradient, i).blend(0f, value.eq(0f)).intoArray(gradient, i);
     }
   }
 

@@ -2,54 +2,54 @@ package io.trainyard.simd;
 
 /** The largest value of each feature of a sequence that is ordered by feature, then by step. */
 final class GlobalMaxPool1dLayer implements Layer {
-  private final int features;
-  private final int steps;
+  private final int channels;
+  private final int length;
   private final Matrix output = new Matrix();
-  private final Matrix inputError = new Matrix();
+  private final Matrix gradInput = new Matrix();
   private Matrix input = new Matrix();
 
-  GlobalMaxPool1dLayer(int features, int steps) {
-    this.features = features;
-    this.steps = steps;
+  GlobalMaxPool1dLayer(int channels, int length) {
+    this.channels = channels;
+    this.length = length;
   }
 
   @Override
   public int outputSize() {
-    return features;
+    return channels;
   }
 
   @Override
-  public long heapFloats(int items) {
-    return (long) items * features * (steps + 1);
+  public long heapFloats(int batchSize) {
+    return (long) batchSize * channels * (length + 1);
   }
 
   @Override
   public Matrix forward(Matrix in, Pass pass) {
     input = in;
-    output.reserve(pass.batchSize(), features);
+    output.reserve(pass.batchSize(), channels);
     for (int item = 0; item < pass.batchSize(); item++) {
-      for (int feature = 0; feature < features; feature++) {
-        output.row(item)[feature] = in.row(item)[peak(in.row(item), feature)];
+      for (int channel = 0; channel < channels; channel++) {
+        output.row(item)[channel] = in.row(item)[argmax(in.row(item), channel)];
       }
     }
     return output;
   }
 
   @Override
-  public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
-    inputError.clear(pass.batchSize(), features * steps);
+  public Matrix backward(Matrix gradOutput, Pass pass, GradientReceiver receiver) {
+    gradInput.clear(pass.batchSize(), channels * length);
     for (int item = 0; item < pass.batchSize(); item++) {
-      for (int feature = 0; feature < features; feature++) {
-        inputError.row(item)[peak(input.row(pass.forwardRow(item)), feature)] =
-            error.row(item)[feature];
+      for (int channel = 0; channel < channels; channel++) {
+        gradInput.row(item)[argmax(input.row(pass.forwardRow(item)), channel)] =
+            gradOutput.row(item)[channel];
       }
     }
-    return inputError;
+    return gradInput;
   }
 
-  private int peak(float[] sequence, int feature) {
-    int best = feature * steps;
-    for (int at = best + 1; at < (feature + 1) * steps; at++) {
+  private int argmax(float[] sequence, int channel) {
+    int best = channel * length;
+    for (int at = best + 1; at < (channel + 1) * length; at++) {
       if (sequence[at] > sequence[best]) {
         best = at;
       }

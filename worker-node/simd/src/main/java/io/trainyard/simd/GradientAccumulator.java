@@ -11,28 +11,27 @@ final class GradientAccumulator {
   }
 
   /** The receiver for a slice. That for the last one passes the sums on to the update. */
-  GradientReceiver ofSlice(boolean first, boolean last, GradientReceiver update) {
+  GradientReceiver forMicroBatch(boolean first, boolean last, GradientReceiver update) {
     GradientReceiver next =
         last
             ? update
-            : (parameter, gradient, from, length, weights) ->
-                sum.put(parameter, gradient, from, length);
+            : (offset, gradient, from, length, decays) -> sum.put(offset, gradient, from, length);
     return first
         ? next
-        : (parameter, gradient, from, length, weights) ->
-            passWithEarlier(parameter, gradient, from, length, weights, next);
+        : (offset, gradient, from, length, decays) ->
+            addToSum(offset, gradient, from, length, decays, next);
   }
 
-  private void passWithEarlier(
-      int parameter, float[] gradient, int from, int length, boolean weights, GradientReceiver to) {
-    float[] piece = Workspace.ofThread().sums;
-    for (int done = 0; done < length; done += piece.length) {
-      int block = Math.min(piece.length, length - done);
-      sum.get(parameter + done, piece, 0, block);
+  private void addToSum(
+      int offset, float[] gradient, int from, int length, boolean decays, GradientReceiver next) {
+    float[] buffer = Workspace.current().gradientSums;
+    for (int done = 0; done < length; done += buffer.length) {
+      int block = Math.min(buffer.length, length - done);
+      sum.get(offset + done, buffer, 0, block);
       for (int i = 0; i < block; i++) {
-        piece[i] += gradient[from + done + i];
+        buffer[i] += gradient[from + done + i];
       }
-      to.accept(parameter + done, piece, 0, block, weights);
+      next.accept(offset + done, buffer, 0, block, decays);
     }
   }
 }

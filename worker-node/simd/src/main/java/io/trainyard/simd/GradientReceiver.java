@@ -9,8 +9,8 @@ public interface GradientReceiver {
   /**
    * Takes the gradient of consecutive parameters, summed over the items.
    *
-   * @param parameter the index of the first one in the network
-   * @param weights false for biases, which never decay
+   * @param offset the index of the first one in the network
+   * @param decays false for biases, which never decay
    */
-  void accept(int parameter, float[] gradient, int from, int length, boolean weights);
+  void accept(int offset, float[] gradient, int from, int length, boolean decays);
 }

@@ -13,13 +13,13 @@ public interface Layer {
   }
 
   /** The numbers that the layer keeps in the heap while it learns a slice of this size. */
-  long heapFloats(int items);
+  long heapFloats(int batchSize);
 
   /**
    * What it may keep beyond that, for many threads or as padding. The size of a slice does not
    * depend on it.
    */
-  default long extraHeapFloats(int items) {
+  default long extraHeapFloats(int batchSize) {
     return 0;
   }
 
@@ -30,11 +30,11 @@ public interface Layer {
    * Follows {@link #forward} of a learning pass. The receiver of the gradient may change the
    * parameters at once, so a layer must not read a parameter after it has passed on its gradient.
    *
-   * @param error of the output; may be changed
+   * @param gradOutput of the output; may be changed
    * @param pass may have only some items of the forward pass; both errors have a row for each
    * @return the error of the input; the first layer of a network does not compute it
    */
-  Matrix backward(Matrix error, Pass pass, GradientReceiver gradient);
+  Matrix backward(Matrix gradOutput, Pass pass, GradientReceiver receiver);
 
   /**
    * A slice of a batch on its way through the layers.
@@ -68,8 +68,8 @@ public interface Layer {
     }
 
     /** The live rows of this pass's items in a matrix of the forward pass. */
-    Matrix select(Matrix ofForward) {
-      return sampledRows == null ? ofForward : ofForward.select(sampledRows);
+    Matrix select(Matrix forwardMatrix) {
+      return sampledRows == null ? forwardMatrix : forwardMatrix.select(sampledRows);
     }
 
     /** Spreads work on single items over the threads; see {@link Splitter} for the cost. */

@@ -13,13 +13,13 @@ public record LayerParameters(FloatBuffer buffer, int offset) {
   }
 
   /** Copies parameters, counted from the layer's first one. */
-  public void read(int parameter, float[] destination, int to, int length) {
+  public void read(int index, float[] destination, int to, int length) {
     // For a short row, the buffer's own checks take longer than the copy.
     if (buffer.hasArray()) {
       System.arraycopy(
-          buffer.array(), buffer.arrayOffset() + offset + parameter, destination, to, length);
+          buffer.array(), buffer.arrayOffset() + offset + index, destination, to, length);
     } else {
-      buffer.get(offset + parameter, destination, to, length);
+      buffer.get(offset + index, destination, to, length);
     }
   }
 }

@@ -13,45 +13,45 @@ final class LstmCell {
   static final int GATES = 4;
 
   /** Errors shrink with each step back; smaller ones change nothing. */
-  private static final float SMALLEST_ERROR = 1e-18f;
+  private static final float MIN_GRADIENT = 1e-18f;
 
   /** The padding decides where products are rounded, so it is the same for all processors. */
-  private static final int WIDEST_LANES = 16;
+  private static final int MAX_LANES = 16;
 
-  private final int width;
-  private final float[] squashed;
+  private final int gateStride;
+  private final float[] tanhCell;
 
-  LstmCell(int units) {
-    this.width = Matrix.roundUp(units, Math.max(WIDEST_LANES, LANES));
-    this.squashed = new float[width];
+  LstmCell(int hiddenSize) {
+    this.gateStride = Matrix.roundUp(hiddenSize, Math.max(MAX_LANES, LANES));
+    this.tanhCell = new float[gateStride];
   }
 
   /** The distance between two gates: the units, padded to whole vectors. */
-  int width() {
-    return width;
+  int gateStride() {
+    return gateStride;
   }
 
   /**
    * Computes a step.
    *
    * @param gates their sums; receives their values
-   * @param before the state of the cells after the last step; may be the same array as state
+   * @param previousCell the state of the cells after the last step; may be the same array as state
    */
-  void forward(float[] gates, float[] before, float[] state, float[] output) {
-    Elementwise.tanh(gates, gates, 0, width);
-    Elementwise.sigmoid(gates, gates, width, GATES * width);
-    for (int i = 0; i < width; i += LANES) {
+  void forward(float[] gates, float[] previousCell, float[] cell, float[] hidden) {
+    Elementwise.tanh(gates, gates, 0, gateStride);
+    Elementwise.sigmoid(gates, gates, gateStride, GATES * gateStride);
+    for (int i = 0; i < gateStride; i += LANES) {
       FloatVector candidate = FloatVector.fromArray(FLOATS, gates, i);
-      FloatVector forget = FloatVector.fromArray(FLOATS, gates, width + i);
-      FloatVector input = FloatVector.fromArray(FLOATS, gates, 3 * width + i);
-      forget
-          .fma(FloatVector.fromArray(FLOATS, before, i), input.mul(candidate))
-          .intoArray(state, i);
+      FloatVector forgetGate = FloatVector.fromArray(FLOATS, gates, gateStride + i);
+      FloatVector inputGate = FloatVector.fromArray(FLOATS, gates, 3 * gateStride + i);
+      forgetGate
+          .fma(FloatVector.fromArray(FLOATS, previousCell, i), inputGate.mul(candidate))
+          .intoArray(cell, i);
     }
-    Elementwise.tanh(state, squashed, 0, width);
-    for (int i = 0; i < width; i += LANES) {
-      FloatVector gate = FloatVector.fromArray(FLOATS, gates, 2 * width + i);
-      gate.mul(FloatVector.fromArray(FLOATS, squashed, i)).intoArray(output, i);
+    Elementwise.tanh(cell, tanhCell, 0, gateStride);
+    for (int i = 0; i < gateStride; i += LANES) {
+      FloatVector outputGate = FloatVector.fromArray(FLOATS, gates, 2 * gateStride + i);
+      outputGate.mul(FloatVector.fromArray(FLOATS, tanhCell, i)).intoArray(hidden, i);
     }
   }
 
@@ -59,44 +59,45 @@ final class LstmCell {
    * Goes back through a step.
    *
    * @param gates their values; receives the errors of their sums
-   * @param stateError that from the next step; receives that for the step before
+   * @param gradCell that from the next step; receives that for the step before
    */
   void backward(
-      float[] gates, float[] before, float[] state, float[] outputError, float[] stateError) {
-    Elementwise.flushToZero(outputError, width, SMALLEST_ERROR);
-    Elementwise.flushToZero(stateError, width, SMALLEST_ERROR);
-    Elementwise.tanh(state, squashed, 0, width);
-    backThroughOutput(gates, outputError, stateError);
-    backThroughState(gates, before, stateError);
+      float[] gates, float[] previousCell, float[] cell, float[] gradHidden, float[] gradCell) {
+    Elementwise.flushToZero(gradHidden, gateStride, MIN_GRADIENT);
+    Elementwise.flushToZero(gradCell, gateStride, MIN_GRADIENT);
+    Elementwise.tanh(cell, tanhCell, 0, gateStride);
+    hiddenBackward(gates, gradHidden, gradCell);
+    cellBackward(gates, previousCell, gradCell);
   }
 
-  private void backThroughOutput(float[] gates, float[] outputError, float[] stateError) {
+  private void hiddenBackward(float[] gates, float[] gradHidden, float[] gradCell) {
     FloatVector one = FloatVector.broadcast(FLOATS, 1f);
-    for (int i = 0; i < width; i += LANES) {
-      FloatVector gate = FloatVector.fromArray(FLOATS, gates, 2 * width + i);
-      FloatVector state = FloatVector.fromArray(FLOATS, squashed, i);
-      FloatVector error = FloatVector.fromArray(FLOATS, outputError, i).mul(gate);
-      FloatVector later = FloatVector.fromArray(FLOATS, stateError, i);
-      error.fma(one.sub(state.mul(state)), later).intoArray(stateError, i);
-      error.mul(state).mul(one.sub(gate)).intoArray(gates, 2 * width + i);
+    for (int i = 0; i < gateStride; i += LANES) {
+      FloatVector outputGate = FloatVector.fromArray(FLOATS, gates, 2 * gateStride + i);
+      FloatVector tanh = FloatVector.fromArray(FLOATS, tanhCell, i);
+      FloatVector gradTanh = FloatVector.fromArray(FLOATS, gradHidden, i).mul(outputGate);
+      FloatVector gradFromNextStep = FloatVector.fromArray(FLOATS, gradCell, i);
+      gradTanh.fma(one.sub(tanh.mul(tanh)), gradFromNextStep).intoArray(gradCell, i);
+      gradTanh.mul(tanh).mul(one.sub(outputGate)).intoArray(gates, 2 * gateStride + i);
     }
   }
 
-  private void backThroughState(float[] gates, float[] before, float[] stateError) {
+  private void cellBackward(float[] gates, float[] previousCell, float[] gradCell) {
     FloatVector one = FloatVector.broadcast(FLOATS, 1f);
-    for (int i = 0; i < width; i += LANES) {
+    for (int i = 0; i < gateStride; i += LANES) {
       FloatVector candidate = FloatVector.fromArray(FLOATS, gates, i);
-      FloatVector forget = FloatVector.fromArray(FLOATS, gates, width + i);
-      FloatVector input = FloatVector.fromArray(FLOATS, gates, 3 * width + i);
-      FloatVector error = FloatVector.fromArray(FLOATS, stateError, i);
-      FloatVector added = error.mul(input);
-      FloatVector kept = error.mul(forget);
-      added.mul(one.sub(candidate.mul(candidate))).intoArray(gates, i);
-      kept.mul(FloatVector.fromArray(FLOATS, before, i))
-          .mul(one.sub(forget))
-          .intoArray(gates, width + i);
-      added.mul(candidate).mul(one.sub(input)).intoArray(gates, 3 * width + i);
-      kept.intoArray(stateError, i);
+      FloatVector forgetGate = FloatVector.fromArray(FLOATS, gates, gateStride + i);
+      FloatVector inputGate = FloatVector.fromArray(FLOATS, gates, 3 * gateStride + i);
+      FloatVector gradient = FloatVector.fromArray(FLOATS, gradCell, i);
+      FloatVector gradCandidate = gradient.mul(inputGate);
+      FloatVector gradPreviousCell = gradient.mul(forgetGate);
+      gradCandidate.mul(one.sub(candidate.mul(candidate))).intoArray(gates, i);
+      gradPreviousCell
+          .mul(FloatVector.fromArray(FLOATS, previousCell, i))
+          .mul(one.sub(forgetGate))
+          .intoArray(gates, gateStride + i);
+      gradCandidate.mul(candidate).mul(one.sub(inputGate)).intoArray(gates, 3 * gateStride + i);
+      gradPreviousCell.intoArray(gradCell, i);
     }
   }
 }

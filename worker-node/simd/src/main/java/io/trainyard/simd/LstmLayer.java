@@ -19,161 +19,163 @@ final class LstmLayer implements Layer {
   /** What the backward pass needs of each step. A prediction uses the first one for all steps. */
   private final List<Step> history = new ArrayList<>();
 
-  private final Matrix latest = new Matrix();
+  private final Matrix hidden = new Matrix();
   private final Matrix output = new Matrix();
-  private final Matrix sourceErrors = new Matrix();
-  private final Matrix stateErrors = new Matrix();
-  private final Matrix inputError = new Matrix();
+  private final Matrix gradStacked = new Matrix();
+  private final Matrix gradCell = new Matrix();
+  private final Matrix gradInput = new Matrix();
   private final float[] zeros;
 
   /**
-   * @param lastOnly whether the output is that of the last step instead of a sequence
+   * @param lastStepOnly whether the output is that of the last step instead of a sequence
    */
-  record Shape(int inputs, int steps, int units, boolean lastOnly) {}
+  record Shape(int inputSize, int sequenceLength, int hiddenSize, boolean lastStepOnly) {}
 
   /** After the backward pass, the gates hold the errors of their sums. */
-  record Step(Matrix sources, Matrix gates, Matrix state) {
+  record Step(Matrix stacked, Matrix gates, Matrix cell) {
 
-    Step of(Pass pass) {
-      return new Step(pass.select(sources), pass.select(gates), pass.select(state));
+    Step select(Pass pass) {
+      return new Step(pass.select(stacked), pass.select(gates), pass.select(cell));
     }
   }
 
   LstmLayer(LayerParameters parameters, Shape shape) {
     this.parameters = parameters;
     this.shape = shape;
-    int width = new LstmCell(shape.units).width();
-    this.weights = new LstmWeights(parameters, shape.inputs, shape.units, width);
-    this.zeros = new float[width];
+    int gateStride = new LstmCell(shape.hiddenSize).gateStride();
+    this.weights = new LstmWeights(parameters, shape.inputSize, shape.hiddenSize, gateStride);
+    this.zeros = new float[gateStride];
   }
 
   @Override
   public int outputSize() {
-    return shape.lastOnly ? shape.units : shape.units * shape.steps;
+    return shape.lastStepOnly ? shape.hiddenSize : shape.hiddenSize * shape.sequenceLength;
   }
 
   @Override
   public int parameterCount() {
-    return LstmCell.GATES * shape.units * weights.sources();
+    return LstmCell.GATES * shape.hiddenSize * weights.stackedSize();
   }
 
   @Override
-  public long heapFloats(int items) {
+  public long heapFloats(int batchSize) {
     // Each of the three rows of a step and item is padded, and has the header of an array.
-    long ofStep = 2L * weights.sources() + weights.sums() + shape.units + 3 * 40;
-    return items * ofStep * (shape.steps + 2) + 4L * parameterCount();
+    long floatsPerStep =
+        2L * weights.stackedSize() + weights.gatesSize() + shape.hiddenSize + 3 * 40;
+    return batchSize * floatsPerStep * (shape.sequenceLength + 2) + 4L * parameterCount();
   }
 
   @Override
   public Matrix forward(Matrix input, Pass pass) {
-    int items = pass.batchSize();
-    weights.startForward(pass.splitter());
-    latest.clear(items, shape.units);
-    output.reserve(items, outputSize());
+    int batchSize = pass.batchSize();
+    weights.packForForward(pass.splitter());
+    hidden.clear(batchSize, shape.hiddenSize);
+    output.reserve(batchSize, outputSize());
     reserveHistory(pass);
-    splitItems(pass, (from, to) -> goForward(input, from, to, pass));
-    return shape.lastOnly ? latest : output;
+    splitItems(pass, (from, to) -> forwardItems(input, from, to, pass));
+    return shape.lastStepOnly ? hidden : output;
   }
 
-  private void goForward(Matrix input, int from, int to, Pass pass) {
-    LstmCell cell = new LstmCell(shape.units);
-    for (int t = 0; t < shape.steps; t++) {
+  private void forwardItems(Matrix input, int from, int to, Pass pass) {
+    LstmCell lstmCell = new LstmCell(shape.hiddenSize);
+    for (int t = 0; t < shape.sequenceLength; t++) {
       Step step = history.get(pass.training() ? t : 0);
       for (int item = from; item < to; item++) {
-        gatherSources(latest.row(item), input.row(item), t, step.sources.row(item));
+        stack(hidden.row(item), input.row(item), t, step.stacked.row(item));
       }
-      weights.computeSums(step.sources.from(from, 0), to - from, step.gates.from(from, 0));
+      weights.forward(step.stacked.from(from, 0), to - from, step.gates.from(from, 0));
       for (int item = from; item < to; item++) {
-        cell.forward(
+        lstmCell.forward(
             step.gates.row(item),
-            stateBefore(t, item, pass),
-            step.state.row(item),
-            latest.row(item));
-        if (!shape.lastOnly) {
-          scatter(latest.row(item), 0, shape.units, output.row(item), t);
+            previousCell(t, item, pass),
+            step.cell.row(item),
+            hidden.row(item));
+        if (!shape.lastStepOnly) {
+          putStep(hidden.row(item), 0, shape.hiddenSize, output.row(item), t);
         }
       }
     }
   }
 
   @Override
-  public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
-    int items = pass.batchSize();
-    weights.startBackward(pass.splitter());
-    sourceErrors.clear(items, weights.sources());
-    stateErrors.clear(items, shape.units);
-    inputError.reserve(parameters.isFirstLayer() ? 0 : items, shape.inputs * shape.steps);
-    List<Step> steps = history.stream().map(step -> step.of(pass)).toList();
-    splitItems(pass, (from, to) -> goBack(error, steps, from, to, pass));
-    weights.passGradient(steps, pass, gradient);
-    return inputError;
+  public Matrix backward(Matrix gradOutput, Pass pass, GradientReceiver receiver) {
+    int batchSize = pass.batchSize();
+    weights.packForBackward(pass.splitter());
+    gradStacked.clear(batchSize, weights.stackedSize());
+    gradCell.clear(batchSize, shape.hiddenSize);
+    gradInput.reserve(
+        parameters.isFirstLayer() ? 0 : batchSize, shape.inputSize * shape.sequenceLength);
+    List<Step> steps = history.stream().map(step -> step.select(pass)).toList();
+    splitItems(pass, (from, to) -> backwardItems(gradOutput, steps, from, to, pass));
+    weights.weightBackward(steps, pass, receiver);
+    return gradInput;
   }
 
-  private void goBack(Matrix error, List<Step> steps, int from, int to, Pass pass) {
-    LstmCell cell = new LstmCell(shape.units);
-    for (int t = shape.steps - 1; t >= 0; t--) {
+  private void backwardItems(Matrix gradOutput, List<Step> steps, int from, int to, Pass pass) {
+    LstmCell lstmCell = new LstmCell(shape.hiddenSize);
+    for (int t = shape.sequenceLength - 1; t >= 0; t--) {
       Step step = steps.get(t);
       for (int item = from; item < to; item++) {
-        addOutputError(error.row(item), t, sourceErrors.row(item));
-        cell.backward(
+        addGradOutput(gradOutput.row(item), t, gradStacked.row(item));
+        lstmCell.backward(
             step.gates.row(item),
-            stateBefore(t, item, pass),
-            step.state.row(item),
-            sourceErrors.row(item),
-            stateErrors.row(item));
+            previousCell(t, item, pass),
+            step.cell.row(item),
+            gradStacked.row(item),
+            gradCell.row(item));
       }
       if (t > 0 || !parameters.isFirstLayer()) {
-        weights.computeErrors(step.gates.from(from, 0), to - from, sourceErrors.from(from, 0));
+        weights.backward(step.gates.from(from, 0), to - from, gradStacked.from(from, 0));
       }
       for (int item = from; !parameters.isFirstLayer() && item < to; item++) {
-        scatter(sourceErrors.row(item), shape.units, shape.inputs, inputError.row(item), t);
+        putStep(gradStacked.row(item), shape.hiddenSize, shape.inputSize, gradInput.row(item), t);
       }
     }
   }
 
   private void splitItems(Pass pass, Splitter.Range range) {
-    long cost = (long) shape.steps * parameterCount() / Splitter.PRODUCTS_PER_COPY;
+    long cost = (long) shape.sequenceLength * parameterCount() / Splitter.PRODUCTS_PER_COPY;
     pass.splitter().split(pass.batchSize(), ITEM_STEP, cost, range);
   }
 
   private void reserveHistory(Pass pass) {
-    for (int t = 0; t < (pass.training() ? shape.steps : 1); t++) {
+    for (int t = 0; t < (pass.training() ? shape.sequenceLength : 1); t++) {
       if (t == history.size()) {
         history.add(new Step(new Matrix(), new Matrix(), new Matrix()));
       }
       Step step = history.get(t);
-      step.sources.reserve(pass.batchSize(), weights.sources());
-      step.gates.reserve(pass.batchSize(), weights.sums());
-      step.state.reserve(pass.batchSize(), shape.units);
+      step.stacked.reserve(pass.batchSize(), weights.stackedSize());
+      step.gates.reserve(pass.batchSize(), weights.gatesSize());
+      step.cell.reserve(pass.batchSize(), shape.hiddenSize);
     }
   }
 
-  private float[] stateBefore(int t, int item, Pass pass) {
+  private float[] previousCell(int t, int item, Pass pass) {
     return t == 0
         ? zeros
-        : history.get(pass.training() ? t - 1 : 0).state.row(pass.forwardRow(item));
+        : history.get(pass.training() ? t - 1 : 0).cell.row(pass.forwardRow(item));
   }
 
-  private void gatherSources(float[] before, float[] sequence, int t, float[] sources) {
-    System.arraycopy(before, 0, sources, 0, shape.units);
-    for (int i = 0; i < shape.inputs; i++) {
-      sources[shape.units + i] = sequence[i * shape.steps + t];
+  private void stack(float[] previousHidden, float[] sequence, int t, float[] stacked) {
+    System.arraycopy(previousHidden, 0, stacked, 0, shape.hiddenSize);
+    for (int i = 0; i < shape.inputSize; i++) {
+      stacked[shape.hiddenSize + i] = sequence[i * shape.sequenceLength + t];
     }
-    sources[shape.units + shape.inputs] = 1;
+    stacked[shape.hiddenSize + shape.inputSize] = 1;
   }
 
-  private void scatter(float[] features, int from, int length, float[] sequence, int t) {
+  private void putStep(float[] features, int from, int length, float[] sequence, int t) {
     for (int i = 0; i < length; i++) {
-      sequence[i * shape.steps + t] = features[from + i];
+      sequence[i * shape.sequenceLength + t] = features[from + i];
     }
   }
 
-  private void addOutputError(float[] error, int t, float[] sum) {
-    if (!shape.lastOnly || t == shape.steps - 1) {
-      int distance = shape.lastOnly ? 1 : shape.steps;
-      int first = shape.lastOnly ? 0 : t;
-      for (int i = 0; i < shape.units; i++) {
-        sum[i] += error[first + i * distance];
+  private void addGradOutput(float[] gradOutput, int t, float[] gradHidden) {
+    if (!shape.lastStepOnly || t == shape.sequenceLength - 1) {
+      int stride = shape.lastStepOnly ? 1 : shape.sequenceLength;
+      int first = shape.lastStepOnly ? 0 : t;
+      for (int i = 0; i < shape.hiddenSize; i++) {
+        gradHidden[i] += gradOutput[first + i * stride];
       }
     }
   }

@@ -13,93 +13,96 @@ import java.util.List;
  */
 final class LstmWeights {
   private final LayerParameters parameters;
-  private final int inputs;
-  private final int units;
-  private final int gateWidth;
-  private final Matrix byGate = new Matrix();
-  private final MatMul forward = new MatMul();
-  private final MatMul backward = new MatMul();
+  private final int inputSize;
+  private final int hiddenSize;
+  private final int gateStride;
+  private final Matrix weight = new Matrix();
+  private final MatMul forwardMatMul = new MatMul();
+  private final MatMul backwardMatMul = new MatMul();
 
-  LstmWeights(LayerParameters parameters, int inputs, int units, int gateWidth) {
+  LstmWeights(LayerParameters parameters, int inputSize, int hiddenSize, int gateStride) {
     this.parameters = parameters;
-    this.inputs = inputs;
-    this.units = units;
-    this.gateWidth = gateWidth;
+    this.inputSize = inputSize;
+    this.hiddenSize = hiddenSize;
+    this.gateStride = gateStride;
   }
 
-  int sources() {
-    return units + inputs + 1;
+  int stackedSize() {
+    return hiddenSize + inputSize + 1;
   }
 
   /** The sums of all gates, with their padding. */
-  int sums() {
-    return GATES * gateWidth;
+  int gatesSize() {
+    return GATES * gateStride;
   }
 
-  void startForward(Splitter splitter) {
-    byGate.reserve(sums(), sources());
+  void packForForward(Splitter splitter) {
+    weight.reserve(gatesSize(), stackedSize());
     GradientReceiver reader =
-        (parameter, row, from, length, weights) -> parameters.read(parameter, row, from, length);
-    splitter.forEachRow(sums(), 3L * sources(), sum -> visitPieces(sum, byGate.row(sum), reader));
-    forward.packTransposed(byGate.whole(), sums(), sources(), splitter);
+        (offset, row, from, length, decays) -> parameters.read(offset, row, from, length);
+    splitter.forEachRow(
+        gatesSize(),
+        3L * stackedSize(),
+        gateRow -> visitParameters(gateRow, weight.row(gateRow), reader));
+    forwardMatMul.packTransposed(weight.whole(), gatesSize(), stackedSize(), splitter);
   }
 
-  void computeSums(Matrix.Block sources, int items, Matrix.Block sums) {
-    forward.multiply(sources, items, sums, false);
+  void forward(Matrix.Block stacked, int batchSize, Matrix.Block gates) {
+    forwardMatMul.multiply(stacked, batchSize, gates, false);
   }
 
-  void startBackward(Splitter splitter) {
-    int withError = parameters.isFirstLayer() ? units : units + inputs;
-    backward.pack(byGate.whole(), sums(), withError, splitter);
+  void packForBackward(Splitter splitter) {
+    int columns = parameters.isFirstLayer() ? hiddenSize : hiddenSize + inputSize;
+    backwardMatMul.pack(weight.whole(), gatesSize(), columns, splitter);
   }
 
-  void computeErrors(Matrix.Block sumErrors, int items, Matrix.Block sourceErrors) {
-    backward.multiply(sumErrors, items, sourceErrors, false);
+  void backward(Matrix.Block gradGates, int batchSize, Matrix.Block gradStacked) {
+    backwardMatMul.multiply(gradGates, batchSize, gradStacked, false);
   }
 
   /** Each thread adds up all steps and items for some of the sums. */
-  void passGradient(List<LstmLayer.Step> steps, Layer.Pass pass, GradientReceiver receiver) {
-    long cost = (long) steps.size() * pass.batchSize() * sources() / Splitter.PRODUCTS_PER_COPY;
-    GradientReceiver ofLayer =
-        (parameter, row, from, length, weights) ->
-            receiver.accept(parameters.offset() + parameter, row, from, length, weights);
+  void weightBackward(List<LstmLayer.Step> steps, Layer.Pass pass, GradientReceiver receiver) {
+    long cost = (long) steps.size() * pass.batchSize() * stackedSize() / Splitter.PRODUCTS_PER_COPY;
+    GradientReceiver layerReceiver =
+        (offset, row, from, length, decays) ->
+            receiver.accept(parameters.offset() + offset, row, from, length, decays);
     pass.splitter()
         .split(
-            sums(),
+            gatesSize(),
             Math.max(32, GemmTile.WIDTH),
             cost,
             (from, to) -> {
-              Matrix gradient = gradientOf(from, to - from, steps, pass.batchSize());
-              for (int sum = from; sum < to; sum++) {
-                visitPieces(sum, gradient.row(sum - from), ofLayer);
+              Matrix gradWeight = gradWeightRows(from, to - from, steps, pass.batchSize());
+              for (int gateRow = from; gateRow < to; gateRow++) {
+                visitParameters(gateRow, gradWeight.row(gateRow - from), layerReceiver);
               }
             });
   }
 
   /** Returns a row for each of these sums. */
-  private Matrix gradientOf(int first, int count, List<LstmLayer.Step> steps, int items) {
-    Workspace workspace = Workspace.ofThread();
-    Matrix gradient = workspace.block.clear(sources(), count);
+  private Matrix gradWeightRows(int first, int count, List<LstmLayer.Step> steps, int batchSize) {
+    Workspace workspace = Workspace.current();
+    Matrix gradWeight = workspace.block.clear(stackedSize(), count);
     for (int t = steps.size() - 1; t >= 0; t--) {
-      workspace.panels.pack(steps.get(t).gates().from(0, first), items, count, Splitter.NONE);
+      workspace.matMul.pack(steps.get(t).gates().from(0, first), batchSize, count, Splitter.NONE);
 
-      workspace.panels.multiply(
-          new Transposed(steps.get(t).sources().whole()), sources(), gradient.whole(), true);
+      workspace.matMul.multiply(
+          new Transposed(steps.get(t).stacked().whole()), stackedSize(), gradWeight.whole(), true);
     }
-    return workspace.transposed.transpose(gradient.whole(), sources(), count);
+    return workspace.transposed.transpose(gradWeight.whole(), stackedSize(), count);
   }
 
   /**
    * Visits the three pieces of a sum's row, with the index of each among the layer's parameters.
    * The padding between the gates has none, so its rows stay zero.
    */
-  private void visitPieces(int sum, float[] row, GradientReceiver visitor) {
-    if (sum % gateWidth < units) {
-      int rows = GATES * units;
-      int i = sum / gateWidth * units + sum % gateWidth;
-      visitor.accept(i * inputs, row, units, inputs, true);
-      visitor.accept(rows * inputs + i * units, row, 0, units, true);
-      visitor.accept(rows * (inputs + units) + i, row, units + inputs, 1, false);
+  private void visitParameters(int gateRow, float[] row, GradientReceiver visitor) {
+    if (gateRow % gateStride < hiddenSize) {
+      int rows = GATES * hiddenSize;
+      int i = gateRow / gateStride * hiddenSize + gateRow % gateStride;
+      visitor.accept(i * inputSize, row, hiddenSize, inputSize, true);
+      visitor.accept(rows * inputSize + i * hiddenSize, row, 0, hiddenSize, true);
+      visitor.accept(rows * (inputSize + hiddenSize) + i, row, hiddenSize + inputSize, 1, false);
     }
   }
 }

@@ -75,7 +75,7 @@ public final class Matrix {
   }
 
   /** Beyond the last row, it repeats that one into the padding. */
-  private static void transposeRows(Block source, int first, int last, int length, Block to) {
+  private static void transposeEightRows(Block source, int first, int last, int length, Block to) {
     float[] row0 = source.row(first);
     float[] row1 = source.row(Math.min(last, first + 1));
     float[] row2 = source.row(Math.min(last, first + 2));
@@ -125,7 +125,7 @@ public final class Matrix {
     /** Takes the transpose of a block of this size. It writes eight columns at a time. */
     void putTransposed(Block source, int height, int columns) {
       for (int row = 0; row < height; row += TRANSPOSED_AT_ONCE) {
-        transposeRows(source, row, height - 1, columns, this);
+        transposeEightRows(source, row, height - 1, columns, this);
       }
     }
   }

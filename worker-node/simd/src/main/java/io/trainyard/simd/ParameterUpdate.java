@@ -20,82 +20,87 @@ public final class ParameterUpdate implements GradientReceiver {
   private static final int BLOCK = Workspace.UPDATE_BLOCK;
 
   private final FloatBuffer parameters;
-  private final FloatBuffer state;
+  private final FloatBuffer optimizerState;
   private final boolean inHeap;
-  private final boolean hasSquares;
+  private final boolean hasSecondMoment;
   private final Group[] groups;
-  private final GroupUpdate[] ofWeights;
-  private final GroupUpdate[] ofBiases;
+  private final GroupUpdate[] weightUpdates;
+  private final GroupUpdate[] biasUpdates;
 
-  public ParameterUpdate(FloatBuffer parameters, FloatBuffer state, OptimizerStep step, int items) {
+  public ParameterUpdate(
+      FloatBuffer parameters, FloatBuffer optimizerState, OptimizerStep step, int batchSize) {
     this.parameters = parameters;
-    this.state = state;
-    this.inHeap = isWholeArray(parameters) && isWholeArray(state);
-    this.hasSquares = step.rule() instanceof Adam;
+    this.optimizerState = optimizerState;
+    this.inHeap = isWholeArray(parameters) && isWholeArray(optimizerState);
+    this.hasSecondMoment = step.rule() instanceof Adam;
     this.groups = step.groups().toArray(Group[]::new);
-    this.ofWeights = GroupUpdate.of(step, items, true);
-    this.ofBiases = GroupUpdate.of(step, items, false);
+    this.weightUpdates = GroupUpdate.of(step, batchSize, true);
+    this.biasUpdates = GroupUpdate.of(step, batchSize, false);
   }
 
   /** The start of the values, or of one moment, of consecutive parameters. */
   @SuppressWarnings("ArrayRecordComponent")
-  record Place(float[] numbers, int first) {}
+  record Region(float[] array, int offset) {}
 
   /** A group never divides the weights of a layer. Empty if the numbers are not in the heap. */
-  List<Place> placesOfFirstGroup() {
+  List<Region> firstGroupRegions() {
     if (!inHeap) {
       return List.of();
     }
-    Place values = new Place(parameters.array(), 0);
-    Place means = new Place(state.array(), 0);
-    return hasSquares
-        ? List.of(values, means, new Place(state.array(), groups[0].end()))
-        : List.of(values, means);
+    Region values = new Region(parameters.array(), 0);
+    Region firstMoments = new Region(optimizerState.array(), 0);
+    return hasSecondMoment
+        ? List.of(values, firstMoments, new Region(optimizerState.array(), groups[0].end()))
+        : List.of(values, firstMoments);
   }
 
-  private static boolean isWholeArray(FloatBuffer numbers) {
-    return numbers.hasArray() && numbers.arrayOffset() == 0;
+  private static boolean isWholeArray(FloatBuffer buffer) {
+    return buffer.hasArray() && buffer.arrayOffset() == 0;
   }
 
   @Override
-  public void accept(int parameter, float[] gradient, int from, int length, boolean weights) {
+  public void accept(int offset, float[] gradient, int from, int length, boolean decays) {
     int group = 0;
-    while (groups[group].end() <= parameter) {
+    while (groups[group].end() <= offset) {
       group++;
     }
-    GroupUpdate formula = weights ? ofWeights[group] : ofBiases[group];
+    GroupUpdate update = decays ? weightUpdates[group] : biasUpdates[group];
     // Adam's state has, group after group, all means of a group and then all its squares.
-    int mean = hasSquares ? groups[group].first() + parameter : parameter;
-    int square = groups[group].end() + parameter;
+    int firstMoment = hasSecondMoment ? groups[group].first() + offset : offset;
+    int secondMoment = groups[group].end() + offset;
     int inPlace = inHeap ? length - length % LANES : 0;
     if (inPlace > 0) {
       // These arrays come from outside, and nodes do not check the bounds of vectors.
       Objects.checkFromIndexSize(from, inPlace, gradient.length);
-      Objects.checkFromIndexSize(parameter, inPlace, parameters.limit());
-      Objects.checkFromIndexSize(hasSquares ? square : mean, inPlace, state.limit());
-      Numbers live = new Numbers(parameters.array(), parameter, state.array(), mean, square);
-      formula.apply(gradient, from, live, inPlace);
+      Objects.checkFromIndexSize(offset, inPlace, parameters.limit());
+      Objects.checkFromIndexSize(
+          hasSecondMoment ? secondMoment : firstMoment, inPlace, optimizerState.limit());
+      Numbers live =
+          new Numbers(
+              parameters.array(), offset, optimizerState.array(), firstMoment, secondMoment);
+      update.apply(gradient, from, live, inPlace);
     }
     for (int done = inPlace; done < length; done += BLOCK) {
       int block = Math.min(BLOCK, length - done);
-      System.arraycopy(gradient, from + done, Workspace.ofThread().gradients, 0, block);
-      updateCopy(formula, parameter + done, mean + done, square + done, block);
+      System.arraycopy(gradient, from + done, Workspace.current().gradientBlock, 0, block);
+      updateCopy(update, offset + done, firstMoment + done, secondMoment + done, block);
     }
   }
 
-  private void updateCopy(GroupUpdate formula, int value, int mean, int square, int length) {
-    Workspace workspace = Workspace.ofThread();
-    Numbers copy = workspace.updated;
-    parameters.get(value, copy.values(), 0, length);
-    state.get(mean, copy.state(), 0, length);
-    if (hasSquares) {
-      state.get(square, copy.state(), BLOCK, length);
+  private void updateCopy(
+      GroupUpdate update, int offset, int firstMoment, int secondMoment, int length) {
+    Workspace workspace = Workspace.current();
+    Numbers copy = workspace.updateBlock;
+    parameters.get(offset, copy.values(), 0, length);
+    optimizerState.get(firstMoment, copy.state(), 0, length);
+    if (hasSecondMoment) {
+      optimizerState.get(secondMoment, copy.state(), BLOCK, length);
     }
-    formula.apply(workspace.gradients, 0, copy, length);
-    parameters.put(value, copy.values(), 0, length);
-    state.put(mean, copy.state(), 0, length);
-    if (hasSquares) {
-      state.put(square, copy.state(), BLOCK, length);
+    update.apply(workspace.gradientBlock, 0, copy, length);
+    parameters.put(offset, copy.values(), 0, length);
+    optimizerState.put(firstMoment, copy.state(), 0, length);
+    if (hasSecondMoment) {
+      optimizerState.put(secondMoment, copy.state(), BLOCK, length);
     }
   }
 }

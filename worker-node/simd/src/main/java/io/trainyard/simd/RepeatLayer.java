@@ -4,23 +4,23 @@ import java.util.Arrays;
 
 /** Puts several copies of each input side by side. Can only be the first layer. */
 final class RepeatLayer implements Layer {
-  private final int inputs;
-  private final int copies;
+  private final int inputSize;
+  private final int repeats;
   private final Matrix output = new Matrix();
 
-  RepeatLayer(int inputs, int copies) {
-    this.inputs = inputs;
-    this.copies = copies;
+  RepeatLayer(int inputSize, int repeats) {
+    this.inputSize = inputSize;
+    this.repeats = repeats;
   }
 
   @Override
   public int outputSize() {
-    return inputs * copies;
+    return inputSize * repeats;
   }
 
   @Override
-  public long heapFloats(int items) {
-    return (long) items * outputSize();
+  public long heapFloats(int batchSize) {
+    return (long) batchSize * outputSize();
   }
 
   @Override
@@ -29,15 +29,15 @@ final class RepeatLayer implements Layer {
     for (int item = 0; item < pass.batchSize(); item++) {
       float[] source = input.row(item);
       float[] repeated = output.row(item);
-      for (int i = 0; i < inputs; i++) {
-        Arrays.fill(repeated, i * copies, (i + 1) * copies, source[i]);
+      for (int i = 0; i < inputSize; i++) {
+        Arrays.fill(repeated, i * repeats, (i + 1) * repeats, source[i]);
       }
     }
     return output;
   }
 
   @Override
-  public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
-    return error;
+  public Matrix backward(Matrix gradOutput, Pass pass, GradientReceiver receiver) {
+    return gradOutput;
   }
 }

@@ -10,66 +10,66 @@ import java.util.Arrays;
  */
 final class ScaleLayer implements Layer {
   private final LayerParameters parameters;
-  private final int numbers;
+  private final int size;
   private final boolean decays;
-  private final float[] weights;
-  private final float[] biases;
-  private final float[] weightGradient;
-  private final float[] biasGradient;
+  private final float[] weight;
+  private final float[] bias;
+  private final float[] gradWeight;
+  private final float[] gradBias;
   private final Matrix output = new Matrix();
   private Matrix input = new Matrix();
 
-  ScaleLayer(LayerParameters parameters, int numbers, boolean decays) {
-    int padded = Matrix.roundUp(numbers, LANES);
+  ScaleLayer(LayerParameters parameters, int size, boolean decays) {
+    int padded = Matrix.roundUp(size, LANES);
     this.parameters = parameters;
-    this.numbers = numbers;
+    this.size = size;
     this.decays = decays;
-    this.weights = new float[padded];
-    this.biases = new float[padded];
-    this.weightGradient = new float[padded];
-    this.biasGradient = new float[padded];
+    this.weight = new float[padded];
+    this.bias = new float[padded];
+    this.gradWeight = new float[padded];
+    this.gradBias = new float[padded];
   }
 
   @Override
   public int outputSize() {
-    return numbers;
+    return size;
   }
 
   @Override
   public int parameterCount() {
-    return 2 * numbers;
+    return 2 * size;
   }
 
   @Override
-  public long heapFloats(int items) {
-    return (items + 4L) * numbers;
+  public long heapFloats(int batchSize) {
+    return (batchSize + 4L) * size;
   }
 
   @Override
   public Matrix forward(Matrix in, Pass pass) {
     input = in;
-    parameters.read(0, weights, 0, numbers);
-    parameters.read(numbers, biases, 0, numbers);
-    output.reserve(pass.batchSize(), numbers);
+    parameters.read(0, weight, 0, size);
+    parameters.read(size, bias, 0, size);
+    output.reserve(pass.batchSize(), size);
     pass.forEachItem(
-        2L * numbers,
-        item -> Elementwise.multiplyAdd(in.row(item), weights, biases, output.row(item), numbers));
+        2L * size,
+        item -> Elementwise.multiplyAdd(in.row(item), weight, bias, output.row(item), size));
     return output;
   }
 
   @Override
-  public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
-    Arrays.fill(weightGradient, 0);
-    Arrays.fill(biasGradient, 0);
+  public Matrix backward(Matrix gradOutput, Pass pass, GradientReceiver receiver) {
+    Arrays.fill(gradWeight, 0);
+    Arrays.fill(gradBias, 0);
     for (int item = 0; item < pass.batchSize(); item++) {
-      float[] ofItem = error.row(item);
+      float[] gradRow = gradOutput.row(item);
       Elementwise.multiplyAdd(
-          input.row(pass.forwardRow(item)), ofItem, weightGradient, weightGradient, numbers);
-      Elementwise.add(ofItem, biasGradient, 0, numbers);
-      Elementwise.multiply(weights, ofItem, numbers);
+          input.row(pass.forwardRow(item)), gradRow, gradWeight, gradWeight, size);
+      Elementwise.add(gradRow, gradBias, 0, size);
+      Elementwise.multiply(weight, gradRow, size);
     }
-    gradient.accept(parameters.offset(), weightGradient, 0, numbers, decays);
-    gradient.accept(parameters.offset() + numbers, biasGradient, 0, numbers, false);
-    return error;
+    receiver.accept(parameters.offset(), gradWeight, 0, size, decays);
+    receiver.accept(parameters.offset() + size, gradBias, 0, size, false);
+    return gradOutput;
   }
 }

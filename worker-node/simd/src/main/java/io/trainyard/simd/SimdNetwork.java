@@ -15,26 +15,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimdNetwork {
   /** For the items of a slice: 64 MB. */
-  private static final long SLICE_NUMBERS = 16 << 20;
+  private static final long MICRO_BATCH_FLOATS = 16 << 20;
 
   /** For the layers and one item: 160 MB. A lack of heap would end the process. */
-  private static final long MAX_NUMBERS = 40 << 20;
+  private static final long MAX_HEAP_FLOATS = 40 << 20;
 
   /** Larger slices are no faster, because they do not fit into the processor's cache. */
-  private static final int MAX_ITEMS = 128;
+  private static final int MAX_MICRO_BATCH_SIZE = 128;
 
   private final FloatBuffer parameters;
-  private final int inputs;
+  private final int inputSize;
   private final List<Layer> layers;
   private final Splitter splitter;
-  private final int sliceItems;
-  private final @Nullable BatchImportanceSampling sample;
+  private final int microBatchSize;
+  private final @Nullable BatchImportanceSampling sampling;
   private final Matrix input = new Matrix();
 
   /** Turns the output of the last layer for an item into its error, in place. */
   @FunctionalInterface
   public interface Loss {
-    void backward(int item, float[] output);
+    void backward(int item, float[] logits);
   }
 
   /**
@@ -47,56 +47,57 @@ public final class SimdNetwork {
 
   SimdNetwork(
       FloatBuffer parameters,
-      int inputs,
+      int inputSize,
       List<Layer> layers,
-      boolean samplesBackward,
+      boolean importanceSampling,
       Threads threads) {
-    this.sample = samplesBackward ? new BatchImportanceSampling(layers) : null;
+    this.sampling = importanceSampling ? new BatchImportanceSampling(layers) : null;
     this.splitter = new Splitter(threads);
     this.parameters = parameters;
-    this.inputs = inputs;
+    this.inputSize = inputSize;
     this.layers = List.copyOf(layers);
-    long fitting = SLICE_NUMBERS / (heapNumbers(1) - heapNumbers(0));
-    this.sliceItems = (int) Math.max(1, Math.min(MAX_ITEMS, fitting));
+    long fitting = MICRO_BATCH_FLOATS / (heapFloats(1) - heapFloats(0));
+    this.microBatchSize = (int) Math.max(1, Math.min(MAX_MICRO_BATCH_SIZE, fitting));
   }
 
   /** If this is false, the network must not be used. */
   public boolean fitsIntoHeap() {
-    return heapNumbers(GemmTile.HEIGHT) <= MAX_NUMBERS;
+    return heapFloats(GemmTile.HEIGHT) <= MAX_HEAP_FLOATS;
   }
 
   /** The most heap that the layers take, for batches of any size. */
   public long heapBytes() {
-    long extra = layers.stream().mapToLong(l -> l.extraHeapFloats(sliceItems)).sum();
-    return Float.BYTES * (heapNumbers(sliceItems) + extra);
+    long extra = layers.stream().mapToLong(layer -> layer.extraHeapFloats(microBatchSize)).sum();
+    return Float.BYTES * (heapFloats(microBatchSize) + extra);
   }
 
   /** Whether its parameters are in this very buffer. */
   @SuppressWarnings("ReferenceEquality")
-  public boolean uses(FloatBuffer numbers) {
-    return parameters == numbers;
+  public boolean uses(FloatBuffer buffer) {
+    return parameters == buffer;
   }
 
-  private long heapNumbers(int items) {
-    return (long) items * inputs
-        + layers.stream().mapToLong(layer -> layer.heapFloats(items)).sum();
+  private long heapFloats(int batchSize) {
+    return (long) batchSize * inputSize
+        + layers.stream().mapToLong(layer -> layer.heapFloats(batchSize)).sum();
   }
 
   /** Returns the output of the last layer, item by item. */
-  public float[] predict(float[] features, int items) {
-    int outputs = outputs();
-    float[] result = new float[items * outputs];
-    for (int first = 0; first < items; first += sliceItems) {
-      Pass pass = new Pass(first, Math.min(sliceItems, items - first), false, 0, splitter);
-      splitter.asOnePiece(() -> predictSlice(features, pass, result, outputs));
+  public float[] predict(float[] features, int batchSize) {
+    int outputSize = outputSize();
+    float[] result = new float[batchSize * outputSize];
+    for (int first = 0; first < batchSize; first += microBatchSize) {
+      Pass pass = new Pass(first, Math.min(microBatchSize, batchSize - first), false, 0, splitter);
+      splitter.runAsBusyThread(() -> predictMicroBatch(features, pass, result, outputSize));
     }
     return result;
   }
 
-  private void predictSlice(float[] features, Pass pass, float[] result, int outputs) {
+  private void predictMicroBatch(float[] features, Pass pass, float[] result, int outputSize) {
     Matrix output = forward(features, pass);
     for (int item = 0; item < pass.batchSize(); item++) {
-      System.arraycopy(output.row(item), 0, result, (pass.firstItem() + item) * outputs, outputs);
+      System.arraycopy(
+          output.row(item), 0, result, (pass.firstItem() + item) * outputSize, outputSize);
     }
   }
 
@@ -108,19 +109,22 @@ public final class SimdNetwork {
    */
   public void trainStep(
       float[] features,
-      int items,
+      int batchSize,
       long seed,
-      Loss error,
+      Loss loss,
       OptimizerStep step,
-      TrainingBuffers memory) {
-    ParameterUpdate update = new ParameterUpdate(parameters, memory.optimizerState(), step, items);
+      TrainingBuffers buffers) {
+    ParameterUpdate update =
+        new ParameterUpdate(parameters, buffers.optimizerState(), step, batchSize);
     // The gradients of several slices would need the same order.
-    allowReordering(items <= sliceItems ? update.placesOfFirstGroup() : List.of());
-    GradientAccumulator sum = new GradientAccumulator(memory.gradient());
-    for (int first = 0; first < items; first += sliceItems) {
-      Pass pass = new Pass(first, Math.min(sliceItems, items - first), true, seed, splitter);
-      GradientReceiver gradient = sum.ofSlice(first == 0, first + sliceItems >= items, update);
-      splitter.asOnePiece(() -> learnSlice(features, pass, error, gradient));
+    allowReordering(batchSize <= microBatchSize ? update.firstGroupRegions() : List.of());
+    GradientAccumulator accumulator = new GradientAccumulator(buffers.gradient());
+    for (int first = 0; first < batchSize; first += microBatchSize) {
+      Pass pass =
+          new Pass(first, Math.min(microBatchSize, batchSize - first), true, seed, splitter);
+      GradientReceiver receiver =
+          accumulator.forMicroBatch(first == 0, first + microBatchSize >= batchSize, update);
+      splitter.runAsBusyThread(() -> trainMicroBatch(features, pass, loss, receiver));
     }
   }
 
@@ -132,38 +136,38 @@ public final class SimdNetwork {
     allowReordering(List.of());
   }
 
-  private void allowReordering(List<ParameterUpdate.Place> places) {
+  private void allowReordering(List<ParameterUpdate.Region> regions) {
     if (layers.get(0) instanceof DenseLayer first) {
-      first.sparseInput().allowReordering(places);
+      first.sparseInput().allowReordering(regions);
     }
   }
 
-  private void learnSlice(float[] features, Pass pass, Loss error, GradientReceiver gradient) {
-    Matrix output = forward(features, pass);
+  private void trainMicroBatch(float[] features, Pass pass, Loss loss, GradientReceiver receiver) {
+    Matrix logits = forward(features, pass);
     for (int item = 0; item < pass.batchSize(); item++) {
-      error.backward(pass.firstItem() + item, output.row(item));
+      loss.backward(pass.firstItem() + item, logits.row(item));
     }
-    Pass back = sample == null ? pass : sample.draw(output, outputs(), pass);
-    Matrix errors = back.select(output);
+    Pass backwardPass = sampling == null ? pass : sampling.draw(logits, outputSize(), pass);
+    Matrix gradients = backwardPass.select(logits);
     for (int i = layers.size() - 1; i >= 0; i--) {
-      errors = layers.get(i).backward(errors, back, gradient);
+      gradients = layers.get(i).backward(gradients, backwardPass, receiver);
     }
   }
 
-  private int outputs() {
+  private int outputSize() {
     return layers.get(layers.size() - 1).outputSize();
   }
 
   private Matrix forward(float[] features, Pass pass) {
-    Matrix numbers = input.reserve(pass.batchSize(), inputs);
+    Matrix activations = input.reserve(pass.batchSize(), inputSize);
     pass.forEachItem(
-        2L * inputs,
+        2L * inputSize,
         item ->
             System.arraycopy(
-                features, (pass.firstItem() + item) * inputs, input.row(item), 0, inputs));
+                features, (pass.firstItem() + item) * inputSize, input.row(item), 0, inputSize));
     for (Layer layer : layers) {
-      numbers = layer.forward(numbers, pass);
+      activations = layer.forward(activations, pass);
     }
-    return numbers;
+    return activations;
   }
 }

@@ -9,13 +9,13 @@ import java.util.List;
 public final class SimdNetworkBuilder {
   private final FloatBuffer parameters;
   private final List<Integer> itemShape;
-  private final int inputs;
+  private final int inputSize;
   private final List<Layer> layers = new ArrayList<>();
 
   /** Of the sequence that the next layer receives. */
-  private int steps;
+  private int sequenceLength;
 
-  private boolean samplesBackward;
+  private boolean importanceSampling;
 
   /**
    * @param itemShape [numbers], [features, steps] or [channels, rows, columns]
@@ -23,43 +23,46 @@ public final class SimdNetworkBuilder {
   public SimdNetworkBuilder(FloatBuffer parameters, List<Integer> itemShape) {
     this.parameters = parameters;
     this.itemShape = List.copyOf(itemShape);
-    this.inputs = itemShape.stream().reduce(1, Math::multiplyExact);
-    this.steps = itemShape.get(itemShape.size() - 1);
+    this.inputSize = itemShape.stream().reduce(1, Math::multiplyExact);
+    this.sequenceLength = itemShape.get(itemShape.size() - 1);
   }
 
   /** Starts the network with convolutions of 3x3 pixels, each with ReLU and 2x2 max pooling. */
-  public void addConv2dBlocks(List<Integer> filters) {
-    layers.add(new Conv2dLayers(nextParameters(), itemShape, filters));
+  public void addConv2dBlocks(List<Integer> outChannels) {
+    layers.add(new Conv2dLayers(nextParameters(), itemShape, outChannels));
   }
 
   /**
    * Adds an LSTM without peepholes.
    *
-   * @param lastOnly whether the output is that of the last step instead of a sequence
+   * @param lastStepOnly whether the output is that of the last step instead of a sequence
    */
-  public void addLstm(int units, boolean lastOnly) {
+  public void addLstm(int hiddenSize, boolean lastStepOnly) {
 
     layers.add(
         new LstmLayer(
-            nextParameters(), new LstmLayer.Shape(outputs() / steps, steps, units, lastOnly)));
+            nextParameters(),
+            new LstmLayer.Shape(
+                outputSize() / sequenceLength, sequenceLength, hiddenSize, lastStepOnly)));
   }
 
   /** Adds a convolution over time without padding, with ReLU. */
-  public void addConv1d(int filters, int kernel, int stride) {
+  public void addConv1d(int outChannels, int kernelSize, int stride) {
     Conv1dLayer.Shape shape =
-        new Conv1dLayer.Shape(outputs() / steps, steps, filters, kernel, stride);
+        new Conv1dLayer.Shape(
+            outputSize() / sequenceLength, sequenceLength, outChannels, kernelSize, stride);
     layers.add(new Conv1dLayer(nextParameters(), shape));
-    steps = shape.outputSteps();
+    sequenceLength = shape.outputLength();
   }
 
   /** Keeps the largest value of each feature of a sequence. */
   public void addGlobalMaxPool1d() {
-    layers.add(new GlobalMaxPool1dLayer(outputs() / steps, steps));
+    layers.add(new GlobalMaxPool1dLayer(outputSize() / sequenceLength, sequenceLength));
   }
 
   /** Starts the network with copies of each input, side by side. */
-  public void addRepeat(int copies) {
-    layers.add(new RepeatLayer(inputs, copies));
+  public void addRepeat(int repeats) {
+    layers.add(new RepeatLayer(inputSize, repeats));
   }
 
   /**
@@ -68,30 +71,30 @@ public final class SimdNetworkBuilder {
    * @param decays whether the weight decay applies to these weights
    */
   public void addScale(boolean decays) {
-    layers.add(new ScaleLayer(nextParameters(), outputs(), decays));
+    layers.add(new ScaleLayer(nextParameters(), outputSize(), decays));
   }
 
   /** Follows scales, or a dense layer without ReLU. */
   public void addActivation(SmoothActivation activation) {
-    layers.add(new ActivationLayer(outputs(), activation));
+    layers.add(new ActivationLayer(outputSize(), activation));
   }
 
-  public void addDense(int units, boolean relu) {
-    layers.add(new DenseLayer(nextParameters(), outputs(), units, relu));
+  public void addDense(int outputSize, boolean relu) {
+    layers.add(new DenseLayer(nextParameters(), outputSize(), outputSize, relu));
   }
 
   /**
    * Drops inputs of the next layer.
    *
-   * @param kept the share of the numbers that stay
+   * @param keepProbability the share of the numbers that stay
    */
-  public void addDropout(double kept) {
-    layers.add(new DropoutLayer(outputs(), kept, layers.size()));
+  public void addDropout(double keepProbability) {
+    layers.add(new DropoutLayer(outputSize(), keepProbability, layers.size()));
   }
 
   /** Takes only a {@link BatchImportanceSampling} of each slice through the backward pass. */
   public void useImportanceSampling() {
-    samplesBackward = true;
+    importanceSampling = true;
   }
 
   /**
@@ -105,14 +108,14 @@ public final class SimdNetworkBuilder {
       throw new IllegalStateException(
           "the layers have " + used + " of " + parameters.limit() + " parameters");
     }
-    return new SimdNetwork(parameters, inputs, layers, samplesBackward, threads);
+    return new SimdNetwork(parameters, inputSize, layers, importanceSampling, threads);
   }
 
   private LayerParameters nextParameters() {
     return new LayerParameters(parameters, layers.stream().mapToInt(Layer::parameterCount).sum());
   }
 
-  private int outputs() {
-    return layers.isEmpty() ? inputs : layers.get(layers.size() - 1).outputSize();
+  private int outputSize() {
+    return layers.isEmpty() ? inputSize : layers.get(layers.size() - 1).outputSize();
   }
 }

@@ -18,21 +18,24 @@ public final class SimdWarmUp {
   public static void run() {
     // These sizes take tiles of each kind.
     int units = GemmTile.WIDTH + GemmTile.NARROW;
-    int items = GemmTile.WIDTH;
-    int count = (units + 1) * (units + 4 * GemmTile.HEIGHT);
-    SimdNetworkBuilder layers = new SimdNetworkBuilder(FloatBuffer.allocate(count), List.of(units));
-    layers.addDense(units, false);
-    layers.addActivation(SmoothActivation.SELU);
-    layers.addDense(4 * GemmTile.HEIGHT, true);
-    SimdNetwork network = layers.build(new Splitter.CallingThread());
-    var memory =
+    int batchSize = GemmTile.WIDTH;
+    int parameterCount = (units + 1) * (units + 4 * GemmTile.HEIGHT);
+    SimdNetworkBuilder builder =
+        new SimdNetworkBuilder(FloatBuffer.allocate(parameterCount), List.of(units));
+    builder.addDense(units, false);
+    builder.addActivation(SmoothActivation.SELU);
+    builder.addDense(4 * GemmTile.HEIGHT, true);
+    SimdNetwork network = builder.build(new Splitter.CallingThread());
+    var buffers =
         new SimdNetwork.TrainingBuffers(
-            FloatBuffer.allocate(2 * count), FloatBuffer.allocate(count));
+            FloatBuffer.allocate(2 * parameterCount), FloatBuffer.allocate(parameterCount));
     var adam = new OptimizerStep.Adam(0.9, 0.999, 1e-8, 1);
     var step =
-        new OptimizerStep(adam, 0.001, 0, 0, 0, List.of(new OptimizerStep.Group(0, count, 1)));
+        new OptimizerStep(
+            adam, 0.001, 0, 0, 0, List.of(new OptimizerStep.Group(0, parameterCount, 1)));
     for (int i = 0; i < STEPS; i++) {
-      network.trainStep(new float[items * units], items, i, (item, output) -> {}, step, memory);
+      network.trainStep(
+          new float[batchSize * units], batchSize, i, (item, logits) -> {}, step, buffers);
     }
   }
 }

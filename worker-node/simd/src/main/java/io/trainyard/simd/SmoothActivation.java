@@ -12,35 +12,37 @@ public enum SmoothActivation {
   SELU;
 
   private static final float SELU_SCALE = 1.050701f;
-  private static final float SELU_FLOOR = SELU_SCALE * 1.6732632f;
+  private static final float SELU_SCALE_ALPHA = SELU_SCALE * 1.6732632f;
 
   /** Replaces the values by their activations, and writes the derivative of each to the slopes. */
-  void forward(float[] values, float[] slopes, int length) {
+  void forward(float[] values, float[] derivatives, int length) {
     if (this == TANH) {
       Elementwise.tanh(values, values, 0, length);
-      tanhSlopes(values, slopes, length);
+      tanhDerivatives(values, derivatives, length);
     } else {
-      Elementwise.sigmoid(values, slopes, 0, length);
-      selu(values, slopes, length);
+      Elementwise.sigmoid(values, derivatives, 0, length);
+      selu(values, derivatives, length);
     }
   }
 
-  private static void tanhSlopes(float[] tangents, float[] slopes, int length) {
+  private static void tanhDerivatives(float[] outputs, float[] derivatives, int length) {
     for (int i = 0; i < length; i += LANES) {
-      FloatVector tangent = FloatVector.fromArray(FLOATS, tangents, i);
-      tangent.mul(tangent).neg().add(1f).intoArray(slopes, i);
+      FloatVector y = FloatVector.fromArray(FLOATS, outputs, i);
+      y.mul(y).neg().add(1f).intoArray(derivatives, i);
     }
   }
 
   /** The slopes arrive as the logistic function s of the values; exp(x) is s / (1 - s). */
-  private static void selu(float[] values, float[] slopes, int length) {
+  private static void selu(float[] values, float[] derivatives, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector x = FloatVector.fromArray(FLOATS, values, i);
-      FloatVector s = FloatVector.fromArray(FLOATS, slopes, i);
-      FloatVector slope = s.mul(SELU_FLOOR).div(s.neg().add(1f));
+      FloatVector sigmoid = FloatVector.fromArray(FLOATS, derivatives, i);
+      FloatVector derivative = sigmoid.mul(SELU_SCALE_ALPHA).div(sigmoid.neg().add(1f));
       VectorMask<Float> negative = x.lt(0f);
-      x.mul(SELU_SCALE).blend(slope.sub(SELU_FLOOR), negative).intoArray(values, i);
-      FloatVector.broadcast(FLOATS, SELU_SCALE).blend(slope, negative).intoArray(slopes, i);
+      x.mul(SELU_SCALE).blend(derivative.sub(SELU_SCALE_ALPHA), negative).intoArray(values, i);
+      FloatVector.broadcast(FLOATS, SELU_SCALE)
+          .blend(derivative, negative)
+          .intoArray(derivatives, i);
     }
   }
 }

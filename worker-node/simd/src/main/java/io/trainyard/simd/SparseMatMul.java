@@ -15,19 +15,19 @@ final class SparseMatMul {
   private static final int SAMPLED_ROWS = 8;
 
   /** One for each panel. */
-  private Part[] parts = {};
+  private Slice[] slices = {};
 
   /**
    * The numbers of {@link SparsePanel#DEPTH} columns that are not zero. Those of the rows that one
    * thread has listed follow each other, so that the processor can prefetch them.
    *
-   * @param places for each number, where its row of the right factor begins in a panel
+   * @param rowOffsets for each number, where its row of the right factor begins in a panel
    * @param starts for each row, the index of its first number
    * @param ends the index after its last one
    */
   @SuppressWarnings("ArrayRecordComponent")
-  private record Part(float[] values, int[] places, int[] starts, int[] ends) {
-    Part(int rows) {
+  private record Slice(float[] values, int[] rowOffsets, int[] starts, int[] ends) {
+    Slice(int rows) {
       this(new float[rows * DEPTH], new int[rows * DEPTH], new int[rows], new int[rows]);
     }
   }
@@ -35,19 +35,19 @@ final class SparseMatMul {
   /** The share of the numbers that are not zero, in a few rows. */
   static double density(Matrix source, int rows, int columns) {
     int sampled = Math.min(rows, SAMPLED_ROWS);
-    double used = 0;
+    double nonZeros = 0;
     for (int i = 0; i < sampled; i++) {
-      used += countUsed(source.row(i * rows / sampled), columns);
+      nonZeros += countNonZeros(source.row(i * rows / sampled), columns);
     }
-    return used / sampled / columns;
+    return nonZeros / sampled / columns;
   }
 
-  private static int countUsed(float[] row, int length) {
-    int used = 0;
+  private static int countNonZeros(float[] row, int length) {
+    int nonZeros = 0;
     for (int i = 0; i < length; i++) {
-      used += -(Float.floatToRawIntBits(row[i]) & Integer.MAX_VALUE) >>> 31;
+      nonZeros += -(Float.floatToRawIntBits(row[i]) & Integer.MAX_VALUE) >>> 31;
     }
-    return used;
+    return nonZeros;
   }
 
   /** Takes a matrix of this size as the factor. */
@@ -60,27 +60,27 @@ final class SparseMatMul {
         (first, end) -> {
           for (int row = first; row < end; row++) {
             for (int from = 0; from < columns; from += DEPTH) {
-              Part part = parts[from / DEPTH];
-              part.starts[row] = row == first ? row * DEPTH : part.ends[row - 1];
-              gather(source.row(row), from, Math.min(DEPTH, columns - from), part, row);
+              Slice slice = slices[from / DEPTH];
+              slice.starts[row] = row == first ? row * DEPTH : slice.ends[row - 1];
+              compressRow(source.row(row), from, Math.min(DEPTH, columns - from), slice, row);
             }
           }
         });
   }
 
   /** Without a condition, which the processor could not predict, and without a call. */
-  private static void gather(float[] source, int from, int length, Part part, int row) {
+  private static void compressRow(float[] source, int from, int length, Slice slice, int row) {
     // They hold columns at first, so that the long loop has only one store.
-    int[] places = part.places;
-    int end = part.starts[row];
+    int[] rowOffsets = slice.rowOffsets;
+    int end = slice.starts[row];
     for (int i = from; i < from + length; i++) {
-      places[end] = i;
+      rowOffsets[end] = i;
       end += -(Float.floatToRawIntBits(source[i]) & Integer.MAX_VALUE) >>> 31;
     }
-    part.ends[row] = end;
-    for (int i = part.starts[row]; i < end; i++) {
-      part.values[i] = source[places[i]];
-      places[i] = (places[i] - from) * WIDTH;
+    slice.ends[row] = end;
+    for (int i = slice.starts[row]; i < end; i++) {
+      slice.values[i] = source[rowOffsets[i]];
+      rowOffsets[i] = (rowOffsets[i] - from) * WIDTH;
     }
   }
 
@@ -95,7 +95,7 @@ final class SparseMatMul {
             panel -> {
               for (int from = 0; from < rows; from += DEPTH) {
                 sort(
-                    source.parts[panel],
+                    source.slices[panel],
                     pass,
                     from,
                     panel * DEPTH,
@@ -105,9 +105,9 @@ final class SparseMatMul {
   }
 
   /** A counting sort of some rows by column. */
-  private void sort(Part source, Pass pass, int firstRow, int firstColumn, int columns) {
+  private void sort(Slice source, Pass pass, int firstRow, int firstColumn, int columns) {
     int endRow = Math.min(pass.batchSize(), firstRow + DEPTH);
-    Part sorted = parts[firstRow / DEPTH];
+    Slice sorted = slices[firstRow / DEPTH];
     int[] next = new int[columns];
     for (int row = firstRow; row < endRow; row++) {
       count(source, pass.forwardRow(row), next);
@@ -123,25 +123,25 @@ final class SparseMatMul {
     }
   }
 
-  private static void count(Part source, int row, int[] counts) {
+  private static void count(Slice source, int row, int[] counts) {
     for (int i = source.starts[row], end = source.ends[row]; i < end; i++) {
-      counts[(source.places[i] & INDEX) / WIDTH]++;
+      counts[(source.rowOffsets[i] & INDEX) / WIDTH]++;
     }
   }
 
-  private static void scatter(Part source, int row, int place, Part sorted, int[] next) {
+  private static void scatter(Slice source, int row, int rowOffset, Slice sorted, int[] next) {
     for (int i = source.starts[row], end = source.ends[row]; i < end; i++) {
-      int at = next[(source.places[i] & INDEX) / WIDTH]++;
+      int at = next[(source.rowOffsets[i] & INDEX) / WIDTH]++;
       sorted.values[at] = source.values[i];
-      sorted.places[at] = place;
+      sorted.rowOffsets[at] = rowOffset;
     }
   }
 
   private void reserve(int rows, int columns) {
     int panels = (columns - 1) / DEPTH + 1;
-    if (panels > parts.length || rows > parts[0].starts.length) {
-      parts = new Part[panels];
-      Arrays.setAll(parts, i -> new Part(rows));
+    if (panels > slices.length || rows > slices[0].starts.length) {
+      slices = new Slice[panels];
+      Arrays.setAll(slices, i -> new Slice(rows));
     }
   }
 
@@ -152,13 +152,13 @@ final class SparseMatMul {
    * @param result its rows follow each other, as in a panel
    */
   void multiply(int rows, int column, AlignedFloats panel, AlignedFloats result) {
-    Part part = parts[column / DEPTH];
+    Slice slice = slices[column / DEPTH];
     for (int i = 0; i < rows; i++) {
       SparsePanel.addRows(
-          part.values,
-          part.places,
-          part.starts[i],
-          part.ends[i],
+          slice.values,
+          slice.rowOffsets,
+          slice.starts[i],
+          slice.ends[i],
           panel,
           result.array,
           result.origin + i * WIDTH,

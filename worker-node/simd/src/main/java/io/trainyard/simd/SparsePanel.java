@@ -25,49 +25,49 @@ final class SparsePanel {
 
   private static final float[] ZEROS = new float[WIDTH];
 
-  private final AlignedFloats numbers = new AlignedFloats();
+  private final AlignedFloats panel = new AlignedFloats();
 
   /** Takes rows that follow each other. Copying them is faster than fetching them out of order. */
   AlignedFloats copy(float[] source, int from, int rows) {
-    return numbers.copy(source, from, rows * WIDTH);
+    return panel.copy(source, from, rows * WIDTH);
   }
 
   /** Takes a block of at most the panel's size. */
   AlignedFloats pack(Block source, int rows, int columns) {
-    numbers.reserve(DEPTH * WIDTH);
+    panel.reserve(DEPTH * WIDTH);
     for (int row = 0; row < rows; row++) {
       System.arraycopy(
-          source.row(row), source.column(), numbers.array, numbers.origin + row * WIDTH, columns);
+          source.row(row), source.column(), panel.array, panel.origin + row * WIDTH, columns);
     }
-    return numbers;
+    return panel;
   }
 
   /** Takes the transpose of a block. */
   AlignedFloats packTransposed(Block source, int rows, int columns) {
-    numbers.reserve(DEPTH * WIDTH);
-    Transposed.write(source, rows, columns, numbers.array, numbers.origin, WIDTH);
-    return numbers;
+    panel.reserve(DEPTH * WIDTH);
+    Transposed.write(source, rows, columns, panel.array, panel.origin, WIDTH);
+    return panel;
   }
 
   /**
    * The innermost loop: adds up multiples of a panel's rows.
    *
-   * @param places where each of these rows begins, counted from the origin
-   * @param add whether to add to the result instead of replacing it
+   * @param rowOffsets where each of these rows begins, counted from the origin
+   * @param accumulate whether to add to the result instead of replacing it
    */
   static void addRows(
       float[] factors,
-      int[] places,
+      int[] rowOffsets,
       int from,
       int to,
       AlignedFloats rows,
       float[] result,
       int firstColumn,
-      boolean add) {
+      boolean accumulate) {
     int column = firstColumn & INDEX;
-    float[] panel = rows.array;
-    float[] sums = add ? result : ZEROS;
-    int start = add ? column : 0;
+    float[] array = rows.array;
+    float[] sums = accumulate ? result : ZEROS;
+    int start = accumulate ? column : 0;
     FloatVector a = FloatVector.fromArray(FLOATS, sums, start);
     FloatVector b = FloatVector.fromArray(FLOATS, sums, start + LANES);
     FloatVector c = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
@@ -77,17 +77,17 @@ final class SparsePanel {
     FloatVector g = EIGHT_VECTORS ? FloatVector.fromArray(FLOATS, sums, start + 6 * LANES) : a;
     FloatVector h = EIGHT_VECTORS ? FloatVector.fromArray(FLOATS, sums, start + 7 * LANES) : a;
     for (int i = from; i < to; i++) {
-      int at = (rows.origin + places[i]) & INDEX;
+      int at = (rows.origin + rowOffsets[i]) & INDEX;
       FloatVector x = FloatVector.broadcast(FLOATS, factors[i]);
-      a = x.fma(FloatVector.fromArray(FLOATS, panel, at), a);
-      b = x.fma(FloatVector.fromArray(FLOATS, panel, at + LANES), b);
-      c = x.fma(FloatVector.fromArray(FLOATS, panel, at + 2 * LANES), c);
-      d = x.fma(FloatVector.fromArray(FLOATS, panel, at + 3 * LANES), d);
+      a = x.fma(FloatVector.fromArray(FLOATS, array, at), a);
+      b = x.fma(FloatVector.fromArray(FLOATS, array, at + LANES), b);
+      c = x.fma(FloatVector.fromArray(FLOATS, array, at + 2 * LANES), c);
+      d = x.fma(FloatVector.fromArray(FLOATS, array, at + 3 * LANES), d);
       if (EIGHT_VECTORS) {
-        e = x.fma(FloatVector.fromArray(FLOATS, panel, at + 4 * LANES), e);
-        f = x.fma(FloatVector.fromArray(FLOATS, panel, at + 5 * LANES), f);
-        g = x.fma(FloatVector.fromArray(FLOATS, panel, at + 6 * LANES), g);
-        h = x.fma(FloatVector.fromArray(FLOATS, panel, at + 7 * LANES), h);
+        e = x.fma(FloatVector.fromArray(FLOATS, array, at + 4 * LANES), e);
+        f = x.fma(FloatVector.fromArray(FLOATS, array, at + 5 * LANES), f);
+        g = x.fma(FloatVector.fromArray(FLOATS, array, at + 6 * LANES), g);
+        h = x.fma(FloatVector.fromArray(FLOATS, array, at + 7 * LANES), h);
       }
     }
     a.intoArray(result, column);

@@ -35,8 +35,8 @@ public final class Splitter {
    * @param costEach of one row, column or item
    */
   public void split(int length, int step, long costEach, Range range) {
-    int steps = (length + step - 1) / step;
-    long worthwhile = Math.min(steps, length * costEach / MIN_COST);
+    int stepCount = (length + step - 1) / step;
+    long worthwhile = Math.min(stepCount, length * costEach / MIN_COST);
     int free = worthwhile > 1 ? threads.free() : 1;
     if (free == 1) {
       range.compute(0, length);
@@ -48,7 +48,8 @@ public final class Splitter {
         pieces,
         i ->
             range.compute(
-                i * steps / pieces * step, Math.min(length, (i + 1) * steps / pieces * step)));
+                i * stepCount / pieces * step,
+                Math.min(length, (i + 1) * stepCount / pieces * step)));
   }
 
   /** For rows that do not depend on each other. */
@@ -70,7 +71,7 @@ public final class Splitter {
   }
 
   /** Lets the calling thread count as busy also between its ranges, and if there are none. */
-  void asOnePiece(Runnable work) {
+  void runAsBusyThread(Runnable work) {
     threads.forEach(1, only -> work.run());
   }
 

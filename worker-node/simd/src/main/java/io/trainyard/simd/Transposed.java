@@ -18,23 +18,22 @@ public record Transposed(Matrix.Block block) implements LeftOperand {
    * Writes the transpose of a block of this size into an array, four of its rows at a time. Beyond
    * the last row, it repeats that one.
    *
-   * @param distance between two rows in the array
+   * @param stride between two rows in the array
    */
-  static void write(
-      Matrix.Block source, int rows, int columns, float[] array, int to, int distance) {
+  static void write(Matrix.Block source, int rows, int columns, float[] array, int to, int stride) {
     for (int row = 0; row < rows; row += 4) {
-      writeFour(source, row, rows - 1, columns, array, to + row, distance);
+      writeFourRows(source, row, rows - 1, columns, array, to + row, stride);
     }
   }
 
-  private static void writeFour(
-      Matrix.Block source, int row, int last, int length, float[] array, int to, int distance) {
+  private static void writeFourRows(
+      Matrix.Block source, int row, int last, int length, float[] array, int to, int stride) {
     float[] row0 = source.row(row);
     float[] row1 = source.row(Math.min(last, row + 1));
     float[] row2 = source.row(Math.min(last, row + 2));
     float[] row3 = source.row(Math.min(last, row + 3));
     int from = source.column();
-    for (int i = from, at = to & INDEX; i < from + length; i++, at = (at + distance) & INDEX) {
+    for (int i = from, at = to & INDEX; i < from + length; i++, at = (at + stride) & INDEX) {
       array[at] = row0[i];
       array[at + 1] = row1[i];
       array[at + 2] = row2[i];

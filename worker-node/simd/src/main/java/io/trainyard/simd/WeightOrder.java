@@ -10,49 +10,50 @@ import java.util.List;
  * transposed in place, and so is their part of the optimizer's state.
  */
 final class WeightOrder {
-  private final int inputs;
-  private final int units;
+  private final int inputSize;
+  private final int outputSize;
 
   /** Empty while the weights are by unit. */
-  private List<ParameterUpdate.Place> reordered = List.of();
+  private List<ParameterUpdate.Region> reordered = List.of();
 
-  WeightOrder(int inputs, int units) {
-    this.inputs = inputs;
-    this.units = units;
+  WeightOrder(int inputSize, int outputSize) {
+    this.inputSize = inputSize;
+    this.outputSize = outputSize;
   }
 
-  boolean isByInput() {
+  boolean isInputMajor() {
     return !reordered.isEmpty();
   }
 
-  void makeByInput(List<ParameterUpdate.Place> places) {
-    if (!isByInput()) {
-      transpose(places, WIDTH, inputs);
-      reordered = places;
+  void toInputMajor(List<ParameterUpdate.Region> regions) {
+    if (!isInputMajor()) {
+      transpose(regions, WIDTH, inputSize);
+      reordered = regions;
     }
   }
 
-  void makeByUnit() {
-    transpose(reordered, inputs, WIDTH);
+  void toUnitMajor() {
+    transpose(reordered, inputSize, WIDTH);
     reordered = List.of();
   }
 
-  private void transpose(List<ParameterUpdate.Place> places, int rows, int columns) {
-    for (ParameterUpdate.Place place : places) {
-      float[] copy = Workspace.ofThread().ofPanel(inputs).array;
-      for (int unit = 0; unit < units; unit += WIDTH) {
-        int start = place.first() + unit * inputs;
-        System.arraycopy(place.numbers(), start, copy, 0, rows * columns);
+  private void transpose(List<ParameterUpdate.Region> regions, int rows, int columns) {
+    for (ParameterUpdate.Region region : regions) {
+      float[] copy = Workspace.current().panelSums(inputSize).array;
+      for (int unit = 0; unit < outputSize; unit += WIDTH) {
+        int start = region.offset() + unit * inputSize;
+        System.arraycopy(region.array(), start, copy, 0, rows * columns);
         for (int column = 0; column < columns; column++) {
-          gather(copy, column, columns, place.numbers(), start + column * rows, rows);
+          gather(copy, column, columns, region.array(), start + column * rows, rows);
         }
       }
     }
   }
 
-  private static void gather(float[] source, int from, int step, float[] row, int to, int length) {
+  private static void gather(
+      float[] source, int from, int stride, float[] row, int to, int length) {
     for (int i = 0; i < length; i++) {
-      row[to + i] = source[from + i * step];
+      row[to + i] = source[from + i * stride];
     }
   }
 }

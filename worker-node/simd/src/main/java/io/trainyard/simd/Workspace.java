@@ -21,23 +21,23 @@ final class Workspace {
   final Matrix inputsByUnits = new Matrix();
 
   final SparsePanel sparsePanel = new SparsePanel();
-  final float[] left = new float[GemmTile.ROWS * GemmTile.DEPTH];
-  final MatMul panels = new MatMul();
-  final float[] sums = new float[UPDATE_BLOCK];
-  final float[] gradients = new float[UPDATE_BLOCK];
-  final Numbers updated =
+  final float[] packedLeft = new float[GemmTile.ROWS * GemmTile.DEPTH];
+  final MatMul matMul = new MatMul();
+  final float[] gradientSums = new float[UPDATE_BLOCK];
+  final float[] gradientBlock = new float[UPDATE_BLOCK];
+  final Numbers updateBlock =
       new Numbers(new float[UPDATE_BLOCK], 0, new float[2 * UPDATE_BLOCK], 0, UPDATE_BLOCK);
 
-  private final AlignedFloats ofPanel = new AlignedFloats();
+  private final AlignedFloats panelSums = new AlignedFloats();
 
   private Workspace() {}
 
   /** Room for this many rows of a {@link SparsePanel}. */
-  AlignedFloats ofPanel(int rows) {
-    return ofPanel.reserve(rows * SparsePanel.WIDTH);
+  AlignedFloats panelSums(int rows) {
+    return panelSums.reserve(rows * SparsePanel.WIDTH);
   }
 
-  static Workspace ofThread() {
+  static Workspace current() {
     return OF_THREAD.get();
   }
 }

@@ -18,15 +18,17 @@ class BatchImportanceSamplingTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {1e-6, 1, 300})
-  void keepsTheMeanOfEachErrorAndAddsTwoPercentOfVariance(double scale) {
-    IntToDoubleFunction error = item -> scale * Math.pow(-0.9, item * 7 % ITEMS);
+  void keepsTheMeanOfEachGradientAndAddsTwoPercentOfVariance(double scale) {
+    IntToDoubleFunction gradient = item -> scale * Math.pow(-0.9, item * 7 % ITEMS);
     double[][] draws =
-        IntStream.range(0, DRAWS).mapToObj(seed -> draw(error, seed, 0)).toArray(double[][]::new);
+        IntStream.range(0, DRAWS)
+            .mapToObj(seed -> draw(gradient, seed, 0))
+            .toArray(double[][]::new);
 
     double variance = 0;
     double squares = 0;
     for (int item = 0; item < ITEMS; item++) {
-      double exact = error.applyAsDouble(item);
+      double exact = gradient.applyAsDouble(item);
       double mean = 0;
       for (double[] draw : draws) {
         mean += draw[item] / DRAWS;
@@ -40,20 +42,22 @@ class BatchImportanceSamplingTest {
   }
 
   @Test
-  void eachSliceDrawsForItself() {
-    IntToDoubleFunction error = item -> Math.pow(0.9, item);
+  void eachMicroBatchDrawsForItself() {
+    IntToDoubleFunction gradient = item -> Math.pow(0.9, item);
 
-    assertThat(draw(error, 1, 0)).isEqualTo(draw(error, 1, 0)).isNotEqualTo(draw(error, 1, ITEMS));
+    assertThat(draw(gradient, 1, 0))
+        .isEqualTo(draw(gradient, 1, 0))
+        .isNotEqualTo(draw(gradient, 1, ITEMS));
   }
 
   @Test
-  void similarErrorsASingleOneAndNoneStayAsTheyAre() {
+  void similarGradientsASingleOneAndNoneStayAsTheyAre() {
     List<IntToDoubleFunction> cases =
         List.of(item -> 20 + item, item -> item == 5 ? 1 : 0, item -> 0);
-    for (IntToDoubleFunction error : cases) {
-      double[] exact = IntStream.range(0, ITEMS).mapToDouble(error).toArray();
+    for (IntToDoubleFunction gradient : cases) {
+      double[] exact = IntStream.range(0, ITEMS).mapToDouble(gradient).toArray();
       for (int seed = 0; seed < 200; seed++) {
-        assertThat(draw(error, seed, 0)).isEqualTo(exact);
+        assertThat(draw(gradient, seed, 0)).isEqualTo(exact);
       }
     }
   }
@@ -65,19 +69,19 @@ class BatchImportanceSamplingTest {
   }
 
   /** The error with which each item takes part, or 0. */
-  private static double[] draw(IntToDoubleFunction error, long seed, int firstItem) {
-    Matrix errors = new Matrix().reserve(ITEMS, 2);
+  private static double[] draw(IntToDoubleFunction gradient, long seed, int firstItem) {
+    Matrix gradients = new Matrix().reserve(ITEMS, 2);
     for (int item = 0; item < ITEMS; item++) {
-      errors.row(item)[item % 2] = (float) error.applyAsDouble(item);
+      gradients.row(item)[item % 2] = (float) gradient.applyAsDouble(item);
     }
     Pass back =
         new BatchImportanceSampling(List.of())
-            .draw(errors, 2, new Pass(firstItem, ITEMS, true, seed, Splitter.NONE));
+            .draw(gradients, 2, new Pass(firstItem, ITEMS, true, seed, Splitter.NONE));
     assertThat(back.batchSize()).isPositive();
     double[] sampled = new double[ITEMS];
     for (int item = 0; item < back.batchSize(); item++) {
       int row = back.forwardRow(item);
-      sampled[row] = errors.row(row)[row % 2];
+      sampled[row] = gradients.row(row)[row % 2];
     }
     return sampled;
   }

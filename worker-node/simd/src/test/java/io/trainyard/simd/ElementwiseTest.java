@@ -17,14 +17,14 @@ class ElementwiseTest {
     arguments[0] = Float.NEGATIVE_INFINITY;
     arguments[1] = Float.MAX_VALUE;
     float[] tanh = new float[LENGTH];
-    float[] logistic = arguments.clone();
+    float[] sigmoid = arguments.clone();
 
     Elementwise.tanh(arguments, tanh, 0, LENGTH);
-    Elementwise.sigmoid(logistic, logistic, 0, LENGTH);
+    Elementwise.sigmoid(sigmoid, sigmoid, 0, LENGTH);
 
     for (int i = 0; i < LENGTH; i++) {
       assertThat((double) tanh[i]).isCloseTo(Math.tanh(arguments[i]), within(3e-7));
-      assertThat((double) logistic[i]).isCloseTo(1 / (1 + Math.exp(-arguments[i])), within(3e-7));
+      assertThat((double) sigmoid[i]).isCloseTo(1 / (1 + Math.exp(-arguments[i])), within(3e-7));
     }
   }
 

@@ -12,7 +12,7 @@ class MatMulTest {
   @Test
   void multipliesMatricesOfRandomShapes() {
     SplittableRandom random = new SplittableRandom(1);
-    MatMul panels = new MatMul();
+    MatMul matMul = new MatMul();
     for (int i = 0; i < 60; i++) {
       int rows = random.nextInt(1, 20) + (i % 10 == 0 ? GemmTile.ROWS : 0);
       int depth = random.nextInt(1, 500);
@@ -20,9 +20,9 @@ class MatMulTest {
       Matrix left = wholeNumbers(rows, depth, random);
       Matrix right = wholeNumbers(depth, columns, random);
       if (random.nextBoolean()) {
-        panels.pack(right.whole(), depth, columns, Splitter.NONE);
+        matMul.pack(right.whole(), depth, columns, Splitter.NONE);
       } else {
-        panels.packTransposed(
+        matMul.packTransposed(
             new Matrix().transpose(right.whole(), depth, columns).whole(),
             columns,
             depth,
@@ -30,8 +30,8 @@ class MatMulTest {
       }
       Matrix twice = wholeNumbers(rows, columns, random);
 
-      panels.multiply(left.whole(), rows, twice.whole(), false);
-      panels.multiply(
+      matMul.multiply(left.whole(), rows, twice.whole(), false);
+      matMul.multiply(
           new Transposed(new Matrix().transpose(left.whole(), rows, depth).whole()),
           rows,
           twice.whole(),
@@ -57,10 +57,10 @@ class MatMulTest {
     Matrix left = fractions(rows, depth, random);
     Matrix right = fractions(depth, columns, random);
     Matrix product = new Matrix().reserve(rows, columns);
-    MatMul panels = new MatMul();
-    panels.pack(right.whole(), depth, columns, Splitter.NONE);
+    MatMul matMul = new MatMul();
+    matMul.pack(right.whole(), depth, columns, Splitter.NONE);
 
-    panels.multiply(left.whole(), rows, product.whole(), false);
+    matMul.multiply(left.whole(), rows, product.whole(), false);
 
     for (int row = 0; row < rows; row++) {
       float[] chains = new float[columns];
@@ -75,15 +75,15 @@ class MatMulTest {
 
   /** An LSTM multiplies this padding with zeros. */
   @Test
-  void anEarlierFactorLeavesNothingInThePaddingOfAResult() {
-    MatMul panels = new MatMul();
-    panels.pack(
+  void anEarlierOperandLeavesNothingInThePaddingOfAResult() {
+    MatMul matMul = new MatMul();
+    matMul.pack(
         wholeNumbers(4, 1, new SplittableRandom(1)).whole(), 4, GemmTile.NARROW, Splitter.NONE);
     Matrix zeros = new Matrix().reserve(4, 4);
     Matrix product = new Matrix().reserve(4, 1);
 
-    panels.pack(zeros.whole(), 4, 1, Splitter.NONE);
-    panels.multiply(zeros.whole(), 4, product.whole(), false);
+    matMul.pack(zeros.whole(), 4, 1, Splitter.NONE);
+    matMul.multiply(zeros.whole(), 4, product.whole(), false);
 
     assertThat(product.row(0)).containsOnly(0);
   }

@@ -29,15 +29,15 @@ class ParameterUpdateTest {
   @ParameterizedTest
   @MethodSource("rules")
   void changesNumbersInTheHeapLikeThoseInNativeMemory(OptimizerStep.Rule rule) {
-    FloatBuffer values = numbers(COUNT);
-    FloatBuffer state = numbers(2 * COUNT);
+    FloatBuffer values = randomFloats(COUNT);
+    FloatBuffer state = randomFloats(2 * COUNT);
     FloatBuffer nativeValues = nativeCopy(values);
     FloatBuffer nativeState = nativeCopy(state);
     for (int i = 0; i < 40; i++) {
       OptimizerStep step = new OptimizerStep(rule, 0.01, i, 0.01, 0.1, GROUPS);
       int first = GROUPS.get(i % 2).first() + random.nextInt(100);
       int length = random.nextInt(1, i % 3 == 0 ? 2_400 : 40);
-      float[] gradient = numbers(length + 3).array();
+      float[] gradient = randomFloats(length + 3).array();
       float last = values.get(first + length - 1);
       float next = values.get(first + length);
 
@@ -66,18 +66,18 @@ class ParameterUpdateTest {
         .containsExactly(new float[] {-0.01f, 0.01f}, within(1e-6f));
   }
 
-  private FloatBuffer numbers(int length) {
-    FloatBuffer numbers = FloatBuffer.allocate(length);
+  private FloatBuffer randomFloats(int length) {
+    FloatBuffer floats = FloatBuffer.allocate(length);
     for (int i = 0; i < length; i++) {
-      numbers.put(i, random.nextFloat());
+      floats.put(i, random.nextFloat());
     }
-    return numbers;
+    return floats;
   }
 
-  private static FloatBuffer nativeCopy(FloatBuffer numbers) {
-    return ByteBuffer.allocateDirect(numbers.limit() * Float.BYTES)
+  private static FloatBuffer nativeCopy(FloatBuffer floats) {
+    return ByteBuffer.allocateDirect(floats.limit() * Float.BYTES)
         .order(ByteOrder.nativeOrder())
         .asFloatBuffer()
-        .put(0, numbers.array());
+        .put(0, floats.array());
   }
 }

@@ -120,20 +120,20 @@ class RandomShapesTest {
   }
 
   /** Half of the sizes lie at the edge of a vector or a panel. */
-  private int size(int most) {
-    int any = random.nextInt(1, most + 1);
+  private int size(int max) {
+    int any = random.nextInt(1, max + 1);
     int edge = Matrix.roundUp(any, 4 << random.nextInt(5)) + random.nextInt(-1, 2);
-    return random.nextBoolean() && edge <= most ? edge : any;
+    return random.nextBoolean() && edge <= max ? edge : any;
   }
 
   private void check(List<Integer> item, int parameters, Consumer<SimdNetworkBuilder> layers) {
     int inputs = item.stream().reduce(1, Math::multiplyExact);
-    float[] start = numbers(parameters, 1);
+    float[] start = randomFloats(parameters, 1);
     List<float[]> batches =
         List.of(
-            numbers(size(9) * inputs, 1),
-            numbers(size(140) * inputs, 0.1),
-            numbers(size(40) * inputs, 1));
+            randomFloats(size(9) * inputs, 1),
+            randomFloats(size(140) * inputs, 0.1),
+            randomFloats(size(40) * inputs, 1));
     Training training = new Training(item, layers, start, batches);
     int threads = 1 + size(8);
 
@@ -162,7 +162,7 @@ class RandomShapesTest {
       float[] start,
       List<float[]> batches) {
 
-    float[] run(int threads, boolean samples, SimdNetwork.Loss error) {
+    float[] run(int threads, boolean samples, SimdNetwork.Loss loss) {
       float[] result = start.clone();
       SimdNetworkBuilder builder = new SimdNetworkBuilder(FloatBuffer.wrap(result), item);
       layers.accept(builder);
@@ -171,15 +171,15 @@ class RandomShapesTest {
       }
       SimdNetwork network = builder.build(new ReverseOrderThreads(threads));
       // On a new thread, because the working memory of a larger network would hide a fault.
-      CompletableFuture.runAsync(() -> learn(network, error), task -> new Thread(task).start())
+      CompletableFuture.runAsync(() -> train(network, loss), task -> new Thread(task).start())
           .join();
       return result;
     }
 
-    private void learn(SimdNetwork network, SimdNetwork.Loss error) {
+    private void train(SimdNetwork network, SimdNetwork.Loss loss) {
       int parameters = start.length;
       int inputs = item.stream().reduce(1, Math::multiplyExact);
-      TrainingBuffers memory =
+      TrainingBuffers buffers =
           new TrainingBuffers(
               FloatBuffer.allocate(2 * parameters), FloatBuffer.allocate(parameters));
       OptimizerStep step =
@@ -192,17 +192,17 @@ class RandomShapesTest {
               List.of(new OptimizerStep.Group(0, parameters, 1)));
       for (float[] batch : batches) {
         assertThat(network.predict(batch, batch.length / inputs)).doesNotContain(Float.NaN);
-        network.trainStep(batch, batch.length / inputs, 1, error, step, memory);
+        network.trainStep(batch, batch.length / inputs, 1, loss, step, buffers);
       }
       network.restoreOrder();
     }
   }
 
-  private float[] numbers(int length, double density) {
-    float[] numbers = new float[length];
+  private float[] randomFloats(int length, double density) {
+    float[] floats = new float[length];
     for (int i = 0; i < length; i++) {
-      numbers[i] = random.nextDouble() < density ? random.nextFloat(-0.3f, 0.3f) : 0;
+      floats[i] = random.nextDouble() < density ? random.nextFloat(-0.3f, 0.3f) : 0;
     }
-    return numbers;
+    return floats;
   }
 }

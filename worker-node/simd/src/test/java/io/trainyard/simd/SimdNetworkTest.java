@@ -23,7 +23,7 @@ class SimdNetworkTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 5})
   void convolutionsGiveTheSameBitsEverywhere(int threads) {
-    FloatBuffer parameters = FloatBuffer.wrap(numbers(588 + 7600 + 81 * 37 + 38 * 3));
+    FloatBuffer parameters = FloatBuffer.wrap(randomFloats(588 + 7600 + 81 * 37 + 38 * 3));
     SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, List.of(3, 14, 13));
     builder.addConv2dBlocks(List.of(21, 40));
     builder.addDense(37, true);
@@ -31,7 +31,7 @@ class SimdNetworkTest {
     builder.addDense(3, false);
 
     assertThat(
-            hashAfterLearning(
+            hashAfterTraining(
                 builder.build(new ReverseOrderThreads(threads)), parameters, 3 * 14 * 13))
         .isEqualTo(245313452);
   }
@@ -39,23 +39,23 @@ class SimdNetworkTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 5})
   void lstmsGiveTheSameBitsEverywhere(int threads) {
-    FloatBuffer parameters = FloatBuffer.wrap(numbers(4 * 57 * 63 + 4 * 9 * 67 + 30));
+    FloatBuffer parameters = FloatBuffer.wrap(randomFloats(4 * 57 * 63 + 4 * 9 * 67 + 30));
     SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, List.of(5, 4));
     builder.addLstm(57, false);
     builder.addLstm(9, true);
     builder.addDense(3, false);
 
-    assertThat(hashAfterLearning(builder.build(new ReverseOrderThreads(threads)), parameters, 20))
+    assertThat(hashAfterTraining(builder.build(new ReverseOrderThreads(threads)), parameters, 20))
         .isEqualTo(-351814428);
   }
 
   @Test
-  void dropoutKeepsItsShareAndItsMeanAndPassesErrorsOnlyThere() {
+  void dropoutKeepsItsFractionAndItsMeanAndMasksTheGradientAlike() {
     DropoutLayer layer = new DropoutLayer(10_000, 0.8, 1);
     Layer.Pass pass = new Layer.Pass(0, 2, true, 5, Splitter.NONE);
 
     Matrix output = layer.forward(ones(), pass);
-    Matrix error = layer.backward(ones(), pass, (parameter, piece, from, length, weights) -> {});
+    Matrix gradInput = layer.backward(ones(), pass, (parameter, piece, from, length, decays) -> {});
 
     float[] first = Arrays.copyOf(output.row(0), 10_000);
     double sum = 0;
@@ -64,7 +64,7 @@ class SimdNetworkTest {
     }
     assertThat(first).containsOnly(0, 1.25f);
     assertThat(sum).isCloseTo(10_000, within(200.0));
-    assertThat(error.row(0)).startsWith(first);
+    assertThat(gradInput.row(0)).startsWith(first);
     assertThat(Arrays.copyOf(output.row(1), 10_000)).isNotEqualTo(first);
     assertThat(layer.forward(ones(), new Layer.Pass(0, 2, false, 5, Splitter.NONE)).row(0))
         .containsOnly(1);
@@ -86,7 +86,7 @@ class SimdNetworkTest {
   }
 
   @Test
-  void adamEstimatesTheMeanSquareOfTheWholeBatchFromAPart() {
+  void adamEstimatesTheSecondMomentOfTheWholeBatchFromAShard() {
     FloatBuffer moments = FloatBuffer.allocate(2);
     OptimizerStep.Rule quarter = new OptimizerStep.Adam(0.9, 0.999, 1e-8, 4);
 
@@ -104,31 +104,31 @@ class SimdNetworkTest {
     assertThat(moments.get(1)).isCloseTo(2, within(0.4f));
   }
 
-  private int hashAfterLearning(SimdNetwork network, FloatBuffer parameters, int inputs) {
+  private int hashAfterTraining(SimdNetwork network, FloatBuffer parameters, int inputs) {
     int count = parameters.limit();
-    TrainingBuffers memory =
+    TrainingBuffers buffers =
         new TrainingBuffers(FloatBuffer.allocate(2 * count), FloatBuffer.allocate(count));
     for (int i = 0; i < 150; i++) {
       // The larger batches take two slices.
       int items = i % 50 == 0 ? 131 : 7;
       network.trainStep(
-          numbers(items * inputs),
+          randomFloats(items * inputs),
           items,
           i,
           (item, output) -> output[item % 3] -= 1,
           new OptimizerStep(ADAM, 1e-3, i, 0.01, 0.01, oneGroup(parameters.limit())),
-          memory);
+          buffers);
     }
-    assertThat(network.predict(numbers(inputs), 1)).doesNotContain(Float.NaN, 0);
+    assertThat(network.predict(randomFloats(inputs), 1)).doesNotContain(Float.NaN, 0);
     return Arrays.hashCode(parameters.array());
   }
 
-  private float[] numbers(int length) {
-    float[] numbers = new float[length];
+  private float[] randomFloats(int length) {
+    float[] floats = new float[length];
     for (int i = 0; i < length; i++) {
-      numbers[i] = (float) random.nextDouble(-0.3, 0.3);
+      floats[i] = (float) random.nextDouble(-0.3, 0.3);
     }
-    return numbers;
+    return floats;
   }
 
   private static Matrix ones() {

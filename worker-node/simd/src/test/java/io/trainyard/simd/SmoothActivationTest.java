@@ -12,22 +12,22 @@ class SmoothActivationTest {
 
   @ParameterizedTest
   @EnumSource
-  void hasTheValuesAndSlopesOfItsDefinition(SmoothActivation activation) {
+  void hasTheValuesAndDerivativesOfItsDefinition(SmoothActivation activation) {
     float[] inputs = new float[LENGTH];
     for (int i = 0; i < LENGTH; i++) {
       inputs[i] = (i - 511.5f) / 16;
     }
     float[] values = inputs.clone();
-    float[] slopes = new float[LENGTH];
+    float[] derivatives = new float[LENGTH];
 
-    activation.forward(values, slopes, LENGTH);
+    activation.forward(values, derivatives, LENGTH);
 
     DoubleUnaryOperator exact = definition(activation);
     for (int i = 0; i < LENGTH; i++) {
       double x = inputs[i];
-      double slope = (exact.applyAsDouble(x + 1e-6) - exact.applyAsDouble(x - 1e-6)) / 2e-6;
+      double derivative = (exact.applyAsDouble(x + 1e-6) - exact.applyAsDouble(x - 1e-6)) / 2e-6;
       assertThat((double) values[i]).isCloseTo(exact.applyAsDouble(x), within(1e-5));
-      assertThat((double) slopes[i]).isCloseTo(slope, within(1e-5));
+      assertThat((double) derivatives[i]).isCloseTo(derivative, within(1e-5));
     }
   }
 
@@ -35,15 +35,15 @@ class SmoothActivationTest {
   @EnumSource
   void keepsNanAndMakesNoneOfHugeNumbers(SmoothActivation activation) {
     float[] values = new float[LENGTH];
-    float[] slopes = new float[LENGTH];
+    float[] derivatives = new float[LENGTH];
     values[0] = Float.NaN;
     values[1] = 1e38f;
     values[2] = -1e38f;
 
-    activation.forward(values, slopes, 3);
+    activation.forward(values, derivatives, 3);
 
     assertThat(values[0]).isNaN();
-    assertThat(values[1] + values[2] + slopes[1] + slopes[2]).isFinite();
+    assertThat(values[1] + values[2] + derivatives[1] + derivatives[2]).isFinite();
   }
 
   private static DoubleUnaryOperator definition(SmoothActivation activation) {

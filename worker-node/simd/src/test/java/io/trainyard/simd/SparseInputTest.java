@@ -18,12 +18,12 @@ class SparseInputTest {
       int inputs = random.nextInt(1, 300);
       int units = random.nextInt(128, 150);
       float[] parameters =
-          Arrays.copyOf(numbers(1, (inputs + 1) * units, 1).row(0), (inputs + 1) * units);
+          Arrays.copyOf(randomFloats(1, (inputs + 1) * units, 1).row(0), (inputs + 1) * units);
       LayerParameters all = new LayerParameters(FloatBuffer.wrap(parameters), 0);
       DenseLayer layer = new DenseLayer(all, inputs, units, false);
       for (double density : new double[] {0.1, 1, 0, 0.05}) {
         Pass pass = new Pass(0, random.nextInt(100, 150), true, 0, Splitter.NONE);
-        Matrix input = numbers(pass.batchSize(), inputs, density);
+        Matrix input = randomFloats(pass.batchSize(), inputs, density);
         assertThat(new SparseInput(all, inputs, units).tryLoad(input, pass)).isEqualTo(density < 1);
 
         assertSums(layer.forward(input, pass), input, pass.batchSize(), parameters, inputs, units);
@@ -35,7 +35,7 @@ class SparseInputTest {
   @Test
   void aNumberThatIsNoNumberIsNotSkipped() {
     Pass pass = new Pass(0, 128, false, 0, Splitter.NONE);
-    Matrix input = numbers(128, 9, 0);
+    Matrix input = randomFloats(128, 9, 0);
     input.row(5)[3] = Float.NaN;
     LayerParameters zeros = new LayerParameters(FloatBuffer.allocate(10 * 128), 0);
 
@@ -60,29 +60,29 @@ class SparseInputTest {
   }
 
   private void assertGradient(DenseLayer layer, Matrix input, Pass pass, int inputs, int units) {
-    Matrix error = numbers(pass.batchSize(), units, 1);
+    Matrix gradOutput = randomFloats(pass.batchSize(), units, 1);
     float[] expected = new float[layer.parameterCount()];
     for (int item = 0; item < pass.batchSize(); item++) {
       for (int unit = 0; unit < units; unit++) {
         for (int i = 0, at = unit * inputs; i < inputs; i++, at++) {
-          expected[at] = Math.fma(input.row(item)[i], error.row(item)[unit], expected[at]);
+          expected[at] = Math.fma(input.row(item)[i], gradOutput.row(item)[unit], expected[at]);
         }
-        expected[inputs * units + unit] += error.row(item)[unit];
+        expected[inputs * units + unit] += gradOutput.row(item)[unit];
       }
     }
     float[] found = new float[expected.length];
 
     layer.backward(
-        error,
+        gradOutput,
         pass,
-        (parameter, piece, from, length, weights) ->
+        (parameter, piece, from, length, decays) ->
             System.arraycopy(piece, from, found, parameter, length));
 
     assertThat(found).isEqualTo(expected);
   }
 
   /** The padding is NaN, which must not reach a result. */
-  private Matrix numbers(int rows, int columns, double density) {
+  private Matrix randomFloats(int rows, int columns, double density) {
     Matrix matrix = new Matrix().reserve(rows, columns);
     for (float[] row : matrix.rows()) {
       Arrays.fill(row, Float.NaN);

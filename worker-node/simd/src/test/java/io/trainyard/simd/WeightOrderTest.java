@@ -25,58 +25,58 @@ class WeightOrderTest {
   /** Numbers outside the heap never change their order. */
   @ParameterizedTest
   @MethodSource("io.trainyard.simd.ParameterUpdateTest#rules")
-  void reorderedWeightsLearnAndPredictTheSameBits(OptimizerStep.Rule rule) {
-    float[] start = numbers(COUNT, 1);
-    Learner reordered = new Learner(FloatBuffer::allocate, start);
-    Learner plain =
-        new Learner(count -> ByteBuffer.allocateDirect(4 * count).asFloatBuffer(), start);
+  void reorderedWeightsTrainAndPredictTheSameBits(OptimizerStep.Rule rule) {
+    float[] start = randomFloats(COUNT, 1);
+    Trainer reordered = new Trainer(FloatBuffer::allocate, start);
+    Trainer plain =
+        new Trainer(count -> ByteBuffer.allocateDirect(4 * count).asFloatBuffer(), start);
     int[] items = {7, 128, 20, 20, 9, 130, 1};
     double[] densities = {0.1, 0.1, 0.4, 1, 0.05, 0.1, 0.1};
     List<Boolean> differed = new ArrayList<>();
 
     for (int i = 0; i < items.length; i++) {
-      float[] batch = numbers(items[i] * INPUTS, densities[i]);
+      float[] batch = randomFloats(items[i] * INPUTS, densities[i]);
       OptimizerStep step = new OptimizerStep(rule, 0.001, i, 0.01, 0.1, GROUPS);
-      assertThat(reordered.learnAndPredict(batch, step))
-          .isEqualTo(plain.learnAndPredict(batch, step));
+      assertThat(reordered.trainAndPredict(batch, step))
+          .isEqualTo(plain.trainAndPredict(batch, step));
       differed.add(reordered.values.mismatch(plain.values) >= 0);
     }
-    float[] dense = numbers(INPUTS, 1);
+    float[] dense = randomFloats(INPUTS, 1);
     assertThat(reordered.network.predict(dense, 1)).isEqualTo(plain.network.predict(dense, 1));
     reordered.network.predict(new float[INPUTS], 1);
     reordered.network.restoreOrder();
 
     assertThat(differed).containsExactly(true, true, true, false, true, false, true);
     assertThat(reordered.values.mismatch(plain.values)).isEqualTo(-1);
-    assertThat(reordered.memory.optimizerState().mismatch(plain.memory.optimizerState()))
+    assertThat(reordered.buffers.optimizerState().mismatch(plain.buffers.optimizerState()))
         .isEqualTo(-1);
   }
 
-  private float[] numbers(int count, double density) {
-    float[] numbers = new float[count];
+  private float[] randomFloats(int count, double density) {
+    float[] floats = new float[count];
     for (int i = 0; i < count; i++) {
-      numbers[i] = random.nextDouble() < density ? random.nextFloat(-0.3f, 0.3f) : 0;
+      floats[i] = random.nextDouble() < density ? random.nextFloat(-0.3f, 0.3f) : 0;
     }
-    return numbers;
+    return floats;
   }
 
-  private static final class Learner {
+  private static final class Trainer {
     final FloatBuffer values;
-    final TrainingBuffers memory;
+    final TrainingBuffers buffers;
     final SimdNetwork network;
 
-    Learner(IntFunction<FloatBuffer> allocate, float[] start) {
+    Trainer(IntFunction<FloatBuffer> allocate, float[] start) {
       values = allocate.apply(COUNT).put(0, start);
-      memory = new TrainingBuffers(allocate.apply(2 * COUNT), allocate.apply(COUNT));
+      buffers = new TrainingBuffers(allocate.apply(2 * COUNT), allocate.apply(COUNT));
       SimdNetworkBuilder builder = new SimdNetworkBuilder(values, List.of(INPUTS));
       builder.addDense(128, true);
       builder.addDense(3, false);
       network = builder.build(new ReverseOrderThreads(3));
     }
 
-    float[] learnAndPredict(float[] batch, OptimizerStep step) {
+    float[] trainAndPredict(float[] batch, OptimizerStep step) {
       int items = batch.length / INPUTS;
-      network.trainStep(batch, items, 0, (item, output) -> output[item % 3] -= 1, step, memory);
+      network.trainStep(batch, items, 0, (item, output) -> output[item % 3] -= 1, step, buffers);
       return network.predict(batch, items);
     }
   }

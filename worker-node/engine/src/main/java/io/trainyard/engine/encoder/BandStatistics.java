@@ -11,9 +11,9 @@ record BandStatistics(OnnxGraph graph) {
   static final int SIZE = 3 * LogMelSpectrogram.BANDS;
 
   /** Each statistic gets about a mean of 0 and a deviation of 1 in everyday sounds. */
-  String of(String bands) {
-    String mean = overTime(bands);
-    String centred = graph.apply("Sub", bands, mean);
+  String of(String spectrogram) {
+    String mean = overTime(spectrogram);
+    String centred = graph.apply("Sub", spectrogram, mean);
     String deviation = graph.apply("Sqrt", overTime(graph.apply("Mul", centred, centred)));
     String change =
         overTime(
@@ -21,19 +21,21 @@ record BandStatistics(OnnxGraph graph) {
                 "Abs",
                 graph.apply(
                     "Sub",
-                    graph.slice(bands, 2, 1, Integer.MAX_VALUE),
-                    graph.slice(bands, 2, 0, -1))));
+                    graph.slice(spectrogram, 2, 1, Integer.MAX_VALUE),
+                    graph.slice(spectrogram, 2, 0, -1))));
     List<String> parts =
         List.of(
-            scaled(mean, 0.2, 0.4), scaled(deviation, 0.25, 0.15), scaled(change, 0.085, 0.035));
+            standardize(mean, 0.2, 0.4),
+            standardize(deviation, 0.25, 0.15),
+            standardize(change, 0.085, 0.035));
     return graph.apply("Flatten", graph.concat(1, parts));
   }
 
-  private String overTime(String bands) {
-    return graph.apply("ReduceMean", bands, graph.integers(2));
+  private String overTime(String spectrogram) {
+    return graph.apply("ReduceMean", spectrogram, graph.integers(2));
   }
 
-  private String scaled(String values, double mean, double deviation) {
+  private String standardize(String values, double mean, double deviation) {
     String centred = graph.apply("Sub", values, graph.scalar(mean));
     return graph.apply("Div", centred, graph.scalar(deviation));
   }

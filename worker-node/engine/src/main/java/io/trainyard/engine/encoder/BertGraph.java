@@ -32,11 +32,11 @@ final class BertGraph {
   static final float EPSILON = 1e-12f;
 
   /** Leaves padding no share in a softmax. */
-  private static final double IGNORED = 1e9;
+  private static final double MASK_PENALTY = 1e9;
 
-  static final String TYPES = "embeddings.token_type_embeddings.weight";
-  static final String POSITIONS = "embeddings.position_embeddings.weight";
-  static final String WORDS = "embeddings.word_embeddings.weight";
+  static final String TOKEN_TYPE_EMBEDDINGS = "embeddings.token_type_embeddings.weight";
+  static final String POSITION_EMBEDDINGS = "embeddings.position_embeddings.weight";
+  static final String WORD_EMBEDDINGS = "embeddings.word_embeddings.weight";
 
   private final GraphWeights weights;
   private final OnnxGraph graph;
@@ -47,46 +47,52 @@ final class BertGraph {
     this.weights = weights;
     this.graph = weights.graph();
     this.layers = new EncoderLayers(weights);
-    this.width = weights.shape(WORDS).get(1);
+    this.width = weights.shape(WORD_EMBEDDINGS).get(1);
   }
 
   /** Takes a row of token ids for each text, and gives the sum of its tokens' last states. */
   String add(String ids) {
     String shape = graph.apply("Shape", ids);
-    String present =
+    String mask =
         graph.cast(graph.apply("Greater", ids, graph.integers(PADDING)), TensorType.FLOAT);
     String penalty =
-        graph.apply("Mul", graph.apply("Sub", present, graph.scalar(1)), graph.scalar(IGNORED));
-    String bias = graph.reshape(penalty, 0, 1, 1, -1);
-    String inHeads = graph.concat(0, shape, graph.integers(HEADS, width / HEADS));
-    String state = firstState(ids, shape);
+        graph.apply("Mul", graph.apply("Sub", mask, graph.scalar(1)), graph.scalar(MASK_PENALTY));
+    String attentionBias = graph.reshape(penalty, 0, 1, 1, -1);
+    String headShape = graph.concat(0, shape, graph.integers(HEADS, width / HEADS));
+    String hiddenStates = embeddings(ids, shape);
     for (int layer = 0; weights.has("encoder.layer." + layer + ".output.dense.bias"); layer++) {
-      state = block("encoder.layer." + layer, new Tokens(state, inHeads), bias);
+      hiddenStates =
+          block("encoder.layer." + layer, new Tokens(hiddenStates, headShape), attentionBias);
     }
-    String texts = graph.apply("Reshape", state, graph.concat(0, shape, graph.integers(width)));
+    String texts =
+        graph.apply("Reshape", hiddenStates, graph.concat(0, shape, graph.integers(width)));
     // Not ReduceSum, whose order of additions depends on the number of texts.
-    return graph.reshape(graph.apply("MatMul", graph.reshape(present, 0, 1, -1), texts), -1, width);
+    return graph.reshape(graph.apply("MatMul", graph.reshape(mask, 0, 1, -1), texts), -1, width);
   }
 
-  private String firstState(String ids, String shape) {
-    String words = graph.apply("Gather", weights.tensor(WORDS), ids);
-    String type = graph.slice(weights.tensor(TYPES), 0, 0, 1);
+  private String embeddings(String ids, String shape) {
+    String words = graph.apply("Gather", weights.tensor(WORD_EMBEDDINGS), ids);
+    String type = graph.slice(weights.tensor(TOKEN_TYPE_EMBEDDINGS), 0, 0, 1);
     String positions =
         graph.apply(
-            "Slice", weights.tensor(POSITIONS), graph.integers(0), graph.slice(shape, 0, 1, 2));
+            "Slice",
+            weights.tensor(POSITION_EMBEDDINGS),
+            graph.integers(0),
+            graph.slice(shape, 0, 1, 2));
     String sum = graph.apply("Add", graph.apply("Add", words, type), positions);
     return layers.layerNorm("embeddings.LayerNorm", graph.reshape(sum, -1, width), EPSILON);
   }
 
-  private String block(String layer, Tokens tokens, String bias) {
-    String attended = layers.attention(layer + ".attention.self", HEADS, tokens, tokens, bias);
-    String mixed = output(layer + ".attention.output", attended, tokens.rows());
-    String hidden = layers.gelu(layers.linear(layer + ".intermediate.dense", mixed));
-    return output(layer + ".output", hidden, mixed);
+  private String block(String layer, Tokens tokens, String attentionBias) {
+    String context =
+        layers.attention(layer + ".attention.self", HEADS, tokens, tokens, attentionBias);
+    String afterAttention = addAndNorm(layer + ".attention.output", context, tokens.rows());
+    String intermediate = layers.gelu(layers.linear(layer + ".intermediate.dense", afterAttention));
+    return addAndNorm(layer + ".output", intermediate, afterAttention);
   }
 
-  private String output(String layer, String input, String state) {
-    String sum = graph.apply("Add", layers.linear(layer + ".dense", input), state);
+  private String addAndNorm(String layer, String input, String hiddenStates) {
+    String sum = graph.apply("Add", layers.linear(layer + ".dense", input), hiddenStates);
     return layers.layerNorm(layer + ".LayerNorm", sum, EPSILON);
   }
 }

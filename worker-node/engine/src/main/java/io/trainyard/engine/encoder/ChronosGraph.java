@@ -15,15 +15,15 @@ final class ChronosGraph {
   static final ForSeries CHRONOS_2 =
       new ForSeries((weights, tokens) -> new ChronosGraph(weights, tokens).add());
 
-  private static final int HEAD = 64;
-  private static final double SLOWEST_TURN = 10_000;
+  private static final int HEAD_SIZE = 64;
+  private static final double ROPE_THETA = 10_000;
   private static final double EPSILON = 1e-6;
 
   /** Among the 21 quantiles. */
   private static final int MEDIAN = 10;
 
   /** Leaves a token no share in a softmax. */
-  private static final double IGNORED = -1e9;
+  private static final double MASK_BIAS = -1e9;
 
   private final GraphWeights weights;
   private final OnnxGraph graph;
@@ -51,26 +51,31 @@ final class ChronosGraph {
 
   /** Returns a row for each group: the medians for all patches of its first member. */
   private String add() {
-    String hidden = graph.apply("Mul", flag(ChronosTokens.EMPTY), graph.scalar(IGNORED));
-    String alongTime = graph.reshape(hidden, 0, 0, 1, 1, -1);
-    String amongMembers = graph.reshape(graph.transpose(hidden, 0, 2, 1, 3), 0, 0, 1, 1, -1);
-    String state = firstState();
+    String mask = graph.apply("Mul", flag(ChronosTokens.EMPTY), graph.scalar(MASK_BIAS));
+    String timeMask = graph.reshape(mask, 0, 0, 1, 1, -1);
+    String groupMask = graph.reshape(graph.transpose(mask, 0, 2, 1, 3), 0, 0, 1, 1, -1);
+    String hiddenStates = embeddings();
     for (int i = 0; weights.has("encoder.block." + i + ".layer.0.layer_norm.weight"); i++) {
       String layer = "encoder.block." + i + ".layer.";
-      state = graph.apply("Add", state, attention(layer + 0, state, true, alongTime));
-      state = graph.apply("Add", state, attention(layer + 1, state, false, amongMembers));
-      String wide = linear(layer + "2.mlp.wi", norm(layer + "2.layer_norm", state));
-      state = graph.apply("Add", state, linear(layer + "2.mlp.wo", graph.apply("Relu", wide)));
+      hiddenStates =
+          graph.apply("Add", hiddenStates, attention(layer + 0, hiddenStates, true, timeMask));
+      hiddenStates =
+          graph.apply("Add", hiddenStates, attention(layer + 1, hiddenStates, false, groupMask));
+      String intermediate =
+          linear(layer + "2.mlp.wi", rmsNorm(layer + "2.layer_norm", hiddenStates));
+      hiddenStates =
+          graph.apply(
+              "Add", hiddenStates, linear(layer + "2.mlp.wo", graph.apply("Relu", intermediate)));
     }
-    String first = graph.reshape(graph.slice(inGroups(state, width), 1, 0, 1), -1, width);
-    String quantiles = patchBlock("output", norm("encoder.final_layer_norm", first));
+    String first = graph.reshape(graph.slice(inGroups(hiddenStates, width), 1, 0, 1), -1, width);
+    String quantiles = patchBlock("output", rmsNorm("encoder.final_layer_norm", first));
     String medians =
         graph.slice(quantiles, 1, MEDIAN * ChronosTokens.PATCH, (MEDIAN + 1) * ChronosTokens.PATCH);
     return graph.apply(
         "Reshape", medians, graph.concat(0, graph.slice(shape, 0, 0, 1), graph.integers(-1)));
   }
 
-  private String firstState() {
+  private String embeddings() {
     String patches = graph.slice(tokens, 3, 0, ChronosTokens.EMPTY);
     String separates = graph.reshape(flag(ChronosTokens.SEPARATOR), -1, 1);
     return graph.apply(
@@ -94,41 +99,43 @@ final class ChronosGraph {
   }
 
   /** Unlike in other transformers, the scores are not scaled. */
-  private String attention(String layer, String state, boolean inTime, String bias) {
-    String rows = norm(layer + ".layer_norm", state);
+  private String attention(String layer, String hiddenStates, boolean inTime, String bias) {
+    String rows = rmsNorm(layer + ".layer_norm", hiddenStates);
     String part = layer + ".self_attention.";
     // The heads and the axis to attend along come before the last axis.
     long[] order = inTime ? new long[] {0, 1, 3, 2, 4} : new long[] {0, 2, 3, 1, 4};
     long[] back = inTime ? order : new long[] {0, 3, 1, 2, 4};
-    String queries = inHeads(linear(part + "q", rows), order, inTime);
-    String keys = graph.transpose(inHeads(linear(part + "k", rows), order, inTime), 0, 1, 2, 4, 3);
+    String queries = splitHeads(linear(part + "q", rows), order, inTime);
+    String keys =
+        graph.transpose(splitHeads(linear(part + "k", rows), order, inTime), 0, 1, 2, 4, 3);
     String scores = graph.apply("Add", graph.apply("MatMul", queries, keys), bias);
-    String values = inHeads(linear(part + "v", rows), order, false);
-    String mixed = graph.apply("MatMul", graph.apply("Softmax", scores), values);
-    return linear(part + "o", graph.reshape(graph.transpose(mixed, back), -1, width));
+    String values = splitHeads(linear(part + "v", rows), order, false);
+    String context = graph.apply("MatMul", graph.apply("Softmax", scores), values);
+    return linear(part + "o", graph.reshape(graph.transpose(context, back), -1, width));
   }
 
   /** Positions are rotary: each number of a head's first half turns with one of its second. */
-  private String inHeads(String rows, long[] order, boolean withPositions) {
-    String heads = graph.transpose(inGroups(rows, width / HEAD, HEAD), order);
-    if (!withPositions) {
+  private String splitHeads(String rows, long[] order, boolean rotary) {
+    String heads = graph.transpose(inGroups(rows, width / HEAD_SIZE, HEAD_SIZE), order);
+    if (!rotary) {
       return heads;
     }
-    String second = graph.apply("Neg", graph.slice(heads, 4, HEAD / 2, HEAD));
-    String upright = graph.concat(4, second, graph.slice(heads, 4, 0, HEAD / 2));
+    String second = graph.apply("Neg", graph.slice(heads, 4, HEAD_SIZE / 2, HEAD_SIZE));
+    String rotatedHalf = graph.concat(4, second, graph.slice(heads, 4, 0, HEAD_SIZE / 2));
     return graph.apply(
-        "Add", graph.apply("Mul", heads, cosines), graph.apply("Mul", upright, sines));
+        "Add", graph.apply("Mul", heads, cosines), graph.apply("Mul", rotatedHalf, sines));
   }
 
   /** For each time and each number of a head. */
   private String angles() {
-    float[] speeds = new float[HEAD];
-    for (int i = 0; i < HEAD; i++) {
-      speeds[i] = (float) Math.pow(SLOWEST_TURN, -2.0 * (i % (HEAD / 2)) / HEAD);
+    float[] frequencies = new float[HEAD_SIZE];
+    for (int i = 0; i < HEAD_SIZE; i++) {
+      frequencies[i] = (float) Math.pow(ROPE_THETA, -2.0 * (i % (HEAD_SIZE / 2)) / HEAD_SIZE);
     }
     String times = graph.cast(graph.reshape(graph.slice(shape, 0, 2, 3)), TensorType.FLOAT);
     String positions = graph.apply("Range", graph.scalar(0), times, graph.scalar(1));
-    return graph.apply("Mul", graph.reshape(positions, -1, 1), graph.floats(List.of(HEAD), speeds));
+    return graph.apply(
+        "Mul", graph.reshape(positions, -1, 1), graph.floats(List.of(HEAD_SIZE), frequencies));
   }
 
   private String inGroups(String rows, long... last) {
@@ -141,7 +148,7 @@ final class ChronosGraph {
   }
 
   /** By the root of the mean square, in the order of operations that ONNX Runtime fuses. */
-  private String norm(String layer, String rows) {
+  private String rmsNorm(String layer, String rows) {
     String squares = graph.apply("Pow", rows, graph.scalar(2));
     String mean = graph.apply("ReduceMean", squares, graph.integers(-1));
     String root = graph.apply("Sqrt", graph.apply("Add", mean, graph.scalar(EPSILON)));

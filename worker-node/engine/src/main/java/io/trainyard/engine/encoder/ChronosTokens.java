@@ -61,7 +61,7 @@ public record ChronosTokens(List<float[]> members, int past, int horizon) {
       int at = past + start + i;
       token[i] = (start + i) / TIME_UNIT;
       if (at >= 0 && at < member.length && Float.isFinite(member[at])) {
-        token[PATCH + i] = (float) scale.squeeze(member[at]);
+        token[PATCH + i] = (float) scale.transform(member[at]);
         token[2 * PATCH + i] = 1;
         token[EMPTY] = 0;
       }
@@ -90,7 +90,7 @@ public record ChronosTokens(List<float[]> members, int past, int horizon) {
 
   private record Scale(double mean, double deviation) {
     /** The inverse hyperbolic sine of the standardised value. */
-    double squeeze(double value) {
+    double transform(double value) {
       double z = deviation == 0 ? 0 : (value - mean) / deviation;
       return Math.copySign(Math.log(Math.abs(z) + Math.hypot(z, 1)), z);
     }

@@ -46,7 +46,7 @@ final class Dinov2Graph {
   private final int width;
   private final int rows;
   private final int columns;
-  private final int tokens;
+  private final int tokenCount;
 
   /** For pictures whose sides are multiples of {@link #PATCH}. */
   Dinov2Graph(GraphWeights weights, int pixelRows, int pixelColumns) {
@@ -56,7 +56,7 @@ final class Dinov2Graph {
     this.width = weights.shape(POSITIONS).get(2);
     this.rows = pixelRows / PATCH;
     this.columns = pixelColumns / PATCH;
-    this.tokens = 1 + rows * columns;
+    this.tokenCount = 1 + rows * columns;
   }
 
   /** Takes normalised pictures, channels first. */
@@ -69,24 +69,24 @@ final class Dinov2Graph {
   }
 
   private String blocks(String pictures, int end) {
-    String state = graph.reshape(tokens(pictures), -1, width);
+    String hiddenStates = graph.reshape(embeddings(pictures), -1, width);
     for (int layer = 0; layer < end && hasLayer(layer); layer++) {
-      state = block("encoder.layer." + layer, state, !hasLayer(layer + 1));
+      hiddenStates = block("encoder.layer." + layer, hiddenStates, !hasLayer(layer + 1));
     }
-    return state;
+    return hiddenStates;
   }
 
   private boolean hasLayer(int layer) {
     return weights.has("encoder.layer." + layer + ".norm1.weight");
   }
 
-  private String tokens(String pictures) {
+  private String embeddings(String pictures) {
     String patches =
         graph.add(
             "Conv",
             layers.withWeights("embeddings.patch_embeddings.projection", pictures),
             OnnxAttribute.of("strides", new long[] {PATCH, PATCH}));
-    String inRows = graph.transpose(graph.reshape(patches, -1, width, tokens - 1), 0, 2, 1);
+    String inRows = graph.transpose(graph.reshape(patches, -1, width, tokenCount - 1), 0, 2, 1);
     // A row of zeros in front, to which the class token is added together with its position.
     String padded = graph.apply("Pad", inRows, graph.integers(0, 1, 0, 0, 0, 0));
     String first = graph.slice(weights.tensor(POSITIONS), 1, 0, 1);
@@ -96,10 +96,10 @@ final class Dinov2Graph {
 
   /** The positions were learned for a larger square, and are interpolated as the publisher does. */
   private String patchPositions() {
-    int learned = weights.shape(POSITIONS).get(1);
-    long side = Math.round(Math.sqrt(learned - 1));
-    String all = graph.slice(weights.tensor(POSITIONS), 1, 1, learned);
-    String square = graph.reshape(graph.transpose(all, 0, 2, 1), 1, width, side, side);
+    int positionCount = weights.shape(POSITIONS).get(1);
+    long side = Math.round(Math.sqrt(positionCount - 1));
+    String positions = graph.slice(weights.tensor(POSITIONS), 1, 1, positionCount);
+    String square = graph.reshape(graph.transpose(positions, 0, 2, 1), 1, width, side, side);
     String resized =
         graph.add(
             "Resize",
@@ -109,33 +109,37 @@ final class Dinov2Graph {
   }
 
   /** Of the last block only the class token is needed, which saves most of its work. */
-  private String block(String layer, String state, boolean last) {
-    String normal = layers.layerNorm(layer + ".norm1", state, EPSILON);
-    Tokens all = inHeads(normal, tokens);
-    Tokens asking = last ? inHeads(classTokens(normal), 1) : all;
-    String attended = layers.attention(layer + ".attention.attention", HEADS, asking, all, null);
-    String mixed =
+  private String block(String layer, String hiddenStates, boolean last) {
+    String normalized = layers.layerNorm(layer + ".norm1", hiddenStates, EPSILON);
+    Tokens allTokens = withHeadShape(normalized, tokenCount);
+    Tokens queryTokens = last ? withHeadShape(classTokens(normalized), 1) : allTokens;
+    String context =
+        layers.attention(layer + ".attention.attention", HEADS, queryTokens, allTokens, null);
+    String afterAttention =
         addScaled(
-            last ? classTokens(state) : state,
-            layers.linear(layer + ".attention.output.dense", attended),
+            last ? classTokens(hiddenStates) : hiddenStates,
+            layers.linear(layer + ".attention.output.dense", context),
             layer + ".layer_scale1");
     String hidden =
-        layers.linear(layer + ".mlp.fc1", layers.layerNorm(layer + ".norm2", mixed, EPSILON));
+        layers.linear(
+            layer + ".mlp.fc1", layers.layerNorm(layer + ".norm2", afterAttention, EPSILON));
     return addScaled(
-        mixed, layers.linear(layer + ".mlp.fc2", layers.gelu(hidden)), layer + ".layer_scale2");
+        afterAttention,
+        layers.linear(layer + ".mlp.fc2", layers.gelu(hidden)),
+        layer + ".layer_scale2");
   }
 
-  private Tokens inHeads(String state, int count) {
-    return new Tokens(state, graph.integers(-1, count, HEADS, width / HEADS));
+  private Tokens withHeadShape(String hiddenStates, int count) {
+    return new Tokens(hiddenStates, graph.integers(-1, count, HEADS, width / HEADS));
   }
 
-  private String classTokens(String state) {
-    String items = graph.reshape(state, -1, (long) tokens * width);
+  private String classTokens(String hiddenStates) {
+    String items = graph.reshape(hiddenStates, -1, (long) tokenCount * width);
     return graph.slice(items, 1, 0, width);
   }
 
-  private String addScaled(String state, String change, String scale) {
+  private String addScaled(String hiddenStates, String branch, String scale) {
     return graph.apply(
-        "Add", state, graph.apply("Mul", change, weights.tensor(scale + ".lambda1")));
+        "Add", hiddenStates, graph.apply("Mul", branch, weights.tensor(scale + ".lambda1")));
   }
 }

@@ -20,8 +20,8 @@ final class EncoderLayers {
     this.weights = weights;
   }
 
-  String linear(String layer, String rows) {
-    List<String> inputs = new ArrayList<>(withWeights(layer, rows));
+  String linear(String layer, String input) {
+    List<String> inputs = new ArrayList<>(withWeights(layer, input));
     String down = weights.adapter(layer + LoraAdapters.DOWN);
     String up = weights.adapter(layer + LoraAdapters.UP);
     if (down != null && up != null) {
@@ -34,9 +34,9 @@ final class EncoderLayers {
     return graph.add("Gemm", inputs, OnnxAttribute.of("transB", 1));
   }
 
-  String layerNorm(String layer, String rows, float epsilon) {
+  String layerNorm(String layer, String input, float epsilon) {
     return graph.add(
-        "LayerNormalization", withWeights(layer, rows), OnnxAttribute.ofFloat("epsilon", epsilon));
+        "LayerNormalization", withWeights(layer, input), OnnxAttribute.ofFloat("epsilon", epsilon));
   }
 
   List<String> withWeights(String layer, String input) {
@@ -47,11 +47,11 @@ final class EncoderLayers {
   }
 
   /** In the order of operations that ONNX Runtime fuses into one. */
-  String gelu(String rows) {
-    String erf = graph.apply("Erf", graph.apply("Div", rows, graph.scalar(Math.sqrt(2))));
+  String gelu(String input) {
+    String erf = graph.apply("Erf", graph.apply("Div", input, graph.scalar(Math.sqrt(2))));
     return graph.apply(
         "Mul",
-        graph.apply("Mul", rows, graph.apply("Add", erf, graph.scalar(1))),
+        graph.apply("Mul", input, graph.apply("Add", erf, graph.scalar(1))),
         graph.scalar(0.5));
   }
 
@@ -67,32 +67,37 @@ final class EncoderLayers {
    *
    * @param bias added to the scores of each item's tokens
    */
-  String attention(String layer, int heads, Tokens asking, Tokens all, @Nullable String bias) {
+  String attention(
+      String layer, int headCount, Tokens queryTokens, Tokens keyTokens, @Nullable String bias) {
     List<String> projections = List.of(layer + ".query", layer + ".key", layer + ".value");
-    return attention(projections, heads, asking, all, bias);
+    return attention(projections, headCount, queryTokens, keyTokens, bias);
   }
 
   /** The same with the names of the layers that give the queries, keys and values. */
   String attention(
-      List<String> projections, int heads, Tokens asking, Tokens all, @Nullable String bias) {
+      List<String> projections,
+      int headCount,
+      Tokens queryTokens,
+      Tokens keyTokens,
+      @Nullable String bias) {
     int width = weights.shape(projections.get(0) + ".bias").get(0);
-    String queries = graph.transpose(inHeads(projections.get(0), asking), 0, 2, 1, 3);
-    String keys = graph.transpose(inHeads(projections.get(1), all), 0, 2, 3, 1);
-    String values = graph.transpose(inHeads(projections.get(2), all), 0, 2, 1, 3);
-    String scale = graph.scalar(Math.sqrt((double) heads / width));
-    String scores = graph.apply("Mul", graph.apply("MatMul", queries, keys), scale);
-    String shares =
+    String query = graph.transpose(projectToHeads(projections.get(0), queryTokens), 0, 2, 1, 3);
+    String key = graph.transpose(projectToHeads(projections.get(1), keyTokens), 0, 2, 3, 1);
+    String value = graph.transpose(projectToHeads(projections.get(2), keyTokens), 0, 2, 1, 3);
+    String scale = graph.scalar(Math.sqrt((double) headCount / width));
+    String scores = graph.apply("Mul", graph.apply("MatMul", query, key), scale);
+    String attentionWeights =
         graph.apply("Softmax", bias == null ? scores : graph.apply("Add", scores, bias));
     return graph.reshape(
-        graph.transpose(graph.apply("MatMul", shares, values), 0, 2, 1, 3), -1, width);
+        graph.transpose(graph.apply("MatMul", attentionWeights, value), 0, 2, 1, 3), -1, width);
   }
 
-  private String inHeads(String layer, Tokens tokens) {
+  private String projectToHeads(String layer, Tokens tokens) {
     return graph.apply("Reshape", linear(layer, tokens.rows()), tokens.shape());
   }
 
   /** Gives each row this length; a row of zeros stays. */
-  String l2Normalize(String rows, double length) {
-    return graph.apply("Mul", graph.apply("LpNormalization", rows), graph.scalar(length));
+  String l2Normalize(String input, double norm) {
+    return graph.apply("Mul", graph.apply("LpNormalization", input), graph.scalar(norm));
   }
 }

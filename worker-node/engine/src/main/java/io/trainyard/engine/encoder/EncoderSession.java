@@ -77,8 +77,8 @@ final class EncoderSession implements AutoCloseable {
     }
   }
 
-  float[][] run(FloatBuffer numbers, long... shape) {
-    return run(() -> OnnxTensor.createTensor(runtime, numbers, shape));
+  float[][] run(FloatBuffer floats, long... shape) {
+    return run(() -> OnnxTensor.createTensor(runtime, floats, shape));
   }
 
   float[][] run(long[][] tokens) {

@@ -26,7 +26,7 @@ final class GraphWeights {
   private GraphWeights(WeightsSource source, Encoder encoder, OnnxGraph graph, boolean contained)
       throws IOException {
     Path file = source.path(encoder.files().get(0));
-    this.adapters = source.adapters().map(learned -> learned.addTo(graph)).orElse(Map.of());
+    this.adapters = source.adapters().map(trained -> trained.addTo(graph)).orElse(Map.of());
     try (FileChannel channel = FileChannel.open(file)) {
       this.content =
           contained ? channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size()) : null;

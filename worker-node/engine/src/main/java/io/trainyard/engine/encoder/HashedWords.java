@@ -20,7 +20,7 @@ public final class HashedWords {
   /** About the length of each text's numbers as a vector. */
   public static final int LENGTH = 20;
 
-  private static final int PART = 4;
+  private static final int NGRAM_LENGTH = 4;
 
   /** Letters and digits, or one punctuation mark of ASCII. */
   private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+|[!-/:-@\\[-`{-~]");
@@ -29,16 +29,16 @@ public final class HashedWords {
 
   /** Each hash adds to one number. Its sign lets collisions cancel on average. */
   static float[] of(List<String> texts) {
-    float[] numbers = new float[SIZE];
+    float[] features = new float[SIZE];
     for (int column = 0; column < texts.size(); column++) {
       int[] hashes = hashes(texts.get(column));
       for (int hash : hashes) {
         float weight = (float) (LENGTH / Math.sqrt(hashes.length));
         // Shifted, so that a word in another column is another feature.
-        numbers[Math.floorMod(hash + column, SIZE)] += hash < 0 ? -weight : weight;
+        features[Math.floorMod(hash + column, SIZE)] += hash < 0 ? -weight : weight;
       }
     }
-    return numbers;
+    return features;
   }
 
   /** The different CRC-32 of each word between blanks, and of all its parts of four characters. */
@@ -48,8 +48,8 @@ public final class HashedWords {
     while (words.find()) {
       int[] word = (" " + words.group() + " ").codePoints().toArray();
       hashes.add(hash(word, 0, word.length));
-      for (int start = 0; start + PART <= word.length; start++) {
-        hashes.add(hash(word, start, PART));
+      for (int start = 0; start + NGRAM_LENGTH <= word.length; start++) {
+        hashes.add(hash(word, start, NGRAM_LENGTH));
       }
     }
     return hashes.build().distinct().toArray();

@@ -11,16 +11,16 @@ final class LengthBuckets {
   private LengthBuckets() {}
 
   /** The indices of each batch, which has at most so many tokens, or one input. */
-  static <T> List<List<Integer>> of(List<T> shapes, ToIntFunction<T> tokens, int mostTokens) {
+  static <T> List<List<Integer>> of(List<T> shapes, ToIntFunction<T> tokens, int maxTokens) {
     List<List<Integer>> batches = new ArrayList<>();
     IntStream.range(0, shapes.size())
         .boxed()
         .collect(Collectors.groupingBy(shapes::get))
         .forEach(
             (shape, alike) -> {
-              int most = Math.max(1, mostTokens / tokens.applyAsInt(shape));
-              for (int first = 0; first < alike.size(); first += most) {
-                batches.add(alike.subList(first, Math.min(alike.size(), first + most)));
+              int batchSize = Math.max(1, maxTokens / tokens.applyAsInt(shape));
+              for (int first = 0; first < alike.size(); first += batchSize) {
+                batches.add(alike.subList(first, Math.min(alike.size(), first + batchSize)));
               }
             });
     return batches;

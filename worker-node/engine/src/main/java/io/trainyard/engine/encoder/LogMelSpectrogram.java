@@ -9,9 +9,9 @@ import java.util.List;
 record LogMelSpectrogram(OnnxGraph graph) {
   static final int BANDS = 80;
 
-  private static final int WINDOW = 400;
-  private static final int HOP = 160;
-  private static final int BINS = WINDOW / 2 + 1;
+  private static final int WINDOW_LENGTH = 400;
+  private static final int HOP_LENGTH = 160;
+  private static final int BINS = WINDOW_LENGTH / 2 + 1;
 
   /** Slaney's mel scale is linear up to this frequency, which is so many mels. */
   private static final double KNEE_HERTZ = 1000;
@@ -27,20 +27,20 @@ record LogMelSpectrogram(OnnxGraph graph) {
             "Pad",
             List.of(
                 graph.apply("Unsqueeze", clips, graph.integers(1)),
-                graph.integers(0, 0, WINDOW / 2, 0, 0, WINDOW / 2 - HOP)),
+                graph.integers(0, 0, WINDOW_LENGTH / 2, 0, 0, WINDOW_LENGTH / 2 - HOP_LENGTH)),
             OnnxAttribute.of("mode", "reflect"));
     // A convolution, because not every runtime has the operator STFT.
     String parts =
         graph.add(
             "Conv",
-            List.of(padded, graph.floats(List.of(2 * BINS, 1, WINDOW), fourierKernels())),
-            OnnxAttribute.of("strides", new long[] {HOP}));
+            List.of(padded, graph.floats(List.of(2 * BINS, 1, WINDOW_LENGTH), fourierKernels())),
+            OnnxAttribute.of("strides", new long[] {HOP_LENGTH}));
     String filters = graph.floats(List.of(BANDS, 2 * BINS), melFilters());
-    return scaled(graph.apply("MatMul", filters, graph.apply("Mul", parts, parts)));
+    return toLogScale(graph.apply("MatMul", filters, graph.apply("Mul", parts, parts)));
   }
 
   /** Keeps 80 dB below the loudest value of each clip. */
-  private String scaled(String power) {
+  private String toLogScale(String power) {
     String log = graph.apply("Log", graph.apply("Max", power, graph.scalar(1e-10)));
     String bels = graph.apply("Div", log, graph.scalar(StrictMath.log(10)));
     String floor =
@@ -53,13 +53,13 @@ record LogMelSpectrogram(OnnxGraph graph) {
 
   /** The cosines and then the sines, under a Hann window. */
   private static float[] fourierKernels() {
-    float[] kernels = new float[2 * BINS * WINDOW];
+    float[] kernels = new float[2 * BINS * WINDOW_LENGTH];
     for (int bin = 0; bin < BINS; bin++) {
-      for (int at = 0; at < WINDOW; at++) {
-        double turn = 2 * Math.PI * at / WINDOW;
-        double hann = (1 - StrictMath.cos(turn)) / 2;
-        kernels[bin * WINDOW + at] = (float) (hann * StrictMath.cos(bin * turn));
-        kernels[(BINS + bin) * WINDOW + at] = (float) (hann * StrictMath.sin(bin * turn));
+      for (int at = 0; at < WINDOW_LENGTH; at++) {
+        double angle = 2 * Math.PI * at / WINDOW_LENGTH;
+        double hann = (1 - StrictMath.cos(angle)) / 2;
+        kernels[bin * WINDOW_LENGTH + at] = (float) (hann * StrictMath.cos(bin * angle));
+        kernels[(BINS + bin) * WINDOW_LENGTH + at] = (float) (hann * StrictMath.sin(bin * angle));
       }
     }
     return kernels;
@@ -73,7 +73,7 @@ record LogMelSpectrogram(OnnxGraph graph) {
       double peak = edge(band + 1);
       double high = edge(band + 2);
       for (int bin = 0; bin < 2 * BINS; bin++) {
-        double hertz = (double) (bin % BINS) * SoundPreparation.RATE / WINDOW;
+        double hertz = (double) (bin % BINS) * SoundPreparation.RATE / WINDOW_LENGTH;
         double height = Math.min((hertz - low) / (peak - low), (high - hertz) / (high - peak));
         filters[band * 2 * BINS + bin] = (float) (Math.max(0, height) * 2 / (high - low));
       }

@@ -22,7 +22,7 @@ public record LoraAdapters(Encoder encoder, FloatArray values) {
   private static final int RANK = LoraLinear.RANK;
 
   /** The hidden layer of a transformer's block is so many times as wide as a token. */
-  private static final int EXPANSION = 4;
+  private static final int MLP_RATIO = 4;
 
   /** Empty if the encoder cannot be fine-tuned. */
   public static List<Parameter> parametersOf(Encoder encoder) {
@@ -43,27 +43,28 @@ public record LoraAdapters(Encoder encoder, FloatArray values) {
   /** The last two layers of a block lead to its hidden layer and back. */
   private static List<Parameter> ofBlocks(
       Encoder encoder, int first, int end, List<String> layers) {
-    List<Parameter> all = new ArrayList<>();
+    List<Parameter> parameters = new ArrayList<>();
     int width = encoder.embeddingSize();
     for (int block = first; block < end; block++) {
       for (int i = 0; i < layers.size(); i++) {
         String name = "encoder.layer." + block + "." + layers.get(i);
-        all.add(
-            new Parameter(name + DOWN, RANK, i == layers.size() - 1 ? EXPANSION * width : width));
-        all.add(new Parameter(name + UP, RANK, i == layers.size() - 2 ? EXPANSION * width : width));
+        parameters.add(
+            new Parameter(name + DOWN, RANK, i == layers.size() - 1 ? MLP_RATIO * width : width));
+        parameters.add(
+            new Parameter(name + UP, RANK, i == layers.size() - 2 ? MLP_RATIO * width : width));
       }
     }
-    return all;
+    return parameters;
   }
 
   /**
    * LoraAdapters that change nothing yet: each {@code down} is random, and each {@code up} zero.
    */
   public static LoraAdapters initial(Encoder encoder, long seed) {
-    List<Parameter> all = parametersOf(encoder);
-    FloatBuffer values = FloatBuffer.allocate(Parameter.sizeOf(all));
+    List<Parameter> parameters = parametersOf(encoder);
+    FloatBuffer values = FloatBuffer.allocate(Parameter.sizeOf(parameters));
     SplittableRandom random = new SplittableRandom(seed);
-    for (Parameter parameter : all) {
+    for (Parameter parameter : parameters) {
       double bound = parameter.name().endsWith(DOWN) ? 1 / Math.sqrt(parameter.columns()) : 0;
       random.doubles(parameter.size(), -1, 1).forEach(value -> values.put((float) (bound * value)));
     }

@@ -21,9 +21,9 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
   private static final int MIN_SIDE = 2 * Dinov2Graph.PATCH;
 
   /** The memory of encoding a picture: of the layers, and of its copies before it is scaled. */
-  private static final long BYTES_OF_LAYERS = 30_000_000;
+  private static final long ACTIVATION_BYTES = 30_000_000;
 
-  private static final long BYTES_OF_NUMBER = 5L * Float.BYTES;
+  private static final long BYTES_PER_VALUE = 5L * Float.BYTES;
 
   /** Of the colours in ImageNet, by which both encoders normalise. */
   private static final float[] MEANS = {0.485f, 0.456f, 0.406f};
@@ -73,7 +73,7 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
     return new TensorEmbedder(
         EncoderSession.open(file, layers.apply(file, pixels), size),
         picture.size(),
-        BYTES_OF_LAYERS + BYTES_OF_NUMBER * picture.size());
+        ACTIVATION_BYTES + BYTES_PER_VALUE * picture.size());
   }
 
   /**
@@ -87,8 +87,8 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
   }
 
   private String add(GraphWeights weights, String pixels) {
-    String normal = normalised(weights.graph(), pixels);
-    String embeddings = architecture().graph().add(weights, normal, scaled(0), scaled(1));
+    String normalized = normalised(weights.graph(), pixels);
+    String embeddings = architecture().graph().add(weights, normalized, scaled(0), scaled(1));
     return new EncoderLayers(weights).l2Normalize(embeddings, Math.sqrt(size()));
   }
 
@@ -133,8 +133,9 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
   /** The length of a side as the encoder sees it. */
   int scaled(int axis) {
     int step = architecture().sideStep();
-    double share = (double) picture.length(axis) / Math.max(picture.length(0), picture.length(1));
-    return Math.max(MIN_SIDE, (int) Math.round(share * SIDE / step) * step);
+    double fraction =
+        (double) picture.length(axis) / Math.max(picture.length(0), picture.length(1));
+    return Math.max(MIN_SIDE, (int) Math.round(fraction * SIDE / step) * step);
   }
 
   private ForPictures architecture() {

@@ -20,18 +20,18 @@ record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
   static final int FEATURES_OF_KERNEL = 4;
 
   /** So many kernels compete for the largest output at each step. */
-  private static final int RIVALS = 8;
+  private static final int GROUP_SIZE = 8;
 
   private static final int MAX_CHANNELS_OF_KERNEL = 9;
 
   /** In units of the mean size of a kernel's output. */
-  private static final double THRESHOLD_SPREAD = 0.8;
+  private static final double THRESHOLD_DEVIATION = 0.8;
 
   /** Where a recording is flat, these biases decide comparisons, and not the rounding. */
-  private static final double BIAS_SPREAD = 1e-5;
+  private static final double BIAS_DEVIATION = 1e-5;
 
   /** Keeps the logarithm of a flat recording's output near that of a quiet one. */
-  private static final float MIN_SIZE = 1e-3f;
+  private static final float MIN_MAGNITUDE = 1e-3f;
 
   /**
    * Adds {@value #KERNELS} new kernels.
@@ -42,12 +42,14 @@ record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
    */
   List<String> features(String series, int dilation) {
     String outputs = convolved(series, dilation);
-    String size = overTime("ReduceMean", graph.apply("Abs", outputs));
-    String shares = graph.floats(List.of(KERNELS, 1), normal(KERNELS, THRESHOLD_SPREAD));
+    String magnitude = overTime("ReduceMean", graph.apply("Abs", outputs));
+    String thresholdFactors =
+        graph.floats(List.of(KERNELS, 1), normal(KERNELS, THRESHOLD_DEVIATION));
     return Stream.of(
-            shareOfSteps(graph.apply("Greater", outputs, graph.apply("Mul", size, shares))),
-            graph.apply("Sqrt", shareOfSteps(wins(outputs))),
-            graph.apply("Log", graph.apply("Add", size, graph.scalar(MIN_SIZE))),
+            fractionOfSteps(
+                graph.apply("Greater", outputs, graph.apply("Mul", magnitude, thresholdFactors))),
+            graph.apply("Sqrt", fractionOfSteps(wins(outputs))),
+            graph.apply("Log", graph.apply("Add", magnitude, graph.scalar(MIN_MAGNITUDE))),
             graph.apply("Sqrt", graph.apply("Abs", overTime("ReduceMax", outputs))))
         .map(feature -> graph.apply("Flatten", feature))
         .toList();
@@ -65,15 +67,15 @@ record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
         List.of(
             series,
             graph.floats(List.of(KERNELS, channels, LENGTH), weights.array()),
-            graph.floats(List.of(KERNELS), normal(KERNELS, BIAS_SPREAD))),
+            graph.floats(List.of(KERNELS), normal(KERNELS, BIAS_DEVIATION))),
         OnnxAttribute.of("dilations", new long[] {dilation}),
         OnnxAttribute.of("pads", new long[] {padding, padding}));
   }
 
   /** It looks at a few channels, most often at one, and has the mean 0 in each. */
   private float[] kernel() {
-    int most = Math.min(channels, MAX_CHANNELS_OF_KERNEL);
-    int used = (int) StrictMath.pow(most + 1, random.nextDouble());
+    int maxChannels = Math.min(channels, MAX_CHANNELS_OF_KERNEL);
+    int used = (int) StrictMath.pow(maxChannels + 1, random.nextDouble());
     float[] kernel = new float[channels * LENGTH];
     for (int i = 0; i < used; i++) {
       float[] weights = normal(LENGTH, 1 / Math.sqrt(used * LENGTH));
@@ -88,23 +90,23 @@ record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
   }
 
   private String wins(String outputs) {
-    String groups = graph.reshape(outputs, 0, KERNELS / RIVALS, RIVALS, -1);
+    String groups = graph.reshape(outputs, 0, KERNELS / GROUP_SIZE, GROUP_SIZE, -1);
     return graph.apply("Equal", groups, graph.apply("ReduceMax", groups, graph.integers(2)));
   }
 
-  private String shareOfSteps(String truths) {
-    return overTime("ReduceMean", graph.cast(truths, TensorType.FLOAT));
+  private String fractionOfSteps(String mask) {
+    return overTime("ReduceMean", graph.cast(mask, TensorType.FLOAT));
   }
 
   private String overTime(String reduction, String tensor) {
     return graph.apply(reduction, tensor, graph.integers(-1));
   }
 
-  private float[] normal(int count, double spread) {
-    float[] numbers = new float[count];
+  private float[] normal(int count, double deviation) {
+    float[] values = new float[count];
     for (int i = 0; i < count; i++) {
-      numbers[i] = (float) (spread * random.nextGaussian());
+      values[i] = (float) (deviation * random.nextGaussian());
     }
-    return numbers;
+    return values;
   }
 }

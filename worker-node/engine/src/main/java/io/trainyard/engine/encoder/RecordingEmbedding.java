@@ -25,9 +25,9 @@ public record RecordingEmbedding(int channels, int steps) implements Embedding {
   private static final int FLOPS_OF_POOLING = 300;
 
   /** The memory of encoding a recording: of the kernels' outputs, and of copies of its values. */
-  private static final long BYTES_OF_STEP = 4_000;
+  private static final long BYTES_PER_STEP = 4_000;
 
-  private static final long BYTES_OF_VALUE = 60;
+  private static final long BYTES_PER_VALUE = 60;
 
   @Override
   public void check(ItemShape item) {
@@ -66,7 +66,7 @@ public record RecordingEmbedding(int channels, int steps) implements Embedding {
     return new TensorEmbedder(
         EncoderSession.open(graph, null, addTo(graph, items), size()),
         channels * steps,
-        (BYTES_OF_STEP + BYTES_OF_VALUE * channels) * steps);
+        (BYTES_PER_STEP + BYTES_PER_VALUE * channels) * steps);
   }
 
   /**

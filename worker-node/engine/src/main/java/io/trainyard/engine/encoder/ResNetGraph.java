@@ -27,19 +27,19 @@ final class ResNetGraph {
 
   /** Takes normalised pictures, channels first. */
   String add(String pictures) {
-    String state =
+    String features =
         graph.add(
             "MaxPool",
-            List.of(graph.apply("Relu", convolution("conv1", "bn1", pictures, 2))),
+            List.of(graph.apply("Relu", convBatchNorm("conv1", "bn1", pictures, 2))),
             OnnxAttribute.of("kernel_shape", new long[] {3, 3}),
             OnnxAttribute.of("strides", new long[] {2, 2}),
             OnnxAttribute.of("pads", new long[] {1, 1, 1, 1}));
     for (int stage = 1; hasBlock(stage, 0); stage++) {
       for (int block = 0; hasBlock(stage, block); block++) {
-        state = block("layer" + stage + "." + block + ".", state);
+        features = block("layer" + stage + "." + block + ".", features);
       }
     }
-    return graph.apply("Flatten", graph.apply("GlobalAveragePool", state));
+    return graph.apply("Flatten", graph.apply("GlobalAveragePool", features));
   }
 
   private boolean hasBlock(int stage, int block) {
@@ -47,15 +47,15 @@ final class ResNetGraph {
   }
 
   private String block(String name, String input) {
-    boolean halves = weights.has(name + "downsample.0.weight");
-    String first = convolution(name + "conv1", name + "bn1", input, halves ? 2 : 1);
-    String second = convolution(name + "conv2", name + "bn2", graph.apply("Relu", first), 1);
+    boolean downsamples = weights.has(name + "downsample.0.weight");
+    String first = convBatchNorm(name + "conv1", name + "bn1", input, downsamples ? 2 : 1);
+    String second = convBatchNorm(name + "conv2", name + "bn2", graph.apply("Relu", first), 1);
     String shortcut =
-        halves ? convolution(name + "downsample.0", name + "downsample.1", input, 2) : input;
+        downsamples ? convBatchNorm(name + "downsample.0", name + "downsample.1", input, 2) : input;
     return graph.apply("Relu", graph.apply("Add", second, shortcut));
   }
 
-  private String convolution(String layer, String norm, String input, int stride) {
+  private String convBatchNorm(String layer, String norm, String input, int stride) {
     int pad = weights.shape(layer + ".weight").get(2) / 2;
     String convolved =
         graph.add(

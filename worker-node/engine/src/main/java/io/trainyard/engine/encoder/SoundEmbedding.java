@@ -23,10 +23,10 @@ public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements 
   private static final int MAX_ITEMS_PER_JOB = 128;
 
   /** Below -60 dB, a clip stays quieter than others. */
-  private static final float QUIETEST_PEAK = 1e-3f;
+  private static final float MIN_PEAK = 1e-3f;
 
   /** The memory of encoding a clip. */
-  private static final long BYTES_OF_SAMPLE = 250;
+  private static final long BYTES_PER_SAMPLE = 250;
 
   @Override
   public void check(ItemShape item) {
@@ -53,8 +53,8 @@ public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements 
 
   @Override
   public double gigaflopsPerItem() {
-    double ofSecond = encoder.isEmpty() ? GIGAFLOPS_OF_SPECTRUM : architecture().gigaflops();
-    return ofSecond * samples / SoundPreparation.RATE;
+    double perSecond = encoder.isEmpty() ? GIGAFLOPS_OF_SPECTRUM : architecture().gigaflops();
+    return perSecond * samples / SoundPreparation.RATE;
   }
 
   @Override
@@ -69,7 +69,7 @@ public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements 
       GraphWeights file = GraphWeights.referredToBy(graph, weights, encoder.get());
       session = EncoderSession.open(file, architecture().graph().add(file, bands), size());
     }
-    return new TensorEmbedder(session, samples, BYTES_OF_SAMPLE * samples);
+    return new TensorEmbedder(session, samples, BYTES_PER_SAMPLE * samples);
   }
 
   /**
@@ -87,19 +87,19 @@ public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements 
   }
 
   private String spectrogram(OnnxGraph graph, String clips) {
-    return new LogMelSpectrogram(graph).of(equallyLoud(graph, heard(graph, clips)));
+    return new LogMelSpectrogram(graph).of(peakNormalize(graph, trim(graph, clips)));
   }
 
   /** Another microphone or distance changes the level, but not the class. */
-  private static String equallyLoud(OnnxGraph graph, String clips) {
+  private static String peakNormalize(OnnxGraph graph, String clips) {
     String peaks = graph.apply("ReduceMax", graph.apply("Abs", clips), graph.integers(1));
-    String least = graph.scalar(QUIETEST_PEAK);
-    return graph.apply("Div", clips, graph.apply("Max", peaks, least));
+    String minimum = graph.scalar(MIN_PEAK);
+    return graph.apply("Div", clips, graph.apply("Max", peaks, minimum));
   }
 
   /** Cuts the clips to an item, and then to {@link SoundPreparation#length}. */
-  private String heard(OnnxGraph graph, String clips) {
-    String least = graph.integers(SoundPreparation.MIN_SAMPLES);
+  private String trim(OnnxGraph graph, String clips) {
+    String minimum = graph.integers(SoundPreparation.MIN_SAMPLES);
     String filled =
         graph.apply("Pad", clips, graph.integers(0, 0, 0, SoundPreparation.MIN_SAMPLES));
     String items = first(graph, filled, graph.integers(samples));
@@ -113,7 +113,7 @@ public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements 
             OnnxAttribute.of("axis", 1),
             OnnxAttribute.of("keepdims", 0),
             OnnxAttribute.of("select_last_index", 1));
-    return first(graph, items, graph.apply("Max", length, least));
+    return first(graph, items, graph.apply("Max", length, minimum));
   }
 
   private static String first(OnnxGraph graph, String rows, String length) {

@@ -35,7 +35,7 @@ public sealed interface SplitEncoder permits SplitPictureEncoder, SplitTextEncod
   int trunkSize();
 
   /** How many tokens the tail finds in these numbers. */
-  int tokenCount(float[] ofTrunk);
+  int tokenCount(float[] trunkOutput);
 
   /** The part of the encoder's operations that the tail has. */
   double tailFraction();
@@ -57,7 +57,7 @@ public sealed interface SplitEncoder permits SplitPictureEncoder, SplitTextEncod
   Tail tail();
 
   /** The tokens of each text or picture of an item, as they enter the tail. */
-  List<float[]> sequences(float[] ofTrunk, SafetensorsFile weights);
+  List<float[]> sequences(float[] trunkOutput, SafetensorsFile weights);
 
   /** How many of the trunk's first numbers go straight to the head, before the embeddings. */
   default int tabularSize() {

@@ -23,8 +23,8 @@ record SplitPictureEncoder(PictureEmbedding whole) implements SplitEncoder {
   }
 
   @Override
-  public int tokenCount(float[] ofTrunk) {
-    return ofTrunk.length / whole.size();
+  public int tokenCount(float[] trunkOutput) {
+    return trunkOutput.length / whole.size();
   }
 
   /** The last block does little. */
@@ -59,8 +59,8 @@ record SplitPictureEncoder(PictureEmbedding whole) implements SplitEncoder {
   }
 
   @Override
-  public List<float[]> sequences(float[] ofTrunk, SafetensorsFile weights) {
-    return List.of(ofTrunk);
+  public List<float[]> sequences(float[] trunkOutput, SafetensorsFile weights) {
+    return List.of(trunkOutput);
   }
 
   private Dinov2Graph layers(GraphWeights file) {

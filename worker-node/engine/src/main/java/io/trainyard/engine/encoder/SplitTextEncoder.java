@@ -26,8 +26,9 @@ record SplitTextEncoder(Encoder encoder, TextEmbedding whole) implements SplitEn
   }
 
   @Override
-  public int tokenCount(float[] ofTrunk) {
-    return (int) IntStream.range(firstId(0), ofTrunk.length).filter(at -> ofTrunk[at] >= 0).count();
+  public int tokenCount(float[] trunkOutput) {
+    return (int)
+        IntStream.range(firstId(0), trunkOutput.length).filter(at -> trunkOutput[at] >= 0).count();
   }
 
   /**
@@ -90,10 +91,10 @@ record SplitTextEncoder(Encoder encoder, TextEmbedding whole) implements SplitEn
   }
 
   @Override
-  public List<float[]> sequences(float[] ofTrunk, SafetensorsFile weights) {
+  public List<float[]> sequences(float[] trunkOutput, SafetensorsFile weights) {
     return IntStream.range(0, whole.table().texts().size())
         .mapToObj(text -> IntStream.range(firstId(text), firstId(text + 1)))
-        .map(places -> places.map(at -> (int) ofTrunk[at]).takeWhile(id -> id >= 0).toArray())
+        .map(indices -> indices.map(at -> (int) trunkOutput[at]).takeWhile(id -> id >= 0).toArray())
         .map(ids -> embed(ids, weights))
         .toList();
   }
@@ -101,9 +102,9 @@ record SplitTextEncoder(Encoder encoder, TextEmbedding whole) implements SplitEn
   /** The vocabulary stays in its file, because it can take 400 MB. */
   private float[] embed(int[] ids, SafetensorsFile weights) {
     int width = encoder.embeddingSize();
-    float[] tokens = weights.readRows(BertGraph.WORDS, width, ids);
-    float[] type = weights.readRows(BertGraph.TYPES, width, 0);
-    float[] positions = weights.readRows(BertGraph.POSITIONS, tokens.length, 0);
+    float[] tokens = weights.readRows(BertGraph.WORD_EMBEDDINGS, width, ids);
+    float[] type = weights.readRows(BertGraph.TOKEN_TYPE_EMBEDDINGS, width, 0);
+    float[] positions = weights.readRows(BertGraph.POSITION_EMBEDDINGS, tokens.length, 0);
     for (int at = 0; at < tokens.length; at += width) {
       for (int i = 0; i < width; i++) {
         tokens[at + i] += type[i] + positions[at + i];

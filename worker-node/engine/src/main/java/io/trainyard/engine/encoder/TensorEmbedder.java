@@ -12,10 +12,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Each thread encodes one picture or recording at a time, which fills a core and its cache. */
 final class TensorEmbedder implements Embedder {
-  private static final long BYTES_OF_THREAD = 100_000_000;
+  private static final long BYTES_PER_THREAD = 100_000_000;
 
   /** A quarter of the direct memory of a node. */
-  private static final int BYTES_OF_BUFFERS = 64_000_000;
+  private static final int MAX_BUFFER_BYTES = 64_000_000;
 
   private final EncoderSession session;
   private final int itemSize;
@@ -35,19 +35,19 @@ final class TensorEmbedder implements Embedder {
 
   @Override
   public int maxBatchSize() {
-    long fitting = ComputeThreads.shared().limit() * BYTES_OF_THREAD / workingBytes;
-    return (int) Math.max(1, Math.min(fitting, BYTES_OF_BUFFERS / Float.BYTES / itemSize));
+    long fitting = ComputeThreads.shared().limit() * BYTES_PER_THREAD / workingBytes;
+    return (int) Math.max(1, Math.min(fitting, MAX_BUFFER_BYTES / Float.BYTES / itemSize));
   }
 
   @Override
   public float[][] embed(List<ItemContent> items) {
     float[][] embeddings = new float[items.size()][];
-    int most = maxBatchSize();
-    for (int first = 0; first < items.size(); first += most) {
+    int batchSize = maxBatchSize();
+    for (int first = 0; first < items.size(); first += batchSize) {
       int from = first;
       ComputeThreads.shared()
           .forEach(
-              Math.min(most, items.size() - from),
+              Math.min(batchSize, items.size() - from),
               i -> embeddings[from + i] = embed(items.get(from + i).numbers()));
     }
     return embeddings;
@@ -58,11 +58,11 @@ final class TensorEmbedder implements Embedder {
       throw new IllegalArgumentException(
           "an item has " + itemSize + " numbers, not " + item.length);
     }
-    FloatBuffer numbers = Objects.requireNonNullElseGet(unusedBuffers.poll(), this::newBuffer);
+    FloatBuffer buffer = Objects.requireNonNullElseGet(unusedBuffers.poll(), this::newBuffer);
     try {
-      return session.run(numbers.clear().put(item).flip(), 1, itemSize)[0];
+      return session.run(buffer.clear().put(item).flip(), 1, itemSize)[0];
     } finally {
-      unusedBuffers.add(numbers);
+      unusedBuffers.add(buffer);
     }
   }
 

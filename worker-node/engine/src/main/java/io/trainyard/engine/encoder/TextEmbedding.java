@@ -21,7 +21,7 @@ public record TextEmbedding(Optional<Encoder> encoder, TablePreparation table)
     implements Embedding {
   private static final int MAX_JOB_BYTES = 1_000_000;
   private static final double JOB_GIGAFLOPS = 140;
-  private static final double BYTES_IN_TOKEN = 4;
+  private static final double BYTES_PER_TOKEN = 4;
 
   /** The time of hashing, as the work that an encoder does in it. */
   private static final double GIGAFLOPS_OF_WORDS = 0.01;
@@ -94,14 +94,15 @@ public record TextEmbedding(Optional<Encoder> encoder, TablePreparation table)
   @Override
   public double gigaflopsPerItem() {
     return table.texts().stream()
-        .mapToDouble(text -> GIGAFLOPS_OF_WORDS + encoder.map(e -> gigaflops(e, text)).orElse(0.0))
+        .mapToDouble(
+            text -> GIGAFLOPS_OF_WORDS + encoder.map(used -> gigaflops(used, text)).orElse(0.0))
         .sum();
   }
 
   private static double gigaflops(Encoder encoder, TextColumn text) {
     int layers = EncoderArchitecture.of(encoder, ForTexts.class).layers();
     double width = encoder.embeddingSize();
-    double tokens = Math.min(maxTokens(encoder), 4 + text.meanBytes() / BYTES_IN_TOKEN);
+    double tokens = Math.min(maxTokens(encoder), 4 + text.meanBytes() / BYTES_PER_TOKEN);
     return layers * tokens * (24 * width * width + 4 * tokens * width) / 1e9;
   }
 

@@ -18,7 +18,7 @@ public interface WeightsSource {
   }
 
   /** The same files for a model that may be fine-tuned. */
-  default WeightsSource with(@Nullable LoraAdapters learned) {
+  default WeightsSource with(@Nullable LoraAdapters trained) {
     WeightsSource files = this;
     return new WeightsSource() {
       @Override
@@ -28,7 +28,7 @@ public interface WeightsSource {
 
       @Override
       public Optional<LoraAdapters> adapters() {
-        return Optional.ofNullable(learned);
+        return Optional.ofNullable(trained);
       }
     };
   }

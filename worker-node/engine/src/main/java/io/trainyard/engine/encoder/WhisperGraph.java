@@ -37,15 +37,16 @@ final class WhisperGraph {
     String tokens =
         graph.transpose(convolution("conv2", 2, convolution("conv1", 1, spectrogram)), 0, 2, 1);
     String shape = graph.apply("Shape", tokens);
-    String inHeads =
+    String headShape =
         graph.concat(0, graph.slice(shape, 0, 0, 2), graph.integers(HEADS, WIDTH / HEADS));
-    String state = graph.reshape(graph.apply("Add", tokens, positions(shape)), -1, WIDTH);
-    String normal = normalised(0, state);
+    String hiddenStates = graph.reshape(graph.apply("Add", tokens, positions(shape)), -1, WIDTH);
+    String normalized = normalised(0, hiddenStates);
     List<String> means = new ArrayList<>();
     for (int layer = 0; layer < LAYERS; layer++) {
-      state = block(ENCODER + "layers." + layer, state, new Tokens(normal, inHeads));
-      normal = normalised(layer + 1, state);
-      means.add(meanToken(graph.apply("Reshape", normal, shape)));
+      hiddenStates =
+          block(ENCODER + "layers." + layer, hiddenStates, new Tokens(normalized, headShape));
+      normalized = normalised(layer + 1, hiddenStates);
+      means.add(meanToken(graph.apply("Reshape", normalized, shape)));
     }
     return graph.concat(1, means);
   }
@@ -65,20 +66,21 @@ final class WhisperGraph {
   }
 
   /** The state as a layer reads it, or as the decoder does. */
-  private String normalised(int layer, String state) {
+  private String normalised(int layer, String hiddenStates) {
     String norm = layer == LAYERS ? "layer_norm" : "layers." + layer + ".self_attn_layer_norm";
-    return layers.layerNorm(ENCODER + norm, state, EPSILON);
+    return layers.layerNorm(ENCODER + norm, hiddenStates, EPSILON);
   }
 
-  private String block(String layer, String state, Tokens normal) {
+  private String block(String layer, String hiddenStates, Tokens normalized) {
     String attention = layer + ".self_attn";
     List<String> projections = PROJECTIONS.stream().map(name -> attention + name).toList();
-    String attended = layers.attention(projections, HEADS, normal, normal, null);
-    String mixed = graph.apply("Add", state, layers.linear(attention + ".out_proj", attended));
+    String context = layers.attention(projections, HEADS, normalized, normalized, null);
+    String afterAttention =
+        graph.apply("Add", hiddenStates, layers.linear(attention + ".out_proj", context));
     String hidden =
         layers.linear(
-            layer + ".fc1", layers.layerNorm(layer + ".final_layer_norm", mixed, EPSILON));
-    return graph.apply("Add", mixed, layers.linear(layer + ".fc2", layers.gelu(hidden)));
+            layer + ".fc1", layers.layerNorm(layer + ".final_layer_norm", afterAttention, EPSILON));
+    return graph.apply("Add", afterAttention, layers.linear(layer + ".fc2", layers.gelu(hidden)));
   }
 
   private String meanToken(String tokens) {

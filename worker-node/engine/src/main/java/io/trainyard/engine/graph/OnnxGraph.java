@@ -24,25 +24,26 @@ public final class OnnxGraph {
   /** In the shape of an input: a length that the caller chooses. */
   public static final int ANY_LENGTH = -1;
 
-  private static final int ML_OPERATORS = 2;
-  private static final String ML = "ai.onnx.ml";
-  private static final Set<String> OF_ML = Set.of("LabelEncoder", "TreeEnsembleRegressor");
+  private static final int ML_OPSET = 2;
+  private static final String ML_DOMAIN = "ai.onnx.ml";
+  private static final Set<String> ML_OPERATOR_NAMES =
+      Set.of("LabelEncoder", "TreeEnsembleRegressor");
 
   private final GraphProto.Builder graph = GraphProto.newBuilder().setName("model");
   private final Set<String> names = new HashSet<>();
   private final Map<String, Integer> repetitions = new HashMap<>();
 
-  private final int format;
-  private final int operators;
+  private final int irVersion;
+  private final int opset;
 
   /** A graph in versions that ONNX Runtime 1.8 and later know. */
   public OnnxGraph() {
     this(7, 13);
   }
 
-  private OnnxGraph(int format, int operators) {
-    this.format = format;
-    this.operators = operators;
+  private OnnxGraph(int irVersion, int opset) {
+    this.irVersion = irVersion;
+    this.opset = opset;
   }
 
   /** A graph with layer normalisation and smooth resizing, for ONNX Runtime 1.16 and later. */
@@ -56,17 +57,17 @@ public final class OnnxGraph {
    * @param shape the other dimensions
    */
   public String input(String name, TensorType type, List<Integer> shape) {
-    String own = unique(name);
-    graph.addInput(value(own, type, shape));
-    return own;
+    String uniqueName = unique(name);
+    graph.addInput(value(uniqueName, type, shape));
+    return uniqueName;
   }
 
   /** Makes a tensor an output with the given name, which is changed if an input has it. */
   public String output(String name, String tensor, TensorType type, List<Integer> shape) {
-    String own = unique(name);
-    addNode("Identity", List.of(tensor), List.of(own));
-    graph.addOutput(value(own, type, shape));
-    return own;
+    String uniqueName = unique(name);
+    addNode("Identity", List.of(tensor), List.of(uniqueName));
+    graph.addOutput(value(uniqueName, type, shape));
+    return uniqueName;
   }
 
   /** Adds a node with one output. */
@@ -106,8 +107,8 @@ public final class OnnxGraph {
   }
 
   /** Picks the values at these places of each row. */
-  public String columns(String rows, long... places) {
-    return add("Gather", List.of(rows, integers(places)), OnnxAttribute.of("axis", 1));
+  public String columns(String rows, long... indices) {
+    return add("Gather", List.of(rows, integers(indices)), OnnxAttribute.of("axis", 1));
   }
 
   /** The sum of each row, without the dimension of its numbers. */
@@ -127,8 +128,8 @@ public final class OnnxGraph {
       String operator, List<String> inputs, List<String> outputs, AttributeProto... attributes) {
     NodeProto.Builder node = graph.addNodeBuilder().setOpType(operator);
     node.addAllInput(inputs).addAllOutput(outputs).addAllAttribute(List.of(attributes));
-    if (OF_ML.contains(operator)) {
-      node.setDomain(ML);
+    if (ML_OPERATOR_NAMES.contains(operator)) {
+      node.setDomain(ML_DOMAIN);
     }
   }
 
@@ -221,9 +222,9 @@ public final class OnnxGraph {
     // Only graphs that match patterns need ONNX Runtime 1.18.
     boolean patterns = names.contains("RegexFullMatch");
     ModelProto.Builder model =
-        ModelProto.newBuilder().setIrVersion(patterns ? 9 : format).setGraph(graph);
-    model.addOpsetImportBuilder().setVersion(patterns ? 20 : operators);
-    model.addOpsetImportBuilder().setDomain(ML).setVersion(ML_OPERATORS);
+        ModelProto.newBuilder().setIrVersion(patterns ? 9 : irVersion).setGraph(graph);
+    model.addOpsetImportBuilder().setVersion(patterns ? 20 : opset);
+    model.addOpsetImportBuilder().setDomain(ML_DOMAIN).setVersion(ML_OPSET);
     metadata.forEach((key, text) -> model.addMetadataPropsBuilder().setKey(key).setValue(text));
     return model.setProducerName("Trainyard").setProducerVersion(version).build();
   }

@@ -10,18 +10,19 @@ public record Parameter(String name, int rows, int columns) {
     return rows * columns;
   }
 
-  public static int sizeOf(List<Parameter> all) {
-    return all.stream().mapToInt(Parameter::size).sum();
+  public static int sizeOf(List<Parameter> parameters) {
+    return parameters.stream().mapToInt(Parameter::size).sum();
   }
 
   /** Cuts a flat tensor into one for each parameter; by name, in their order. */
-  public static Map<String, String> split(OnnxGraph graph, String flat, List<Parameter> all) {
+  public static Map<String, String> split(
+      OnnxGraph graph, String flat, List<Parameter> parameters) {
     Map<String, String> tensors = new LinkedHashMap<>();
-    long first = 0;
-    for (Parameter parameter : all) {
-      String values = graph.slice(flat, 0, first, first + parameter.size());
+    long offset = 0;
+    for (Parameter parameter : parameters) {
+      String values = graph.slice(flat, 0, offset, offset + parameter.size());
       tensors.put(parameter.name, graph.reshape(values, parameter.rows, parameter.columns));
-      first += parameter.size();
+      offset += parameter.size();
     }
     return tensors;
   }

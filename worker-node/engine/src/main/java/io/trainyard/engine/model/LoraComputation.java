@@ -20,15 +20,15 @@ import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
  */
 final class LoraComputation implements Computation {
   /** Of the mean gradient; a longer one is scaled down. */
-  private static final double LARGEST_NORM = 1;
+  private static final double MAX_GRADIENT_NORM = 1;
 
   private final MultiLayerNetwork head;
   private final NetworkLayout layout;
   private final TunableEncoder encoder;
   private final Optimizer optimizer;
   private final double weightDecay;
-  private final boolean samplesBackward;
-  private final ParameterStore numbers;
+  private final boolean importanceSampling;
+  private final ParameterStore store;
 
   LoraComputation(
       MultiLayerNetwork head,
@@ -40,42 +40,42 @@ final class LoraComputation implements Computation {
     this.encoder = encoder;
     this.optimizer = Optimizer.of(settings, layout.model());
     this.weightDecay = settings.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model());
-    this.samplesBackward = Computation.allowsImportanceSampling(settings, layout);
-    this.numbers =
+    this.importanceSampling = Computation.allowsImportanceSampling(settings, layout);
+    this.store =
         new ParameterStore(head, Parameter.sizeOf(encoder.parameters()), optimizer.momentCount());
   }
 
   @Override
   public ParameterStore parameterStore() {
-    return numbers;
+    return store;
   }
 
   @Override
   public float[] predict(Batch batch) {
-    encoder.setParameters(numbers.parameters().toArray());
-    FloatBuffer answers = FloatBuffer.allocate(batch.items() * layout.target().outputSize());
-    for (float[] output : encoder.logits(positions(batch))) {
-      layout.target().activate(output, 0);
-      answers.put(output);
+    encoder.setParameters(store.parameters().toArray());
+    FloatBuffer outputs = FloatBuffer.allocate(batch.items() * layout.target().outputSize());
+    for (float[] logits : encoder.logits(positions(batch))) {
+      layout.target().activate(logits, 0);
+      outputs.put(logits);
     }
-    return answers.array();
+    return outputs.array();
   }
 
   @Override
   public StepResult trainStep(Batch batch, StepSettings settings) {
-    encoder.setParameters(numbers.parameters().toArray());
+    encoder.setParameters(store.parameters().toArray());
     BatchLoss loss = new BatchLoss(layout.target(), batch, settings.classWeights());
     int[] positions = positions(batch);
     float[] gradient =
         encoder.gradient(
             positions,
-            (output, item) -> {
-              loss.backward(item, output);
-              if (samplesBackward) {
-                ImportanceSampling.apply(output, SeedMixer.mix(settings.seed(), positions[item]));
+            (logits, item) -> {
+              loss.backward(item, logits);
+              if (importanceSampling) {
+                ImportanceSampling.apply(logits, SeedMixer.mix(settings.seed(), positions[item]));
               }
             });
-    clip(gradient, LARGEST_NORM * batch.items());
+    clipNorm(gradient, MAX_GRADIENT_NORM * batch.items());
     OptimizerStep step =
         optimizer.step(
             settings,
@@ -84,18 +84,18 @@ final class LoraComputation implements Computation {
             weightDecay,
             List.of(new OptimizerStep.Group(0, gradient.length, 1)));
     new ParameterUpdate(
-            numbers.parameters().buffer(), numbers.optimizerState().buffer(), step, batch.items())
-        .accept(0, gradient, 0, gradient.length, /* weights= */ true);
+            store.parameters().buffer(), store.optimizerState().buffer(), step, batch.items())
+        .accept(0, gradient, 0, gradient.length, /* decays= */ true);
     head.setIterationCount(head.getIterationCount() + 1);
     return loss.result();
   }
 
-  private static void clip(float[] gradient, double largestNorm) {
-    double squares = 0;
+  private static void clipNorm(float[] gradient, double maxNorm) {
+    double sumOfSquares = 0;
     for (float value : gradient) {
-      squares += (double) value * value;
+      sumOfSquares += (double) value * value;
     }
-    float factor = (float) Math.min(1, largestNorm / Math.sqrt(squares));
+    float factor = (float) Math.min(1, maxNorm / Math.sqrt(sumOfSquares));
     for (int i = 0; i < gradient.length; i++) {
       gradient[i] *= factor;
     }

@@ -21,29 +21,29 @@ final class SimdComputation implements Computation {
   private final Target target;
   private final Optimizer optimizer;
   private final double weightDecay;
-  private final boolean samplesBackward;
-  private final ParameterStore numbers;
+  private final boolean importanceSampling;
+  private final ParameterStore store;
   private final ParameterGroups groups;
 
   /** The layers hold only working memory, which the many idle models of a master must give back. */
   private SoftReference<SimdNetwork> layers = new SoftReference<>(null);
 
   /** The layers, for as long as they may have the numbers in another order. */
-  private @Nullable SimdNetwork learning;
+  private @Nullable SimdNetwork reorderedLayers;
 
   private @Nullable FloatBuffer gradient;
 
   private SimdComputation(
       MultiLayerNetwork network, NetworkLayout layout, Hyperparameters settings) {
     this.network = network;
-    this.numbers = new ParameterStore(network, /* fast= */ true);
+    this.store = new ParameterStore(network, /* fast= */ true);
     this.layout = layout;
     this.target = layout.target();
     this.groups = new ParameterGroups(network, settings.learningRate());
     this.optimizer = Optimizer.of(settings, layout.model());
     this.weightDecay = settings.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model());
     // In other data, one item can make the whole gradient of a weight, such as a rare word's.
-    this.samplesBackward =
+    this.importanceSampling =
         layout.classifiesPictures() && Computation.allowsImportanceSampling(settings, layout);
   }
 
@@ -58,35 +58,35 @@ final class SimdComputation implements Computation {
 
   @Override
   public ParameterStore parameterStore() {
-    if (learning != null) {
-      learning.restoreOrder();
-      learning = null;
+    if (reorderedLayers != null) {
+      reorderedLayers.restoreOrder();
+      reorderedLayers = null;
     }
-    return numbers;
+    return store;
   }
 
   @Override
   public float[] predict(Batch batch) {
-    float[] answers = layers().predict(batch.features(), batch.items());
+    float[] outputs = layers().predict(batch.features(), batch.items());
     for (int item = 0; item < batch.items(); item++) {
-      target.activate(answers, item * target.outputSize());
+      target.activate(outputs, item * target.outputSize());
     }
-    return answers;
+    return outputs;
   }
 
   @Override
   public StepResult trainStep(Batch batch, StepSettings settings) {
     BatchLoss loss = new BatchLoss(target, batch, settings.classWeights());
     // First, because it may move the parameters.
-    TrainingBuffers memory = memory();
-    learning = layers();
-    learning.trainStep(
+    TrainingBuffers buffers = trainingBuffers();
+    reorderedLayers = layers();
+    reorderedLayers.trainStep(
         batch.features(),
         batch.items(),
         settings.seed(),
         loss::backward,
         nextStep(settings),
-        memory);
+        buffers);
     network.setIterationCount(network.getIterationCount() + 1);
     return loss.result();
   }
@@ -104,8 +104,8 @@ final class SimdComputation implements Computation {
         groups.all());
   }
 
-  private TrainingBuffers memory() {
-    FloatBuffer state = numbers.optimizerState().buffer();
+  private TrainingBuffers trainingBuffers() {
+    FloatBuffer state = store.optimizerState().buffer();
     if (gradient == null) {
       gradient = ParameterStore.of(network.getFlattenedGradients()).buffer();
     }
@@ -113,19 +113,19 @@ final class SimdComputation implements Computation {
   }
 
   private SimdNetwork layers() {
-    SimdNetwork kept = layers.get();
-    if (kept == null || !kept.uses(numbers.parameters().buffer())) {
-      kept = newLayers().orElseThrow();
-      layers = new SoftReference<>(kept);
+    SimdNetwork cached = layers.get();
+    if (cached == null || !cached.uses(store.parameters().buffer())) {
+      cached = newLayers().orElseThrow();
+      layers = new SoftReference<>(cached);
     }
-    return kept;
+    return cached;
   }
 
   private Optional<SimdNetwork> newLayers() {
     return SimdLayers.of(
         network.getLayerWiseConfigurations(),
         layout.networkShape(),
-        numbers.parameters().buffer(),
-        samplesBackward);
+        store.parameters().buffer(),
+        importanceSampling);
   }
 }

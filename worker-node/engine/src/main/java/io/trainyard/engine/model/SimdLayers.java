@@ -36,7 +36,7 @@ import org.nd4j.linalg.activations.impl.ActivationTanH;
  * that the model types use; {@code FastPathTest} compares the results for each type.
  */
 final class SimdLayers {
-  private static final int[] KERNEL = {3, 3};
+  private static final int[] KERNEL_SIZE = {3, 3};
   private static final Map<Class<?>, SmoothActivation> SMOOTH =
       Map.of(
           ActivationTanH.class, SmoothActivation.TANH,
@@ -49,33 +49,33 @@ final class SimdLayers {
       MultiLayerConfiguration network,
       List<Integer> itemShape,
       FloatBuffer parameters,
-      boolean samplesBackward) {
+      boolean importanceSampling) {
     List<Layer> layers = network.getConfs().stream().map(NeuralNetConfiguration::getLayer).toList();
     SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, itemShape);
-    List<Integer> filters = leadingFilters(layers);
-    if (!filters.isEmpty()) {
-      builder.addConv2dBlocks(filters);
+    List<Integer> outChannels = conv2dOutChannels(layers);
+    if (!outChannels.isEmpty()) {
+      builder.addConv2dBlocks(outChannels);
     }
-    for (Layer layer : layers.subList(2 * filters.size(), layers.size())) {
+    for (Layer layer : layers.subList(2 * outChannels.size(), layers.size())) {
       if (!add(layer, builder)) {
         return Optional.empty();
       }
     }
-    if (samplesBackward) {
+    if (importanceSampling) {
       builder.useImportanceSampling();
     }
     return Optional.of(builder.build(SharedThreads.INSTANCE));
   }
 
   /** The filters of the pairs of convolution and pooling at the start. */
-  private static List<Integer> leadingFilters(List<Layer> layers) {
-    List<Integer> filters = new ArrayList<>();
-    while (layers.get(2 * filters.size()) instanceof ConvolutionLayer convolution
-        && Arrays.equals(convolution.getKernelSize(), KERNEL)
-        && layers.get(2 * filters.size() + 1) instanceof SubsamplingLayer) {
-      filters.add(Math.toIntExact(convolution.getNOut()));
+  private static List<Integer> conv2dOutChannels(List<Layer> layers) {
+    List<Integer> outChannels = new ArrayList<>();
+    while (layers.get(2 * outChannels.size()) instanceof ConvolutionLayer convolution
+        && Arrays.equals(convolution.getKernelSize(), KERNEL_SIZE)
+        && layers.get(2 * outChannels.size() + 1) instanceof SubsamplingLayer) {
+      outChannels.add(Math.toIntExact(convolution.getNOut()));
     }
-    return filters;
+    return outChannels;
   }
 
   private static boolean add(Layer outer, SimdNetworkBuilder builder) {
@@ -102,8 +102,8 @@ final class SimdLayers {
     } else if (layer instanceof ElementWiseMultiplicationLayer scales) {
       builder.addScale(!scales.getRegularization().isEmpty());
       return addActivation(scales.getActivationFn(), builder);
-    } else if (layer instanceof Upsampling2D copies) {
-      builder.addRepeat(copies.getSize()[1]);
+    } else if (layer instanceof Upsampling2D repeat) {
+      builder.addRepeat(repeat.getSize()[1]);
     } else if (layer instanceof OutputLayer output) {
       // The target applies the activation.
       builder.addDense(Math.toIntExact(output.getNOut()), false);

@@ -17,52 +17,53 @@ final class DenseHead {
   private final List<Dense> layers = new ArrayList<>();
 
   /**
-   * @param first the index of its first weight
+   * @param offset the index of its first weight
    * @param columns of the weights, for each input that it receives
    */
   @SuppressWarnings("ArrayRecordComponent")
-  private record Dense(int first, int units, int width, int[] columns) {
+  private record Dense(int offset, int outputSize, int inputSize, int[] columns) {
     int row(int unit) {
-      return first + unit * width;
+      return offset + unit * inputSize;
     }
 
     int bias(int unit) {
-      return row(units) + unit;
+      return row(outputSize) + unit;
     }
 
-    float[] forward(float[] values, float[] input, float lowest) {
-      float[] output = new float[units];
-      for (int unit = 0; unit < units; unit++) {
-        float sum = values[bias(unit)];
+    float[] forward(float[] parameterValues, float[] input, float floor) {
+      float[] output = new float[outputSize];
+      for (int unit = 0; unit < outputSize; unit++) {
+        float sum = parameterValues[bias(unit)];
         for (int i = 0; i < input.length; i++) {
-          sum += values[row(unit) + columns[i]] * input[i];
+          sum += parameterValues[row(unit) + columns[i]] * input[i];
         }
-        output[unit] = Math.max(lowest, sum);
+        output[unit] = Math.max(floor, sum);
       }
       return output;
     }
 
-    float[] backward(float[] values, float[] input, float[] error, float[] gradient) {
-      float[] inputError = new float[input.length];
-      for (int unit = 0; unit < units; unit++) {
-        gradient[bias(unit)] += error[unit];
-        for (int i = 0; error[unit] != 0 && i < input.length; i++) {
-          inputError[i] += values[row(unit) + columns[i]] * error[unit];
-          gradient[row(unit) + columns[i]] += input[i] * error[unit];
+    float[] backward(float[] parameterValues, float[] input, float[] gradOutput, float[] gradient) {
+      float[] gradInput = new float[input.length];
+      for (int unit = 0; unit < outputSize; unit++) {
+        gradient[bias(unit)] += gradOutput[unit];
+        for (int i = 0; gradOutput[unit] != 0 && i < input.length; i++) {
+          gradInput[i] += parameterValues[row(unit) + columns[i]] * gradOutput[unit];
+          gradient[row(unit) + columns[i]] += input[i] * gradOutput[unit];
         }
       }
-      return inputError;
+      return gradInput;
     }
   }
 
   /** Takes the units of each layer, the last one included. */
-  DenseHead(SplitEncoder encoder, List<Integer> units) {
-    for (int layer = 0; layer < units.size(); layer++) {
-      int width = layer == 0 ? encoder.whole().size() : units.get(layer - 1);
-      int[] columns = layer == 0 ? encoder.usedInputs() : IntStream.range(0, width).toArray();
-      layers.add(new Dense(Parameter.sizeOf(parameters), units.get(layer), width, columns));
-      parameters.add(new Parameter("head." + layer + ".weight", units.get(layer), width));
-      parameters.add(new Parameter("head." + layer + ".bias", 1, units.get(layer)));
+  DenseHead(SplitEncoder encoder, List<Integer> layerSizes) {
+    for (int layer = 0; layer < layerSizes.size(); layer++) {
+      int inputSize = layer == 0 ? encoder.whole().size() : layerSizes.get(layer - 1);
+      int[] columns = layer == 0 ? encoder.usedInputs() : IntStream.range(0, inputSize).toArray();
+      layers.add(
+          new Dense(Parameter.sizeOf(parameters), layerSizes.get(layer), inputSize, columns));
+      parameters.add(new Parameter("head." + layer + ".weight", layerSizes.get(layer), inputSize));
+      parameters.add(new Parameter("head." + layer + ".bias", 1, layerSizes.get(layer)));
     }
   }
 
@@ -72,11 +73,11 @@ final class DenseHead {
   }
 
   /** Returns the input of each layer, and then the sums of the last one. */
-  Deque<float[]> forward(float[] values, float[] features) {
+  Deque<float[]> forward(float[] parameterValues, float[] features) {
     Deque<float[]> activations = new ArrayDeque<>(List.of(features));
     for (Dense layer : layers) {
-      float lowest = activations.size() < layers.size() ? 0 : Float.NEGATIVE_INFINITY;
-      activations.add(layer.forward(values, activations.getLast(), lowest));
+      float floor = activations.size() < layers.size() ? 0 : Float.NEGATIVE_INFINITY;
+      activations.add(layer.forward(parameterValues, activations.getLast(), floor));
     }
     return activations;
   }
@@ -85,15 +86,15 @@ final class DenseHead {
    * Takes the result of {@link #forward} with errors in place of the sums, adds to the gradient,
    * and returns the errors of the features.
    */
-  float[] backward(float[] values, Deque<float[]> activations, float[] gradient) {
-    float[] error = activations.removeLast();
+  float[] backward(float[] parameterValues, Deque<float[]> activations, float[] gradient) {
+    float[] gradOutput = activations.removeLast();
     for (int layer = layers.size() - 1; layer >= 0; layer--) {
       float[] input = activations.removeLast();
-      error = layers.get(layer).backward(values, input, error, gradient);
+      gradOutput = layers.get(layer).backward(parameterValues, input, gradOutput, gradient);
       for (int i = 0; layer > 0 && i < input.length; i++) {
-        error[i] = input[i] == 0 ? 0 : error[i];
+        gradOutput[i] = input[i] == 0 ? 0 : gradOutput[i];
       }
     }
-    return error;
+    return gradOutput;
   }
 }

@@ -19,16 +19,16 @@ public record FinalItems(TunableEncoder encoder, int firstTested, int tested, in
   /** The assessment sees a tenth of the training items, but at least so many. */
   private static final int MIN_ASSESSED_ITEMS = 200;
 
-  private static final int ASSESSED_OF_A_CLASS = 15;
+  private static final int MIN_ASSESSED_PER_CLASS = 15;
 
   public static FinalItems of(TunableEncoder encoder, ItemFile items, int classes) {
     int training = items.items(Split.TRAINING);
-    int fewest = Math.max(MIN_ASSESSED_ITEMS, ASSESSED_OF_A_CLASS * classes);
+    int minAssessed = Math.max(MIN_ASSESSED_ITEMS, MIN_ASSESSED_PER_CLASS * classes);
     return new FinalItems(
         encoder,
         items.start(Split.TEST),
         items.items(Split.TEST),
-        Math.min(training, Math.max(training / 10, fewest)));
+        Math.min(training, Math.max(training / 10, minAssessed)));
   }
 
   public int size() {

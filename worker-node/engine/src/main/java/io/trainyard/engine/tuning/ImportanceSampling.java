@@ -9,21 +9,21 @@ import java.util.SplittableRandom;
  */
 public final class ImportanceSampling {
   /** An error of this length always takes part. With two classes, the right one then has 72 %. */
-  private static final double LARGE_ERROR = 0.4;
+  private static final double NORM_THRESHOLD = 0.4;
 
   private ImportanceSampling() {}
 
   /** Scales the errors of an item's outputs, or sets them to zero. */
-  public static void apply(float[] errors, long seed) {
-    double squares = 0;
-    for (float error : errors) {
-      squares += (double) error * error;
+  public static void apply(float[] gradLogits, long seed) {
+    double sumOfSquares = 0;
+    for (float gradient : gradLogits) {
+      sumOfSquares += (double) gradient * gradient;
     }
-    double probability = Math.sqrt(squares) / LARGE_ERROR;
+    double probability = Math.sqrt(sumOfSquares) / NORM_THRESHOLD;
     if (probability < 1) {
       double weight = new SplittableRandom(seed).nextDouble() < probability ? 1 / probability : 0;
-      for (int i = 0; i < errors.length; i++) {
-        errors[i] = (float) (errors[i] * weight);
+      for (int i = 0; i < gradLogits.length; i++) {
+        gradLogits[i] = (float) (gradLogits[i] * weight);
       }
     }
   }

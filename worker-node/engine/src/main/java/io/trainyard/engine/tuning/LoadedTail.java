@@ -20,7 +20,7 @@ final class LoadedTail implements AutoCloseable {
   private final Transformer transformer;
 
   /** The adapters begin at this index of the parameters. */
-  LoadedTail(SplitEncoder encoder, SafetensorsFile file, int first) {
+  LoadedTail(SplitEncoder encoder, SafetensorsFile file, int adapterOffset) {
     SplitEncoder.Tail tail = encoder.tail();
     List<LayerNorm> norms =
         tail.norms().stream()
@@ -31,28 +31,30 @@ final class LoadedTail implements AutoCloseable {
             .toList();
     try {
       transformer =
-          new Transformer(tail.style(), tail.heads(), layers(encoder, file, first), norms);
+          new Transformer(
+              tail.style(), tail.heads(), loadLinears(encoder, file, adapterOffset), norms);
     } catch (RuntimeException | OutOfMemoryError e) {
       close();
       throw e;
     }
   }
 
-  private List<LoraLinear> layers(SplitEncoder encoder, SafetensorsFile file, int first) {
-    List<LoraLinear> layers = new ArrayList<>();
+  private List<LoraLinear> loadLinears(
+      SplitEncoder encoder, SafetensorsFile file, int adapterOffset) {
+    List<LoraLinear> linears = new ArrayList<>();
     Map<String, String> scales = encoder.tail().scales();
-    int offset = first;
+    int offset = adapterOffset;
     for (Parameter factor : LoraAdapters.parametersOf(encoder.encoder())) {
       if (factor.name().endsWith(LoraAdapters.DOWN)) {
         String name = factor.name().replace(LoraAdapters.DOWN, "");
         float[] bias = file.read(name + ".bias");
         float[] scale = scales.containsKey(name) ? file.read(scales.get(name)) : ones(bias.length);
-        layers.add(
+        linears.add(
             new LoraLinear(file.read(name + ".weight"), bias, scale, offset, this::allocate));
       }
       offset += factor.size();
     }
-    return layers;
+    return linears;
   }
 
   private static float[] ones(int length) {

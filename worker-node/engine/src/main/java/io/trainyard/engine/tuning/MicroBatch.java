@@ -21,42 +21,43 @@ record MicroBatch(int[] items, float[][] trunkOutputs) {
   private static final int MIN_TOKENS = 176;
 
   /** Divides consecutive items, from this place on, into parts with about equally many tokens. */
-  static List<MicroBatch> of(float[][] rows, int first, ToIntFunction<float[]> counter) {
-    int[] tokens = Stream.of(rows).mapToInt(counter).toArray();
-    int all = IntStream.of(tokens).sum();
+  static List<MicroBatch> of(float[][] rows, int first, ToIntFunction<float[]> tokenCounter) {
+    int[] tokenCounts = Stream.of(rows).mapToInt(tokenCounter).toArray();
+    int totalTokens = IntStream.of(tokenCounts).sum();
     // A power of two keeps the usual numbers of threads busy to the end.
-    long count = Integer.highestOneBit(Math.max(1, all / MIN_TOKENS));
-    while (divide(tokens, count).stream().anyMatch(part -> overflows(part, tokens))) {
+    long count = Integer.highestOneBit(Math.max(1, totalTokens / MIN_TOKENS));
+    while (divide(tokenCounts, count).stream().anyMatch(part -> overflows(part, tokenCounts))) {
       count *= 2;
     }
-    return divide(tokens, count).stream()
+    return divide(tokenCounts, count).stream()
         .map(
-            own ->
+            members ->
                 new MicroBatch(
-                    IntStream.of(own).map(row -> first + row).toArray(),
-                    IntStream.of(own).mapToObj(row -> rows[row]).toArray(float[][]::new)))
+                    IntStream.of(members).map(row -> first + row).toArray(),
+                    IntStream.of(members).mapToObj(row -> rows[row]).toArray(float[][]::new)))
         .toList();
   }
 
-  private static boolean overflows(int[] part, int[] tokens) {
+  private static boolean overflows(int[] part, int[] tokenCounts) {
     return part.length > 1
-        && IntStream.of(part).map(row -> tokens[row]).sum() > TailPass.MAX_TOKENS;
+        && IntStream.of(part).map(row -> tokenCounts[row]).sum() > TailPass.MAX_TOKENS;
   }
 
   /** The longest items come first, so that the short ones even out the last parts. */
-  private static List<int[]> divide(int[] tokens, long count) {
-    int all = IntStream.of(tokens).sum();
+  private static List<int[]> divide(int[] tokenCounts, long count) {
+    int totalTokens = IntStream.of(tokenCounts).sum();
     Map<Long, IntStream.Builder> parts = new TreeMap<>();
     int before = 0;
     for (int row :
-        IntStream.range(0, tokens.length)
+        IntStream.range(0, tokenCounts.length)
             .boxed()
-            .sorted(Comparator.comparing(at -> -tokens[at]))
+            .sorted(Comparator.comparing(at -> -tokenCounts[at]))
             .toList()) {
       parts
-          .computeIfAbsent((before + tokens[row] / 2) * count / all, part -> IntStream.builder())
+          .computeIfAbsent(
+              (before + tokenCounts[row] / 2) * count / totalTokens, part -> IntStream.builder())
           .add(row);
-      before += tokens[row];
+      before += tokenCounts[row];
     }
     return parts.values().stream().map(part -> part.build().toArray()).toList();
   }

@@ -9,35 +9,35 @@ import java.util.Arrays;
  * Keeps the head's outputs for each item, followed by those of its inputs that are not always zero.
  */
 final class OutputCache implements AutoCloseable {
-  private final int outputs;
-  private final int inputs;
-  private final int[] used;
+  private final int logitCount;
+  private final int featureCount;
+  private final int[] usedFeatures;
   private final RowCache rows;
 
-  OutputCache(RandomAccessFile file, SplitEncoder encoder, int outputs) {
-    this.outputs = outputs;
-    this.inputs = encoder.whole().size();
-    this.used = encoder.usedInputs();
+  OutputCache(RandomAccessFile file, SplitEncoder encoder, int logitCount) {
+    this.logitCount = logitCount;
+    this.featureCount = encoder.whole().size();
+    this.usedFeatures = encoder.usedInputs();
     this.rows = new RowCache(file, size());
   }
 
   int size() {
-    return outputs + used.length;
+    return logitCount + usedFeatures.length;
   }
 
   RowCache rows() {
     return rows;
   }
 
-  float[] outputs(float[] row) {
-    return Arrays.copyOf(row, outputs);
+  float[] logits(float[] row) {
+    return Arrays.copyOf(row, logitCount);
   }
 
   float[] features(int position) {
     float[] row = rows.get(position);
-    float[] features = new float[inputs];
-    for (int i = 0; i < used.length; i++) {
-      features[used[i]] = row[outputs + i];
+    float[] features = new float[featureCount];
+    for (int i = 0; i < usedFeatures.length; i++) {
+      features[usedFeatures[i]] = row[logitCount + i];
     }
     return features;
   }

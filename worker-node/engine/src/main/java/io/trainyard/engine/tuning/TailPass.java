@@ -21,7 +21,7 @@ final class TailPass {
   private final TransformerPass pass;
   private final int width;
   private final List<List<float[]>> groups = new ArrayList<>();
-  private final List<float[]> results = new ArrayList<>();
+  private final List<float[]> pooled = new ArrayList<>();
 
   TailPass(Transformer transformer, int width) {
     this.pass = new TransformerPass(transformer, SharedThreads.INSTANCE);
@@ -30,7 +30,7 @@ final class TailPass {
 
   List<float[]> forward(List<float[]> sequences) {
     groups.clear();
-    results.clear();
+    pooled.clear();
     int room = 0;
     for (float[] sequence : sequences) {
       if (sequence.length > room) {
@@ -40,38 +40,41 @@ final class TailPass {
       groups.get(groups.size() - 1).add(sequence);
       room -= sequence.length;
     }
-    groups.forEach(group -> results.addAll(pass.forward(group)));
-    return results.stream().map(result -> scaled(result, result, 0)).toList();
+    groups.forEach(group -> pooled.addAll(pass.forward(group)));
+    return pooled.stream().map(pooledVector -> scaled(pooledVector, pooledVector, 0)).toList();
   }
 
   /** Takes the error of each embedding. */
-  void backward(List<float[]> errors, float[] gradient) {
-    int end = errors.size();
+  void backward(List<float[]> gradEmbeddings, float[] gradAdapters) {
+    int end = gradEmbeddings.size();
     for (int i = groups.size() - 1; i >= 0; i--) {
-      if (end < errors.size()) {
+      if (end < gradEmbeddings.size()) {
         pass.forward(groups.get(i));
       }
       int first = end - groups.get(i).size();
       pass.backward(
           IntStream.range(first, end)
-              .mapToObj(at -> errorOf(results.get(at), errors.get(at)))
+              .mapToObj(at -> normalizeBackward(pooled.get(at), gradEmbeddings.get(at)))
               .toList(),
-          gradient);
+          gradAdapters);
       end = first;
     }
   }
 
   /** The length of a result does not matter, so its error has no part along it. */
-  private float[] errorOf(float[] result, float[] ofEmbedding) {
-    return scaled(ofEmbedding, result, dot(ofEmbedding, result) / dot(result, result));
+  private float[] normalizeBackward(float[] pooledVector, float[] gradEmbedding) {
+    return scaled(
+        gradEmbedding,
+        pooledVector,
+        dot(gradEmbedding, pooledVector) / dot(pooledVector, pooledVector));
   }
 
   /** Subtracts a multiple of a result, and divides by its root mean square. */
-  private float[] scaled(float[] vector, float[] result, double multiple) {
-    double factor = Math.sqrt(width / dot(result, result));
+  private float[] scaled(float[] vector, float[] pooledVector, double multiple) {
+    double factor = Math.sqrt(width / dot(pooledVector, pooledVector));
     float[] scaled = new float[width];
     for (int i = 0; i < width; i++) {
-      scaled[i] = (float) ((vector[i] - multiple * result[i]) * factor);
+      scaled[i] = (float) ((vector[i] - multiple * pooledVector[i]) * factor);
     }
     return scaled;
   }

@@ -35,16 +35,16 @@ public final class TunableEncoder implements AutoCloseable {
   private final SplitEncoder encoder;
 
   private final IntFunction<ItemContent> items;
-  private final RowCache ofTrunk;
+  private final RowCache trunkCache;
   private final OutputCache outputCache;
   private final Embedder trunk;
   private final TuningNetwork network;
-  private IntFunction<Optional<float[]>> ofOthers = position -> Optional.empty();
+  private IntFunction<Optional<float[]>> remoteOutputs = position -> Optional.empty();
 
   /** Loads the encoder. Takes the units of each of the head's layers, the last one included. */
   public TunableEncoder(
       SplitEncoder encoder,
-      List<Integer> units,
+      List<Integer> layerSizes,
       WeightsSource weights,
       IntFunction<ItemContent> items,
       TemporaryFiles files)
@@ -52,18 +52,19 @@ public final class TunableEncoder implements AutoCloseable {
     this.encoder = encoder;
 
     this.items = items;
-    this.ofTrunk = new RowCache(files.create(0), encoder.trunkSize());
-    this.outputCache = new OutputCache(files.create(0), encoder, units.get(units.size() - 1));
+    this.trunkCache = new RowCache(files.create(0), encoder.trunkSize());
+    this.outputCache =
+        new OutputCache(files.create(0), encoder, layerSizes.get(layerSizes.size() - 1));
     try {
       this.trunk = encoder.openTrunk(weights);
     } catch (IOException | RuntimeException e) {
-      try (ofTrunk;
+      try (trunkCache;
           outputCache) {
         throw e;
       }
     }
     try {
-      this.network = new TuningNetwork(encoder, units, weights);
+      this.network = new TuningNetwork(encoder, layerSizes, weights);
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       closeTrunk();
       throw e;
@@ -90,13 +91,14 @@ public final class TunableEncoder implements AutoCloseable {
    * The parameters of a head that has learned behind the frozen encoder, followed by new adapters.
    */
   public FloatArray initialParameters(float[] head, long seed) {
-    float[] kept = head.clone();
+    float[] headParameters = head.clone();
     Parameter first = parameters().get(0);
     IntStream.range(0, first.size())
         .filter(at -> encoder.ignores(at % first.columns()))
-        .forEach(at -> kept[at] = 0);
+        .forEach(at -> headParameters[at] = 0);
     return FloatArray.joined(
-        List.of(FloatArray.of(kept), LoraAdapters.initial(encoder.encoder(), seed).values()));
+        List.of(
+            FloatArray.of(headParameters), LoraAdapters.initial(encoder.encoder(), seed).values()));
   }
 
   public void setParameters(float[] values) {
@@ -107,7 +109,7 @@ public final class TunableEncoder implements AutoCloseable {
 
   /** The sums of the head's last layer for each item. */
   public float[][] logits(int[] positions) {
-    return Stream.of(evaluate(positions)).map(outputCache::outputs).toArray(float[][]::new);
+    return Stream.of(evaluate(positions)).map(outputCache::logits).toArray(float[][]::new);
   }
 
   /**
@@ -117,15 +119,15 @@ public final class TunableEncoder implements AutoCloseable {
   public float[][] evaluate(int[] positions) {
     RowCache rows = outputCache.rows();
     for (int position : rows.missing(positions)) {
-      ofOthers.apply(position).ifPresent(row -> rows.put(position, row));
+      remoteOutputs.apply(position).ifPresent(row -> rows.put(position, row));
     }
     int[] missing = rows.missing(positions);
     compute(
         missing,
         network::evaluate,
-        (part, found) -> {
-          for (int i = 0; i < part.items().length; i++) {
-            rows.put(missing[part.items()[i]], found.get(i));
+        (microBatch, outputs) -> {
+          for (int i = 0; i < microBatch.items().length; i++) {
+            rows.put(missing[microBatch.items()[i]], outputs.get(i));
           }
         });
     return IntStream.of(positions).mapToObj(rows::get).toArray(float[][]::new);
@@ -139,8 +141,8 @@ public final class TunableEncoder implements AutoCloseable {
    * Takes the {@link #evaluate} of other computers, by position. From now on, answer only with
    * their parameters.
    */
-  public void useRemoteOutputs(IntFunction<Optional<float[]>> others) {
-    ofOthers = others;
+  public void useRemoteOutputs(IntFunction<Optional<float[]>> outputs) {
+    remoteOutputs = outputs;
   }
 
   /**
@@ -153,8 +155,8 @@ public final class TunableEncoder implements AutoCloseable {
     float[] sum = new float[Parameter.sizeOf(parameters())];
     compute(
         positions,
-        part -> network.gradient(part, loss),
-        (part, term) -> {
+        microBatch -> network.gradient(microBatch, loss),
+        (microBatch, term) -> {
           for (int i = 0; i < sum.length; i++) {
             sum[i] += term[i];
           }
@@ -172,11 +174,13 @@ public final class TunableEncoder implements AutoCloseable {
       int[] positions, Function<MicroBatch, T> pass, BiConsumer<MicroBatch, T> receiver) {
     int atOnce = network.maxConcurrentMicroBatches();
     for (int first = 0; first < positions.length; first += ITEMS_AT_ONCE) {
-      int[] some =
+      int[] chunk =
           Arrays.copyOfRange(positions, first, Math.min(positions.length, first + ITEMS_AT_ONCE));
-      List<MicroBatch> parts = MicroBatch.of(trunkRows(some), first, encoder::tokenCount);
-      for (int from = 0; from < parts.size(); from += atOnce) {
-        List<MicroBatch> wave = parts.subList(from, Math.min(parts.size(), from + atOnce));
+      List<MicroBatch> microBatches =
+          MicroBatch.of(trunkOutputs(chunk), first, encoder::tokenCount);
+      for (int from = 0; from < microBatches.size(); from += atOnce) {
+        List<MicroBatch> wave =
+            microBatches.subList(from, Math.min(microBatches.size(), from + atOnce));
         AtomicReferenceArray<T> results = new AtomicReferenceArray<>(wave.size());
         ComputeThreads.shared().forEach(wave.size(), i -> results.set(i, pass.apply(wave.get(i))));
         IntStream.range(0, wave.size()).forEach(i -> receiver.accept(wave.get(i), results.get(i)));
@@ -184,17 +188,17 @@ public final class TunableEncoder implements AutoCloseable {
     }
   }
 
-  private float[][] trunkRows(int[] positions) {
-    int[] missing = ofTrunk.missing(positions);
+  private float[][] trunkOutputs(int[] positions) {
+    int[] missing = trunkCache.missing(positions);
     int atOnce = Math.min(ITEMS_AT_ONCE, Integer.highestOneBit(trunk.maxBatchSize()));
     for (int first = 0; first < missing.length; first += atOnce) {
       float[][] rows =
           trunk.embed(IntStream.of(missing).skip(first).limit(atOnce).mapToObj(items).toList());
       for (int i = 0; i < rows.length; i++) {
-        ofTrunk.put(missing[first + i], rows[i]);
+        trunkCache.put(missing[first + i], rows[i]);
       }
     }
-    return IntStream.of(positions).mapToObj(ofTrunk::get).toArray(float[][]::new);
+    return IntStream.of(positions).mapToObj(trunkCache::get).toArray(float[][]::new);
   }
 
   @Override
@@ -205,7 +209,7 @@ public final class TunableEncoder implements AutoCloseable {
   }
 
   private void closeTrunk() throws IOException {
-    try (ofTrunk;
+    try (trunkCache;
         outputCache) {
       trunk.close();
     }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** The tail of an encoder and the head. Several threads may compute, with the same parameters. */
 final class TuningNetwork implements AutoCloseable {
   /** The part of the heap for the passes that run at a time. */
-  private static final double HEAP_SHARE = 1 / 3.0;
+  private static final double HEAP_FRACTION = 1 / 3.0;
 
   private final SplitEncoder encoder;
   private final SafetensorsFile weights;
@@ -30,16 +30,16 @@ final class TuningNetwork implements AutoCloseable {
   private final LoadedTail tail;
   private final List<Parameter> parameters;
 
-  private float[] values = {};
+  private float[] parameterValues = {};
 
   /** Soft, because the frozen model may need their heap for its folds. */
-  private final Deque<SoftReference<TailPass>> idle = new ConcurrentLinkedDeque<>();
+  private final Deque<SoftReference<TailPass>> idlePasses = new ConcurrentLinkedDeque<>();
 
-  TuningNetwork(SplitEncoder encoder, List<Integer> units, WeightsSource source)
+  TuningNetwork(SplitEncoder encoder, List<Integer> layerSizes, WeightsSource source)
       throws IOException {
     this.encoder = encoder;
     this.weights = new SafetensorsFile(source.path(encoder.encoder().files().get(0)));
-    this.head = new DenseHead(encoder, units);
+    this.head = new DenseHead(encoder, layerSizes);
     this.parameters =
         Stream.of(head.parameters(), LoraAdapters.parametersOf(encoder.encoder()))
             .flatMap(List::stream)
@@ -57,76 +57,80 @@ final class TuningNetwork implements AutoCloseable {
    * their rows.
    */
   int maxConcurrentMicroBatches() {
-    long each =
+    long bytesPerPass =
         TailPass.MAX_TOKENS * tail.transformer().bytesPerToken()
-            + (long) Float.BYTES * values.length;
+            + (long) Float.BYTES * parameterValues.length;
     return Integer.highestOneBit(
-        (int) Math.max(1, Runtime.getRuntime().maxMemory() * HEAP_SHARE / each));
+        (int) Math.max(1, Runtime.getRuntime().maxMemory() * HEAP_FRACTION / bytesPerPass));
   }
 
   /** Returns whether they differ from the last ones. No pass may run meanwhile. */
   boolean setParameters(float[] next) {
-    if (Arrays.equals(values, next)) {
+    if (Arrays.equals(parameterValues, next)) {
       return false;
     }
-    values = next.clone();
-    tail.transformer().setAdapters(values, SharedThreads.INSTANCE);
+    parameterValues = next.clone();
+    tail.transformer().setAdapters(parameterValues, SharedThreads.INSTANCE);
     return true;
   }
 
   /** For each item, a row of the {@link OutputCache}. */
-  List<float[]> evaluate(MicroBatch part) {
+  List<float[]> evaluate(MicroBatch microBatch) {
     return withPass(
         pass ->
-            forward(pass, part).stream()
+            forward(pass, microBatch).stream()
                 .map(item -> joined(List.of(item.getLast(), item.getFirst())))
                 .toList());
   }
 
   /** See {@link TunableEncoder#gradient}. */
-  float[] gradient(MicroBatch part, ObjIntConsumer<float[]> loss) {
-    return withPass(pass -> backward(pass, part, forward(pass, part), loss));
+  float[] gradient(MicroBatch microBatch, ObjIntConsumer<float[]> loss) {
+    return withPass(pass -> backward(pass, microBatch, forward(pass, microBatch), loss));
   }
 
-  private List<Deque<float[]>> forward(TailPass pass, MicroBatch part) {
+  private List<Deque<float[]>> forward(TailPass pass, MicroBatch microBatch) {
     List<float[]> embeddings =
         pass.forward(
-            Stream.of(part.trunkOutputs())
+            Stream.of(microBatch.trunkOutputs())
                 .flatMap(row -> encoder.sequences(row, weights).stream())
                 .toList());
-    int each = embeddings.size() / part.items().length;
+    int sequencesPerItem = embeddings.size() / microBatch.items().length;
     List<Deque<float[]>> items = new ArrayList<>();
-    for (int i = 0; i < part.items().length; i++) {
-      List<float[]> features = new ArrayList<>(embeddings.subList(i * each, (i + 1) * each));
-      features.add(0, Arrays.copyOf(part.trunkOutputs()[i], encoder.tabularSize()));
-      items.add(head.forward(values, joined(features)));
+    for (int i = 0; i < microBatch.items().length; i++) {
+      List<float[]> features =
+          new ArrayList<>(embeddings.subList(i * sequencesPerItem, (i + 1) * sequencesPerItem));
+      features.add(0, Arrays.copyOf(microBatch.trunkOutputs()[i], encoder.tabularSize()));
+      items.add(head.forward(parameterValues, joined(features)));
     }
     return items;
   }
 
   private float[] backward(
-      TailPass pass, MicroBatch part, List<Deque<float[]>> items, ObjIntConsumer<float[]> loss) {
+      TailPass pass,
+      MicroBatch microBatch,
+      List<Deque<float[]>> items,
+      ObjIntConsumer<float[]> loss) {
     int width = encoder.encoder().embeddingSize();
-    float[] gradient = new float[values.length];
-    List<float[]> errors = new ArrayList<>();
+    float[] gradient = new float[parameterValues.length];
+    List<float[]> gradEmbeddings = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
-      loss.accept(items.get(i).getLast(), part.items()[i]);
-      float[] error = head.backward(values, items.get(i), gradient);
-      for (int at = encoder.tabularSize(); at < error.length; at += width) {
-        errors.add(Arrays.copyOfRange(error, at, at + width));
+      loss.accept(items.get(i).getLast(), microBatch.items()[i]);
+      float[] gradFeatures = head.backward(parameterValues, items.get(i), gradient);
+      for (int at = encoder.tabularSize(); at < gradFeatures.length; at += width) {
+        gradEmbeddings.add(Arrays.copyOfRange(gradFeatures, at, at + width));
       }
     }
-    pass.backward(errors, gradient);
+    pass.backward(gradEmbeddings, gradient);
     return gradient;
   }
 
   private <T> T withPass(Function<TailPass, T> work) {
     TailPass pass =
-        Optional.ofNullable(idle.poll())
+        Optional.ofNullable(idlePasses.poll())
             .map(SoftReference::get)
             .orElseGet(() -> new TailPass(tail.transformer(), encoder.encoder().embeddingSize()));
     T result = work.apply(pass);
-    idle.push(new SoftReference<>(pass));
+    idlePasses.push(new SoftReference<>(pass));
     return result;
   }
 
@@ -136,7 +140,7 @@ final class TuningNetwork implements AutoCloseable {
 
   @Override
   public void close() {
-    idle.clear();
+    idlePasses.clear();
     tail.close();
   }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 /** Points of equal size, whose distances from many other points are needed. Thread-safe. */
 public final class Points {
   /** The JVM uses vector instructions only in longer loops. */
-  private static final int MIN_FOR_VECTORS = 64;
+  private static final int MIN_POINTS_TO_TRANSPOSE = 64;
 
   private final List<float[]> points;
 
@@ -15,7 +15,8 @@ public final class Points {
   public Points(List<float[]> points) {
     this.points = List.copyOf(points);
     this.byDimension =
-        new float[points.size() < MIN_FOR_VECTORS ? 0 : points.get(0).length][points.size()];
+        new float[points.size() < MIN_POINTS_TO_TRANSPOSE ? 0 : points.get(0).length]
+            [points.size()];
     for (int i = 0; i < points.size(); i++) {
       put(points.get(i), i);
     }
@@ -50,9 +51,9 @@ public final class Points {
     return even;
   }
 
-  private static void addSquares(float own, float[] others, float[] sums) {
+  private static void addSquares(float coordinate, float[] others, float[] sums) {
     for (int i = 0; i < sums.length; i++) {
-      sums[i] += (others[i] - own) * (others[i] - own);
+      sums[i] += (others[i] - coordinate) * (others[i] - coordinate);
     }
   }
 }

@@ -8,15 +8,15 @@ public final class Vectors {
   private Vectors() {}
 
   /** The index of the largest number; the first of equal ones. */
-  public static int argMax(float[] numbers) {
-    return argMax(numbers, 0, numbers.length);
+  public static int argMax(float[] values) {
+    return argMax(values, 0, values.length);
   }
 
   /** The same within a part of the array, counted from its start. */
-  public static int argMax(float[] numbers, int from, int length) {
+  public static int argMax(float[] values, int from, int length) {
     int best = 0;
     for (int i = 1; i < length; i++) {
-      if (numbers[from + i] > numbers[from + best]) {
+      if (values[from + i] > values[from + best]) {
         best = i;
       }
     }

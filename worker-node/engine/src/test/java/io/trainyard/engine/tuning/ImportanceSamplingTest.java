@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 
 class ImportanceSamplingTest {
   @Test
-  void aSmallErrorSeldomTakesPartAndKeepsItsMean() {
+  void aSmallGradientSeldomTakesPartAndKeepsItsMean() {
     double[] sampled =
         new Random(1).longs(20_000).mapToDouble(seed -> sample(seed, 0.024f, -0.032f)[1]).toArray();
 
-    assertThat(DoubleStream.of(sampled).filter(error -> error != 0).count())
+    assertThat(DoubleStream.of(sampled).filter(gradient -> gradient != 0).count())
         .isBetween(1850L, 2150L);
     assertThat(DoubleStream.of(sampled).average().orElseThrow()).isCloseTo(-0.032, within(0.002));
   }
@@ -25,8 +25,8 @@ class ImportanceSamplingTest {
     assertThat(sample(1, Float.NaN)[0]).isNaN();
   }
 
-  private static float[] sample(long seed, float... errors) {
-    ImportanceSampling.apply(errors, seed);
-    return errors;
+  private static float[] sample(long seed, float... gradLogits) {
+    ImportanceSampling.apply(gradLogits, seed);
+    return gradLogits;
   }
 }

@@ -96,12 +96,12 @@ class TunedTrainingIT {
           CheckpointFile.read(new ByteArrayInputStream(first), first.length).state();
       TrainingOutcome.Finished resumed = train(job.resumingFrom(saved, List.of()), 3, checkpoints);
 
-      FloatArray learned = whole.network().copyParameters();
-      assertThat(resumed.network().copyParameters()).isEqualTo(learned).isNotEqualTo(start);
+      FloatArray trained = whole.network().copyParameters();
+      assertThat(resumed.network().copyParameters()).isEqualTo(trained).isNotEqualTo(start);
       Path file = folder.resolve("model.zip");
-      TestModels.write(TrainedModel.ofParameters(RUN, learned), file);
+      TestModels.write(TrainedModel.ofParameters(RUN, trained), file);
       assertThat(ModelFile.check(file)).isEqualTo(RUN);
-      assertThat(ModelFile.readState(file, 0).parameters()).isEqualTo(learned);
+      assertThat(ModelFile.readState(file, 0).parameters()).isEqualTo(trained);
       byte[] last = checkpoints.get(checkpoints.size() - 1);
       assertAnswers(ModelFile.readToServe(file), whole.heldOut().get(0));
       assertAnswers(
@@ -112,11 +112,13 @@ class TunedTrainingIT {
 
   @Test
   void withAnExactGradientTheSeedChoosesNoItems() throws IOException {
-    assertThat(learn("exact", 1)).isEqualTo(learn("exact", 2)).isNotEqualTo(learn("auto", 1));
+    assertThat(trainOneBatch("exact", 1))
+        .isEqualTo(trainOneBatch("exact", 2))
+        .isNotEqualTo(trainOneBatch("auto", 1));
   }
 
   /** The same batch from the same start, until its errors are small. */
-  private FloatArray learn(String gradient, long seed) throws IOException {
+  private FloatArray trainOneBatch(String gradient, long seed) throws IOException {
     Hyperparameters settings =
         new Hyperparameters(1, 4, 0.01, seed, SETTINGS.additional())
             .with(HyperparameterCatalog.GRADIENT, gradient);

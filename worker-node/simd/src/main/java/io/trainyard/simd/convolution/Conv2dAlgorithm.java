@@ -29,8 +29,8 @@ sealed interface Conv2dAlgorithm permits DirectConv2d, WinogradConv2d {
    * Computes up to {@link #WINDOWS_AT_ONCE} windows of an item.
    *
    * @param input needs room for a vector more than the shape has inputs
-   * @param sums one array for each patch, which receives its sums by window and filter. What a
+   * @param output one array for each patch, which receives its sums by window and filter. What a
    *     window writes beyond its last filter, at most two vectors, is overwritten by the next one
    */
-  void compute(float[] input, int firstWindow, int windows, float[][] sums);
+  void compute(float[] input, int firstWindow, int windows, float[][] output);
 }

@@ -1,6 +1,6 @@
 package io.trainyard.simd.convolution;
 
-import static io.trainyard.simd.convolution.Conv2dMaxPoolRelu.NO_WINNER;
+import static io.trainyard.simd.convolution.Conv2dMaxPoolRelu.NO_ARGMAX;
 
 import io.trainyard.simd.AlignedFloats;
 import java.util.Arrays;
@@ -10,25 +10,26 @@ import java.util.Arrays;
  * it won, multiplied by their errors. Not thread-safe.
  */
 final class Conv2dGradInput {
-  private final int filters;
+  private final int outChannels;
   private final int[] windowStarts;
   private final int[] patchStarts;
   private final PaddedFilterWeights weights;
   private final AlignedFloats sums = new AlignedFloats();
 
   /** One list for each winner. The last takes the filters without one, which saves a condition. */
-  private final WeightedPatches[] filtersOfWinner = new WeightedPatches[NO_WINNER + 1];
+  private final WeightedPatches[] filtersByArgmax = new WeightedPatches[NO_ARGMAX + 1];
 
-  private final int[] counts = new int[NO_WINNER + 1];
+  private final int[] counts = new int[NO_ARGMAX + 1];
 
   Conv2dGradInput(Conv2dShape shape) {
-    this.filters = shape.outChannels();
+    this.outChannels = shape.outChannels();
     this.windowStarts = shape.windowStarts();
     this.patchStarts = shape.patchStarts();
     this.weights = new PaddedFilterWeights(shape);
-    int row = weights.row();
+    int rowStride = weights.rowStride();
     Arrays.setAll(
-        filtersOfWinner, i -> new WeightedPatches(filters, row, row, shape.inputRowSize()));
+        filtersByArgmax,
+        i -> new WeightedPatches(outChannels, rowStride, rowStride, shape.inputRowSize()));
   }
 
   void load(float[] parameters, int from) {
@@ -38,25 +39,25 @@ final class Conv2dGradInput {
   /**
    * Computes the error of one item.
    *
-   * @param winners from {@link Conv2dMaxPoolRelu#forward}
+   * @param argmax from {@link Conv2dMaxPoolRelu#forward}
    */
-  void backward(float[] winners, float[] outputError, float[] inputError) {
-    sums.clear(inputError.length);
-    int filterDistance = weights.start(1);
+  void backward(float[] argmax, float[] gradOutput, float[] gradInput) {
+    sums.clear(gradInput.length);
+    int filterStride = weights.start(1);
     for (int window = 0; window < windowStarts.length; window++) {
       Arrays.fill(counts, 0);
-      for (int filter = 0, i = window * filters; filter < filters; filter++, i++) {
-        int winner = (int) winners[i];
-        int place = counts[winner]++;
-        filtersOfWinner[winner].starts[place] = filter * filterDistance;
-        filtersOfWinner[winner].factors[place] = outputError[i];
+      for (int filter = 0, i = window * outChannels; filter < outChannels; filter++, i++) {
+        int maxPatch = (int) argmax[i];
+        int position = counts[maxPatch]++;
+        filtersByArgmax[maxPatch].starts[position] = filter * filterStride;
+        filtersByArgmax[maxPatch].factors[position] = gradOutput[i];
       }
       for (int patch = 0; patch < patchStarts.length; patch++) {
         int start = windowStarts[window] + patchStarts[patch];
-        filtersOfWinner[patch].addTo(
-            sums.array, sums.origin + start, weights.numbers(), counts[patch]);
+        filtersByArgmax[patch].addTo(
+            sums.array, sums.origin + start, weights.values(), counts[patch]);
       }
     }
-    System.arraycopy(sums.array, sums.origin, inputError, 0, inputError.length);
+    System.arraycopy(sums.array, sums.origin, gradInput, 0, gradInput.length);
   }
 }

@@ -17,9 +17,9 @@ sealed interface Conv2dGradWeight permits DenseConv2dGradWeight, SparseConv2dGra
   /**
    * Adds the gradient of one item.
    *
-   * @param winners from {@link Conv2dMaxPoolRelu#forward}
+   * @param argmax from {@link Conv2dMaxPoolRelu#forward}
    */
-  void add(float[] input, float[] winners, float[] outputError);
+  void add(float[] input, float[] argmax, float[] gradOutput);
 
   /** Copies the sum, in the order of the parameters. */
   void copyTo(float[] gradient, int to);

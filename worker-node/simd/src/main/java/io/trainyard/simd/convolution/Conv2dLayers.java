@@ -22,16 +22,16 @@ import java.util.concurrent.ConcurrentLinkedDeque;
  * convolution are its biases, then its weights by filter, channel, row, column.
  */
 public final class Conv2dLayers implements Layer {
-  private static final int MAX_SHARES = 16;
+  private static final int MAX_PIECES = 16;
 
   /** A share is worth the copy of its gradient if it uses each parameter about so often. */
-  private static final int USES_OF_PARAMETER = 200;
+  private static final int MIN_USES_PER_PARAMETER = 200;
 
   /** Enough for a share, however small the pictures are. */
-  private static final int ENOUGH_ITEMS = 4;
+  private static final int ITEMS_PER_PIECE = 4;
 
   /** 128 MB for the gradients of all shares, and the stacks of as many threads. */
-  private static final long NUMBERS_OF_SHARES = 32 << 20;
+  private static final long MAX_FLOATS_OF_PIECES = 32 << 20;
 
   /** A stack keeps the parameters in several orders, with indexes between them. */
   private static final int COPIES_OF_PARAMETERS = 8;
@@ -41,29 +41,32 @@ public final class Conv2dLayers implements Layer {
 
   // The first pass that needs them creates these: layers that are never used take no memory.
   private final Deque<Conv2dStack> freeStacks = new ConcurrentLinkedDeque<>();
-  private float[] values = {};
+  private float[] parameterCopy = {};
   private long version;
 
   /** What the backward pass needs of each item. */
-  private final List<Conv2dStack.Item> items = new ArrayList<>();
+  private final List<Conv2dStack.Activations> saved = new ArrayList<>();
 
   private final Matrix output = new Matrix();
-  private final Matrix gradients = new Matrix();
+  private final Matrix pieceGradients = new Matrix();
 
   @FunctionalInterface
-  private interface Share {
-    void compute(Conv2dStack stack, int share, int from, int to);
+  private interface PieceWork {
+    void compute(Conv2dStack stack, int piece, int from, int to);
   }
 
   /**
-   * @param picture its channels, rows and columns
-   * @param filters of each convolution; at least one
+   * @param inputShape its channels, rows and columns
+   * @param outChannels of each convolution; at least one
    * @throws IllegalArgumentException if the items are too small for so many convolutions
    */
-  public Conv2dLayers(LayerParameters parameters, List<Integer> picture, List<Integer> filters) {
+  public Conv2dLayers(
+      LayerParameters parameters, List<Integer> inputShape, List<Integer> outChannels) {
     this.parameters = parameters;
-    shapes.add(new Conv2dShape(picture.get(1), picture.get(2), picture.get(0), filters.get(0)));
-    filters.stream().skip(1).forEach(count -> shapes.add(last().next(count)));
+    shapes.add(
+        new Conv2dShape(
+            inputShape.get(1), inputShape.get(2), inputShape.get(0), outChannels.get(0)));
+    outChannels.stream().skip(1).forEach(channels -> shapes.add(last().next(channels)));
   }
 
   @Override
@@ -77,107 +80,117 @@ public final class Conv2dLayers implements Layer {
   }
 
   @Override
-  public long heapFloats(int count) {
+  public long heapFloats(int batchSize) {
     long results = shapes.stream().mapToLong(shape -> 2L * shape.outputSize()).sum();
     // One more item, for the errors and the indexes of the transpositions.
-    return (count + 1) * (shapes.get(0).inputSize() + results + outputSize())
+    return (batchSize + 1) * (shapes.get(0).inputSize() + results + outputSize())
         + (long) COPIES_OF_PARAMETERS * parameterCount();
   }
 
   @Override
-  public long extraHeapFloats(int count) {
+  public long extraHeapFloats(int batchSize) {
     // A stack's backward pass keeps two copies of each input, and 20 pixels for each window.
-    long copies = shapes.stream().mapToLong(s -> 2L * s.inputSize() + 20L * s.windowCount()).sum();
-    return (shares(count) - 1) * heapFloats(1) + shares(count) * copies;
+    long copies =
+        shapes.stream()
+            .mapToLong(shape -> 2L * shape.inputSize() + 20L * shape.windowCount())
+            .sum();
+    return (pieceCount(batchSize) - 1) * heapFloats(1) + pieceCount(batchSize) * copies;
   }
 
   @Override
   public Matrix forward(Matrix input, Pass pass) {
-    values = values.length == 0 ? new float[parameterCount()] : values;
-    parameters.read(0, values, 0, values.length);
+    parameterCopy = parameterCopy.length == 0 ? new float[parameterCount()] : parameterCopy;
+    parameters.read(0, parameterCopy, 0, parameterCopy.length);
     version++;
     output.reserve(pass.batchSize(), outputSize());
-    while (pass.training() && items.size() < pass.batchSize()) {
-      items.add(Conv2dStack.Item.of(shapes));
+    while (pass.training() && saved.size() < pass.batchSize()) {
+      saved.add(Conv2dStack.Activations.of(shapes));
     }
-    forEachShare(
+    forEachPiece(
         pass,
-        (stack, share, from, to) -> {
-          stack.startForward(values, version);
+        (stack, piece, from, to) -> {
+          stack.startForward(parameterCopy, version);
           for (int i = from; i < to; i++) {
             stack.forward(
-                input.row(i), pass.training() ? items.get(i) : stack.passing, output.row(i));
+                input.row(i), pass.training() ? saved.get(i) : stack.scratch, output.row(i));
           }
         });
     return output;
   }
 
   @Override
-  public Matrix backward(Matrix error, Pass pass, GradientReceiver gradient) {
-    int shares = shares(pass.batchSize());
-    gradients.reserve(shares, values.length);
-    forEachShare(
+  public Matrix backward(Matrix gradOutput, Pass pass, GradientReceiver receiver) {
+    int pieces = pieceCount(pass.batchSize());
+    pieceGradients.reserve(pieces, parameterCopy.length);
+    forEachPiece(
         pass,
-        (stack, share, from, to) -> {
-          stack.startBackward(values, version);
+        (stack, piece, from, to) -> {
+          stack.startBackward(parameterCopy, version);
           for (int i = from; i < to; i++) {
-            stack.backward(error.row(i), items.get(pass.forwardRow(i)));
+            stack.backward(gradOutput.row(i), saved.get(pass.forwardRow(i)));
           }
-          stack.copyGradient(gradients.row(share));
+          stack.copyGradient(pieceGradients.row(piece));
         });
     pass.splitter()
         .split(
-            values.length, LANES, 4L + shares, (from, to) -> passSum(shares, from, to, gradient));
-    return error;
+            parameterCopy.length,
+            LANES,
+            4L + pieces,
+            (from, to) -> sumAndEmit(pieces, from, to, receiver));
+    return gradOutput;
   }
 
   /** Passes on the gradient of some parameters. */
-  private void passSum(int shares, int from, int to, GradientReceiver gradient) {
-    float[] sum = gradients.row(0);
-    for (int share = 1; share < shares; share++) {
-      Elementwise.add(gradients.row(share), sum, from, to);
+  private void sumAndEmit(int pieces, int from, int to, GradientReceiver receiver) {
+    float[] sum = pieceGradients.row(0);
+    for (int piece = 1; piece < pieces; piece++) {
+      Elementwise.add(pieceGradients.row(piece), sum, from, to);
     }
     for (int i = 0; i < shapes.size(); i++) {
-      int weights = firstParameter(i) + shapes.get(i).outChannels();
-      passPart(Math.max(from, firstParameter(i)), Math.min(to, weights), false, gradient);
-      passPart(Math.max(from, weights), Math.min(to, firstParameter(i + 1)), true, gradient);
+      int firstWeight = firstParameter(i) + shapes.get(i).outChannels();
+      emit(Math.max(from, firstParameter(i)), Math.min(to, firstWeight), false, receiver);
+      emit(Math.max(from, firstWeight), Math.min(to, firstParameter(i + 1)), true, receiver);
     }
   }
 
-  private void passPart(int from, int to, boolean weights, GradientReceiver gradient) {
+  private void emit(int from, int to, boolean decays, GradientReceiver receiver) {
     if (from < to) {
-      gradient.accept(parameters.offset() + from, gradients.row(0), from, to - from, weights);
+      receiver.accept(parameters.offset() + from, pieceGradients.row(0), from, to - from, decays);
     }
   }
 
-  private void forEachShare(Pass pass, Share work) {
-    int shares = shares(pass.batchSize());
+  private void forEachPiece(Pass pass, PieceWork work) {
+    int pieces = pieceCount(pass.batchSize());
     pass.splitter()
         .forEach(
-            shares,
-            share -> {
+            pieces,
+            piece -> {
               Conv2dStack stack =
                   Objects.requireNonNullElseGet(
                       freeStacks.pollFirst(), () -> new Conv2dStack(shapes));
               work.compute(
                   stack,
-                  share,
-                  share * pass.batchSize() / shares,
-                  (share + 1) * pass.batchSize() / shares);
+                  piece,
+                  piece * pass.batchSize() / pieces,
+                  (piece + 1) * pass.batchSize() / pieces);
               freeStacks.addFirst(stack);
             });
   }
 
-  private int shares(int count) {
-    long fitting = NUMBERS_OF_SHARES / heapFloats(1);
-    long wanted = Math.min(MAX_SHARES, count / fewestItems());
+  private int pieceCount(int batchSize) {
+    long fitting = MAX_FLOATS_OF_PIECES / heapFloats(1);
+    long wanted = Math.min(MAX_PIECES, batchSize / minItemsPerPiece());
     return (int) Math.max(1, Math.min(fitting, wanted));
   }
 
   /** Four digits make a share, but one photo does. */
-  private int fewestItems() {
-    long uses = shapes.stream().mapToLong(s -> (long) s.windowCount() * s.parameterCount()).sum();
-    return (int) Math.min(ENOUGH_ITEMS, 1 + (long) USES_OF_PARAMETER * parameterCount() / uses);
+  private int minItemsPerPiece() {
+    long uses =
+        shapes.stream()
+            .mapToLong(shape -> (long) shape.windowCount() * shape.parameterCount())
+            .sum();
+    return (int)
+        Math.min(ITEMS_PER_PIECE, 1 + (long) MIN_USES_PER_PARAMETER * parameterCount() / uses);
   }
 
   private int firstParameter(int layer) {

@@ -17,74 +17,74 @@ import jdk.incubator.vector.VectorMask;
  */
 final class Conv2dMaxPoolRelu {
   /** The winner of an output that the ReLU has set to zero. */
-  static final int NO_WINNER = PATCHES_IN_WINDOW;
+  static final int NO_ARGMAX = PATCHES_IN_WINDOW;
 
   private final Conv2dShape shape;
   private final Conv2dAlgorithm convolution;
   private final int[] weightOrder;
-  private final Matrix byPatch;
+  private final Matrix weights;
   private final float[] biases;
-  private final float[][] sums;
+  private final float[][] convOutput;
 
   Conv2dMaxPoolRelu(Conv2dShape shape) {
     this.shape = shape;
     this.convolution = Conv2dAlgorithm.of(shape);
     this.weightOrder = shape.weightOrder();
-    this.byPatch = new Matrix().reserve(shape.patchSize(), shape.outChannels());
+    this.weights = new Matrix().reserve(shape.patchSize(), shape.outChannels());
     this.biases = new float[Matrix.roundUp(shape.outChannels(), GemmTile.NARROW)];
-    this.sums =
+    this.convOutput =
         new float[PATCHES_IN_WINDOW][WINDOWS_AT_ONCE * shape.outChannels() + GemmTile.NARROW];
   }
 
   void load(float[] parameters, int from) {
-    int filters = shape.outChannels();
-    System.arraycopy(parameters, from, biases, 0, filters);
+    int outChannels = shape.outChannels();
+    System.arraycopy(parameters, from, biases, 0, outChannels);
     for (int i = 0; i < weightOrder.length; i++) {
-      float[] row = byPatch.row(i);
+      float[] row = weights.row(i);
       int first = from + shape.firstWeight(0) + weightOrder[i];
-      for (int filter = 0; filter < filters; filter++) {
+      for (int filter = 0; filter < outChannels; filter++) {
         row[filter] = parameters[first + filter * weightOrder.length];
       }
     }
-    convolution.load(byPatch, biases);
+    convolution.load(weights, biases);
   }
 
   /**
    * All arrays need room for a vector more than the shape has inputs or outputs.
    *
-   * @param winners receives for each output which patch of its window had the maximum, 0 to 3, or
-   *     {@link #NO_WINNER}
+   * @param argmax receives for each output which patch of its window had the maximum, 0 to 3, or
+   *     {@link #NO_ARGMAX}
    */
-  void forward(float[] input, float[] output, float[] winners) {
-    int all = shape.windowCount();
-    int filters = shape.outChannels();
-    for (int first = 0; first < all; first += WINDOWS_AT_ONCE) {
-      int windows = Math.min(WINDOWS_AT_ONCE, all - first);
-      convolution.compute(input, first, windows, sums);
-      pool(windows * filters, output, winners, first * filters);
+  void forward(float[] input, float[] output, float[] argmax) {
+    int windowCount = shape.windowCount();
+    int outChannels = shape.outChannels();
+    for (int first = 0; first < windowCount; first += WINDOWS_AT_ONCE) {
+      int windows = Math.min(WINDOWS_AT_ONCE, windowCount - first);
+      convolution.compute(input, first, windows, convOutput);
+      maxPoolRelu(windows * outChannels, output, argmax, first * outChannels);
     }
   }
 
   /** Of equal sums, the first wins. If all are NaN, so is the result: the training has diverged. */
-  private void pool(int length, float[] output, float[] winners, int to) {
-    float[] firsts = sums[0];
-    float[] seconds = sums[1];
-    float[] thirds = sums[2];
-    float[] fourths = sums[3];
+  private void maxPoolRelu(int length, float[] output, float[] argmax, int to) {
+    float[] firsts = convOutput[0];
+    float[] seconds = convOutput[1];
+    float[] thirds = convOutput[2];
+    float[] fourths = convOutput[3];
     for (int i = 0; i < length; i += LANES) {
-      FloatVector best = FloatVector.fromArray(FLOATS, firsts, i);
+      FloatVector max = FloatVector.fromArray(FLOATS, firsts, i);
       FloatVector second = FloatVector.fromArray(FLOATS, seconds, i);
       FloatVector third = FloatVector.fromArray(FLOATS, thirds, i);
       FloatVector fourth = FloatVector.fromArray(FLOATS, fourths, i);
-      FloatVector winner = FloatVector.zero(FLOATS).blend(1f, best.lt(second));
-      best = best.blend(second, best.lt(second));
-      winner = winner.blend(2f, best.lt(third));
-      best = best.blend(third, best.lt(third));
-      winner = winner.blend(3f, best.lt(fourth));
-      best = best.blend(fourth, best.lt(fourth));
-      VectorMask<Float> off = best.lt(Float.MIN_NORMAL);
-      best.blend(0f, off).intoArray(output, to + i);
-      winner.blend((float) NO_WINNER, off).intoArray(winners, to + i);
+      FloatVector maxPatch = FloatVector.zero(FLOATS).blend(1f, max.lt(second));
+      max = max.blend(second, max.lt(second));
+      maxPatch = maxPatch.blend(2f, max.lt(third));
+      max = max.blend(third, max.lt(third));
+      maxPatch = maxPatch.blend(3f, max.lt(fourth));
+      max = max.blend(fourth, max.lt(fourth));
+      VectorMask<Float> inactive = max.lt(Float.MIN_NORMAL);
+      max.blend(0f, inactive).intoArray(output, to + i);
+      maxPatch.blend((float) NO_ARGMAX, inactive).intoArray(argmax, to + i);
     }
   }
 }

@@ -19,8 +19,8 @@ record Conv2dShape(int height, int width, int inChannels, int outChannels) {
   }
 
   /** The shape of the convolution that takes the output of this one. */
-  Conv2dShape next(int nextFilters) {
-    return new Conv2dShape(outHeight(), outWidth(), outChannels, nextFilters);
+  Conv2dShape next(int nextOutChannels) {
+    return new Conv2dShape(outHeight(), outWidth(), outChannels, nextOutChannels);
   }
 
   int outHeight() {

@@ -21,40 +21,40 @@ final class Conv2dStack {
   // For gather: between the order of other layers and that inside, in which the channel is last.
   private final int[] inputOrder;
   private final int[] outputOrder;
-  private final int[] errorOrder;
+  private final int[] gradOutputOrder;
 
   /** For items that no backward pass follows. */
-  final Item passing;
+  final Activations scratch;
 
   private long forwardVersion;
   private long backwardVersion;
 
   /** The input of each convolution and the output of the last one, and the winners of each. */
-  record Item(List<float[]> pictures, List<float[]> winners) {
-    static Item of(List<Conv2dShape> shapes) {
-      Item item = new Item(new ArrayList<>(), new ArrayList<>());
-      item.pictures.add(new float[shapes.get(0).inputSize() + SLACK]);
+  record Activations(List<float[]> featureMaps, List<float[]> argmax) {
+    static Activations of(List<Conv2dShape> shapes) {
+      Activations activations = new Activations(new ArrayList<>(), new ArrayList<>());
+      activations.featureMaps.add(new float[shapes.get(0).inputSize() + SLACK]);
       for (Conv2dShape shape : shapes) {
-        item.pictures.add(new float[shape.outputSize() + SLACK]);
-        item.winners.add(new float[shape.outputSize() + SLACK]);
+        activations.featureMaps.add(new float[shape.outputSize() + SLACK]);
+        activations.argmax.add(new float[shape.outputSize() + SLACK]);
       }
-      return item;
+      return activations;
     }
   }
 
   @SuppressWarnings("ArrayRecordComponent")
   private record Backward(
-      Conv2dGradWeight gradient, Conv2dGradInput inputError, float[] outputError) {}
+      Conv2dGradWeight gradWeight, Conv2dGradInput gradInput, float[] gradOutput) {}
 
   Conv2dStack(List<Conv2dShape> shapes) {
     Conv2dShape first = shapes.get(0);
     Conv2dShape last = shapes.get(shapes.size() - 1);
     this.shapes = shapes;
     this.forwards = shapes.stream().map(Conv2dMaxPoolRelu::new).toList();
-    this.inputOrder = transposed(first.inChannels(), first.height() * first.width());
-    this.outputOrder = transposed(last.windowCount(), last.outChannels());
-    this.errorOrder = transposed(last.outChannels(), last.windowCount());
-    this.passing = Item.of(shapes);
+    this.inputOrder = transposeOrder(first.inChannels(), first.height() * first.width());
+    this.outputOrder = transposeOrder(last.windowCount(), last.outChannels());
+    this.gradOutputOrder = transposeOrder(last.outChannels(), last.windowCount());
+    this.scratch = Activations.of(shapes);
   }
 
   /** Takes the parameters, unless it has this version of them. Versions start at 1. */
@@ -66,12 +66,17 @@ final class Conv2dStack {
     forwardVersion = version;
   }
 
-  void forward(float[] input, Item item, float[] output) {
-    gather(input, inputOrder, item.pictures.get(0));
+  void forward(float[] input, Activations activations, float[] output) {
+    gather(input, inputOrder, activations.featureMaps.get(0));
     for (int i = 0; i < shapes.size(); i++) {
-      forwards.get(i).forward(item.pictures.get(i), item.pictures.get(i + 1), item.winners.get(i));
+      forwards
+          .get(i)
+          .forward(
+              activations.featureMaps.get(i),
+              activations.featureMaps.get(i + 1),
+              activations.argmax.get(i));
     }
-    gather(item.pictures.get(shapes.size()), outputOrder, output);
+    gather(activations.featureMaps.get(shapes.size()), outputOrder, output);
   }
 
   /** Like {@link #startForward}, and starts a new sum of gradients. */
@@ -83,23 +88,24 @@ final class Conv2dStack {
               new Conv2dGradInput(shape),
               new float[shape.outputSize() + SLACK]));
     }
-    backwards.forEach(layer -> layer.gradient.clear());
+    backwards.forEach(layer -> layer.gradWeight.clear());
     for (int i = 0, at = 0; version != backwardVersion && i < shapes.size(); i++) {
-      backwards.get(i).inputError.load(parameters, at);
+      backwards.get(i).gradInput.load(parameters, at);
       at += shapes.get(i).parameterCount();
     }
     backwardVersion = version;
   }
 
   /** Adds the gradient of an item. */
-  void backward(float[] error, Item item) {
-    gather(error, errorOrder, backwards.get(shapes.size() - 1).outputError);
+  void backward(float[] gradOutput, Activations activations) {
+    gather(gradOutput, gradOutputOrder, backwards.get(shapes.size() - 1).gradOutput);
     for (int i = shapes.size() - 1; i >= 0; i--) {
       Backward layer = backwards.get(i);
-      layer.gradient.add(item.pictures.get(i), item.winners.get(i), layer.outputError);
+      layer.gradWeight.add(
+          activations.featureMaps.get(i), activations.argmax.get(i), layer.gradOutput);
       if (i > 0) {
-        layer.inputError.backward(
-            item.winners.get(i), layer.outputError, backwards.get(i - 1).outputError);
+        layer.gradInput.backward(
+            activations.argmax.get(i), layer.gradOutput, backwards.get(i - 1).gradOutput);
       }
     }
   }
@@ -107,13 +113,13 @@ final class Conv2dStack {
   /** Copies the sum, in the order of the parameters. */
   void copyGradient(float[] destination) {
     for (int i = 0, at = 0; i < shapes.size(); i++) {
-      backwards.get(i).gradient.copyTo(destination, at);
+      backwards.get(i).gradWeight.copyTo(destination, at);
       at += shapes.get(i).parameterCount();
     }
   }
 
   /** For each number of a matrix's transpose, its index in the matrix. */
-  private static int[] transposed(int rows, int columns) {
+  private static int[] transposeOrder(int rows, int columns) {
     return IntStream.range(0, rows * columns).map(i -> i % rows * columns + i / rows).toArray();
   }
 

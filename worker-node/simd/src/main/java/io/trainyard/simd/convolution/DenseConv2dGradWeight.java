@@ -43,52 +43,54 @@ final class DenseConv2dGradWeight implements Conv2dGradWeight {
   }
 
   @Override
-  public void add(float[] input, float[] winners, float[] outputError) {
+  public void add(float[] input, float[] argmax, float[] gradOutput) {
     for (int channel = 0; channel < shape.inChannels(); channel++) {
-      takeChannel(input, channel);
+      loadChannel(input, channel);
       gatherWindows();
       for (int group = 0; group < groups.length; group++) {
-        addChannel(winners, outputError, group * LANES, channel, groups[group]);
+        addGradWeight(argmax, gradOutput, group * LANES, channel, groups[group]);
       }
     }
     for (int group = 0; group < groups.length; group++) {
-      addBiases(winners, outputError, group);
+      addGradBias(argmax, gradOutput, group);
     }
   }
 
-  private void takeChannel(float[] input, int channel) {
-    int channels = shape.inChannels();
+  private void loadChannel(float[] input, int channel) {
+    int inChannels = shape.inChannels();
     for (int i = 0; i < plane.length - LANES; i++) {
-      plane[i] = input[i * channels + channel];
+      plane[i] = input[i * inChannels + channel];
     }
   }
 
   /** What a vector writes beyond a row of four pixels is overwritten by the next one. */
   private void gatherWindows() {
-    int down = shape.width();
+    int rowStride = shape.width();
     for (int row = 0; row < windowStarts.length * SPAN; row++) {
-      FloatVector.fromArray(FLOATS, plane, windowStarts[row / SPAN] + row % SPAN * down)
+      FloatVector.fromArray(FLOATS, plane, windowStarts[row / SPAN] + row % SPAN * rowStride)
           .intoArray(pixels, row * SPAN);
     }
   }
 
-  private void addBiases(float[] winners, float[] outputError, int group) {
-    int filters = shape.outChannels();
+  private void addGradBias(float[] argmax, float[] gradOutput, int group) {
+    int outChannels = shape.outChannels();
     int to = shape.patchSize() * LANES;
     FloatVector sum = FloatVector.zero(FLOATS);
-    for (int window = 0, i = group * LANES; window < windowStarts.length; window++, i += filters) {
-      FloatVector winner = FloatVector.fromArray(FLOATS, winners, i);
+    for (int window = 0, i = group * LANES;
+        window < windowStarts.length;
+        window++, i += outChannels) {
+      FloatVector maxPatch = FloatVector.fromArray(FLOATS, argmax, i);
       sum =
           sum.add(
-              FloatVector.fromArray(FLOATS, outputError, i)
-                  .blend(0f, winner.eq(Conv2dMaxPoolRelu.NO_WINNER)));
+              FloatVector.fromArray(FLOATS, gradOutput, i)
+                  .blend(0f, maxPatch.eq(Conv2dMaxPoolRelu.NO_ARGMAX)));
     }
     FloatVector.fromArray(FLOATS, groups[group], to).add(sum).intoArray(groups[group], to);
   }
 
-  private void addChannel(
-      float[] winners, float[] outputError, int filter, int channel, float[] group) {
-    int filters = shape.outChannels();
+  private void addGradWeight(
+      float[] argmax, float[] gradOutput, int filter, int channel, float[] group) {
+    int outChannels = shape.outChannels();
     int end = (pixels.length - LANES) & INDEX;
     FloatVector zero = FloatVector.zero(FLOATS);
     int to = channel * KERNEL_SIZE * KERNEL_SIZE * LANES;
@@ -101,49 +103,49 @@ final class DenseConv2dGradWeight implements Conv2dGradWeight {
     FloatVector a2 = FloatVector.fromArray(FLOATS, group, to + 6 * LANES);
     FloatVector b2 = FloatVector.fromArray(FLOATS, group, to + 7 * LANES);
     FloatVector c2 = FloatVector.fromArray(FLOATS, group, to + 8 * LANES);
-    for (int at = 0, i = filter; at < end; at += SPAN * SPAN, i += filters) {
-      FloatVector winner = FloatVector.fromArray(FLOATS, winners, i);
-      FloatVector ofWindow = FloatVector.fromArray(FLOATS, outputError, i);
-      FloatVector error = zero.blend(ofWindow, winner.eq(0));
-      a0 = FloatVector.broadcast(FLOATS, pixels[at]).fma(error, a0);
-      b0 = FloatVector.broadcast(FLOATS, pixels[at + 1]).fma(error, b0);
-      c0 = FloatVector.broadcast(FLOATS, pixels[at + 2]).fma(error, c0);
-      a1 = FloatVector.broadcast(FLOATS, pixels[at + 4]).fma(error, a1);
-      b1 = FloatVector.broadcast(FLOATS, pixels[at + 5]).fma(error, b1);
-      c1 = FloatVector.broadcast(FLOATS, pixels[at + 6]).fma(error, c1);
-      a2 = FloatVector.broadcast(FLOATS, pixels[at + 8]).fma(error, a2);
-      b2 = FloatVector.broadcast(FLOATS, pixels[at + 9]).fma(error, b2);
-      c2 = FloatVector.broadcast(FLOATS, pixels[at + 10]).fma(error, c2);
-      error = zero.blend(ofWindow, winner.eq(1));
-      a0 = FloatVector.broadcast(FLOATS, pixels[at + 1]).fma(error, a0);
-      b0 = FloatVector.broadcast(FLOATS, pixels[at + 2]).fma(error, b0);
-      c0 = FloatVector.broadcast(FLOATS, pixels[at + 3]).fma(error, c0);
-      a1 = FloatVector.broadcast(FLOATS, pixels[at + 5]).fma(error, a1);
-      b1 = FloatVector.broadcast(FLOATS, pixels[at + 6]).fma(error, b1);
-      c1 = FloatVector.broadcast(FLOATS, pixels[at + 7]).fma(error, c1);
-      a2 = FloatVector.broadcast(FLOATS, pixels[at + 9]).fma(error, a2);
-      b2 = FloatVector.broadcast(FLOATS, pixels[at + 10]).fma(error, b2);
-      c2 = FloatVector.broadcast(FLOATS, pixels[at + 11]).fma(error, c2);
-      error = zero.blend(ofWindow, winner.eq(2));
-      a0 = FloatVector.broadcast(FLOATS, pixels[at + 4]).fma(error, a0);
-      b0 = FloatVector.broadcast(FLOATS, pixels[at + 5]).fma(error, b0);
-      c0 = FloatVector.broadcast(FLOATS, pixels[at + 6]).fma(error, c0);
-      a1 = FloatVector.broadcast(FLOATS, pixels[at + 8]).fma(error, a1);
-      b1 = FloatVector.broadcast(FLOATS, pixels[at + 9]).fma(error, b1);
-      c1 = FloatVector.broadcast(FLOATS, pixels[at + 10]).fma(error, c1);
-      a2 = FloatVector.broadcast(FLOATS, pixels[at + 12]).fma(error, a2);
-      b2 = FloatVector.broadcast(FLOATS, pixels[at + 13]).fma(error, b2);
-      c2 = FloatVector.broadcast(FLOATS, pixels[at + 14]).fma(error, c2);
-      error = zero.blend(ofWindow, winner.eq(3));
-      a0 = FloatVector.broadcast(FLOATS, pixels[at + 5]).fma(error, a0);
-      b0 = FloatVector.broadcast(FLOATS, pixels[at + 6]).fma(error, b0);
-      c0 = FloatVector.broadcast(FLOATS, pixels[at + 7]).fma(error, c0);
-      a1 = FloatVector.broadcast(FLOATS, pixels[at + 9]).fma(error, a1);
-      b1 = FloatVector.broadcast(FLOATS, pixels[at + 10]).fma(error, b1);
-      c1 = FloatVector.broadcast(FLOATS, pixels[at + 11]).fma(error, c1);
-      a2 = FloatVector.broadcast(FLOATS, pixels[at + 13]).fma(error, a2);
-      b2 = FloatVector.broadcast(FLOATS, pixels[at + 14]).fma(error, b2);
-      c2 = FloatVector.broadcast(FLOATS, pixels[at + 15]).fma(error, c2);
+    for (int at = 0, i = filter; at < end; at += SPAN * SPAN, i += outChannels) {
+      FloatVector maxPatch = FloatVector.fromArray(FLOATS, argmax, i);
+      FloatVector gradWindow = FloatVector.fromArray(FLOATS, gradOutput, i);
+      FloatVector gradient = zero.blend(gradWindow, maxPatch.eq(0));
+      a0 = FloatVector.broadcast(FLOATS, pixels[at]).fma(gradient, a0);
+      b0 = FloatVector.broadcast(FLOATS, pixels[at + 1]).fma(gradient, b0);
+      c0 = FloatVector.broadcast(FLOATS, pixels[at + 2]).fma(gradient, c0);
+      a1 = FloatVector.broadcast(FLOATS, pixels[at + 4]).fma(gradient, a1);
+      b1 = FloatVector.broadcast(FLOATS, pixels[at + 5]).fma(gradient, b1);
+      c1 = FloatVector.broadcast(FLOATS, pixels[at + 6]).fma(gradient, c1);
+      a2 = FloatVector.broadcast(FLOATS, pixels[at + 8]).fma(gradient, a2);
+      b2 = FloatVector.broadcast(FLOATS, pixels[at + 9]).fma(gradient, b2);
+      c2 = FloatVector.broadcast(FLOATS, pixels[at + 10]).fma(gradient, c2);
+      gradient = zero.blend(gradWindow, maxPatch.eq(1));
+      a0 = FloatVector.broadcast(FLOATS, pixels[at + 1]).fma(gradient, a0);
+      b0 = FloatVector.broadcast(FLOATS, pixels[at + 2]).fma(gradient, b0);
+      c0 = FloatVector.broadcast(FLOATS, pixels[at + 3]).fma(gradient, c0);
+      a1 = FloatVector.broadcast(FLOATS, pixels[at + 5]).fma(gradient, a1);
+      b1 = FloatVector.broadcast(FLOATS, pixels[at + 6]).fma(gradient, b1);
+      c1 = FloatVector.broadcast(FLOATS, pixels[at + 7]).fma(gradient, c1);
+      a2 = FloatVector.broadcast(FLOATS, pixels[at + 9]).fma(gradient, a2);
+      b2 = FloatVector.broadcast(FLOATS, pixels[at + 10]).fma(gradient, b2);
+      c2 = FloatVector.broadcast(FLOATS, pixels[at + 11]).fma(gradient, c2);
+      gradient = zero.blend(gradWindow, maxPatch.eq(2));
+      a0 = FloatVector.broadcast(FLOATS, pixels[at + 4]).fma(gradient, a0);
+      b0 = FloatVector.broadcast(FLOATS, pixels[at + 5]).fma(gradient, b0);
+      c0 = FloatVector.broadcast(FLOATS, pixels[at + 6]).fma(gradient, c0);
+      a1 = FloatVector.broadcast(FLOATS, pixels[at + 8]).fma(gradient, a1);
+      b1 = FloatVector.broadcast(FLOATS, pixels[at + 9]).fma(gradient, b1);
+      c1 = FloatVector.broadcast(FLOATS, pixels[at + 10]).fma(gradient, c1);
+      a2 = FloatVector.broadcast(FLOATS, pixels[at + 12]).fma(gradient, a2);
+      b2 = FloatVector.broadcast(FLOATS, pixels[at + 13]).fma(gradient, b2);
+      c2 = FloatVector.broadcast(FLOATS, pixels[at + 14]).fma(gradient, c2);
+      gradient = zero.blend(gradWindow, maxPatch.eq(3));
+      a0 = FloatVector.broadcast(FLOATS, pixels[at + 5]).fma(gradient, a0);
+      b0 = FloatVector.broadcast(FLOATS, pixels[at + 6]).fma(gradient, b0);
+      c0 = FloatVector.broadcast(FLOATS, pixels[at + 7]).fma(gradient, c0);
+      a1 = FloatVector.broadcast(FLOATS, pixels[at + 9]).fma(gradient, a1);
+      b1 = FloatVector.broadcast(FLOATS, pixels[at + 10]).fma(gradient, b1);
+      c1 = FloatVector.broadcast(FLOATS, pixels[at + 11]).fma(gradient, c1);
+      a2 = FloatVector.broadcast(FLOATS, pixels[at + 13]).fma(gradient, a2);
+      b2 = FloatVector.broadcast(FLOATS, pixels[at + 14]).fma(gradient, b2);
+      c2 = FloatVector.broadcast(FLOATS, pixels[at + 15]).fma(gradient, c2);
     }
     a0.intoArray(group, to);
     b0.intoArray(group, to + LANES);

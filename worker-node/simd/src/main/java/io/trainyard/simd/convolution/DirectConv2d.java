@@ -12,51 +12,51 @@ import jdk.incubator.vector.FloatVector;
 final class DirectConv2d implements Conv2dAlgorithm {
   private static final int GROUP = GemmTile.NARROW;
 
-  private final int filters;
-  private final int right;
-  private final int down;
+  private final int outChannels;
+  private final int pixelStride;
+  private final int rowStride;
   private final int[] windowStarts;
 
   /** For each number of a patch, how far it is from the first one in the input. */
-  private final int[] distances;
+  private final int[] patchOffsets;
 
   /** For each group of filters, its weights by number of a patch, and then its biases. */
   private final float[][] groups;
 
   DirectConv2d(Conv2dShape shape) {
-    this.filters = shape.outChannels();
-    this.right = shape.inChannels();
-    this.down = shape.inputRowSize();
+    this.outChannels = shape.outChannels();
+    this.pixelStride = shape.inChannels();
+    this.rowStride = shape.inputRowSize();
     this.windowStarts = shape.windowStarts();
-    this.distances =
+    this.patchOffsets =
         IntStream.range(0, shape.patchSize())
-            .map(i -> i / shape.patchRowSize() * down + i % shape.patchRowSize())
+            .map(i -> i / shape.patchRowSize() * rowStride + i % shape.patchRowSize())
             .toArray();
-    this.groups = new float[(filters - 1) / GROUP + 1][(distances.length + 1) * GROUP];
+    this.groups = new float[(outChannels - 1) / GROUP + 1][(patchOffsets.length + 1) * GROUP];
   }
 
   @Override
   public void load(Matrix weights, float[] biases) {
     for (int group = 0; group < groups.length; group++) {
-      for (int i = 0; i <= distances.length; i++) {
-        float[] row = i < distances.length ? weights.row(i) : biases;
+      for (int i = 0; i <= patchOffsets.length; i++) {
+        float[] row = i < patchOffsets.length ? weights.row(i) : biases;
         System.arraycopy(row, group * GROUP, groups[group], i * GROUP, GROUP);
       }
     }
   }
 
   @Override
-  public void compute(float[] input, int firstWindow, int windows, float[][] sums) {
+  public void compute(float[] input, int firstWindow, int windows, float[][] output) {
     for (int window = 0; window < windows; window++) {
       int start = windowStarts[firstWindow + window];
       for (int group = 0; group < groups.length; group++) {
-        computeGroup(input, start, groups[group], sums, window * filters + group * GROUP);
+        computeGroup(input, start, groups[group], output, window * outChannels + group * GROUP);
       }
     }
   }
 
-  private void computeGroup(float[] input, int start, float[] group, float[][] sums, int to) {
-    int biases = distances.length * GROUP;
+  private void computeGroup(float[] input, int start, float[] group, float[][] output, int to) {
+    int biases = patchOffsets.length * GROUP;
     FloatVector a0 = FloatVector.fromArray(FLOATS, group, biases);
     FloatVector b0 = FloatVector.fromArray(FLOATS, group, biases + LANES);
     FloatVector a1 = a0;
@@ -65,30 +65,30 @@ final class DirectConv2d implements Conv2dAlgorithm {
     FloatVector b2 = b0;
     FloatVector a3 = a0;
     FloatVector b3 = b0;
-    for (int i = 0; i < distances.length; i++) {
+    for (int i = 0; i < patchOffsets.length; i++) {
       FloatVector a = FloatVector.fromArray(FLOATS, group, i * GROUP);
       FloatVector b = FloatVector.fromArray(FLOATS, group, i * GROUP + LANES);
-      int at = start + distances[i];
+      int at = start + patchOffsets[i];
       FloatVector x = FloatVector.broadcast(FLOATS, input[at]);
       a0 = x.fma(a, a0);
       b0 = x.fma(b, b0);
-      x = FloatVector.broadcast(FLOATS, input[at + right]);
+      x = FloatVector.broadcast(FLOATS, input[at + pixelStride]);
       a1 = x.fma(a, a1);
       b1 = x.fma(b, b1);
-      x = FloatVector.broadcast(FLOATS, input[at + down]);
+      x = FloatVector.broadcast(FLOATS, input[at + rowStride]);
       a2 = x.fma(a, a2);
       b2 = x.fma(b, b2);
-      x = FloatVector.broadcast(FLOATS, input[at + down + right]);
+      x = FloatVector.broadcast(FLOATS, input[at + rowStride + pixelStride]);
       a3 = x.fma(a, a3);
       b3 = x.fma(b, b3);
     }
-    a0.intoArray(sums[0], to);
-    b0.intoArray(sums[0], to + LANES);
-    a1.intoArray(sums[1], to);
-    b1.intoArray(sums[1], to + LANES);
-    a2.intoArray(sums[2], to);
-    b2.intoArray(sums[2], to + LANES);
-    a3.intoArray(sums[3], to);
-    b3.intoArray(sums[3], to + LANES);
+    a0.intoArray(output[0], to);
+    b0.intoArray(output[0], to + LANES);
+    a1.intoArray(output[1], to);
+    b1.intoArray(output[1], to + LANES);
+    a2.intoArray(output[2], to);
+    b2.intoArray(output[2], to + LANES);
+    a3.intoArray(output[3], to);
+    b3.intoArray(output[3], to + LANES);
   }
 }

@@ -10,58 +10,58 @@ import io.trainyard.simd.AlignedFloats;
  * input. Rows are filled up to whole strips of {@link WeightedPatches}. Not thread-safe.
  */
 final class PaddedFilterWeights {
-  private final int row;
+  private final int rowStride;
   private final int length;
-  private final AlignedFloats numbers = new AlignedFloats();
+  private final AlignedFloats values = new AlignedFloats();
 
-  /** For each weight in the order of the parameters, its index in {@link #numbers}. */
+  /** For each weight in the order of the parameters, its index in {@link #values}. */
   private final int[] indexes;
 
   private final int firstWeight;
 
   PaddedFilterWeights(Conv2dShape shape) {
-    this.row = ((shape.patchRowSize() - 1) / STRIP + 1) * STRIP;
-    this.length = shape.outChannels() * KERNEL_SIZE * row;
+    this.rowStride = ((shape.patchRowSize() - 1) / STRIP + 1) * STRIP;
+    this.length = shape.outChannels() * KERNEL_SIZE * rowStride;
     this.indexes = new int[shape.outChannels() * shape.patchSize()];
     this.firstWeight = shape.firstWeight(0);
     int[] order = shape.weightOrder();
     for (int filter = 0; filter < shape.outChannels(); filter++) {
       for (int i = 0; i < order.length; i++) {
         indexes[filter * order.length + order[i]] =
-            start(filter) + i / shape.patchRowSize() * row + i % shape.patchRowSize();
+            start(filter) + i / shape.patchRowSize() * rowStride + i % shape.patchRowSize();
       }
     }
   }
 
   /** The distance between two rows. */
-  int row() {
-    return row;
+  int rowStride() {
+    return rowStride;
   }
 
   void clear() {
-    numbers.clear(length);
+    values.clear(length);
   }
 
-  AlignedFloats numbers() {
-    return numbers;
+  AlignedFloats values() {
+    return values;
   }
 
   int start(int filter) {
-    return filter * KERNEL_SIZE * row;
+    return filter * KERNEL_SIZE * rowStride;
   }
 
   /** Takes the weights from the convolution's parameters, which start at an index. */
   void copyFrom(float[] parameters, int from) {
     clear();
     for (int i = 0; i < indexes.length; i++) {
-      numbers.array[numbers.origin + indexes[i]] = parameters[from + firstWeight + i];
+      values.array[values.origin + indexes[i]] = parameters[from + firstWeight + i];
     }
   }
 
   /** The opposite of {@link #copyFrom}. */
   void copyTo(float[] parameters, int to) {
     for (int i = 0; i < indexes.length; i++) {
-      parameters[to + firstWeight + i] = numbers.array[numbers.origin + indexes[i]];
+      parameters[to + firstWeight + i] = values.array[values.origin + indexes[i]];
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.trainyard.simd.convolution;
 
-import static io.trainyard.simd.convolution.Conv2dMaxPoolRelu.NO_WINNER;
+import static io.trainyard.simd.convolution.Conv2dMaxPoolRelu.NO_ARGMAX;
 
 import io.trainyard.simd.AlignedFloats;
 import java.util.Arrays;
@@ -14,54 +14,55 @@ final class SparseConv2dGradWeight implements Conv2dGradWeight {
   private final Conv2dShape shape;
   private final int[] windowStarts;
   private final int[] patchStarts;
-  private final PaddedFilterWeights weightGradient;
-  private final float[] biasGradient;
-  private final WeightedPatches winningPatches;
-  private final AlignedFloats picture = new AlignedFloats();
+  private final PaddedFilterWeights gradWeight;
+  private final float[] gradBias;
+  private final WeightedPatches maxPatches;
+  private final AlignedFloats alignedInput = new AlignedFloats();
 
   SparseConv2dGradWeight(Conv2dShape shape) {
     this.shape = shape;
     this.windowStarts = shape.windowStarts();
-    this.patchStarts = Arrays.copyOf(shape.patchStarts(), NO_WINNER + 1);
-    this.weightGradient = new PaddedFilterWeights(shape);
-    this.biasGradient = new float[shape.outChannels()];
-    int row = weightGradient.row();
-    this.winningPatches = new WeightedPatches(shape.windowCount(), row, shape.inputRowSize(), row);
+    this.patchStarts = Arrays.copyOf(shape.patchStarts(), NO_ARGMAX + 1);
+    this.gradWeight = new PaddedFilterWeights(shape);
+    this.gradBias = new float[shape.outChannels()];
+    int rowStride = gradWeight.rowStride();
+    this.maxPatches =
+        new WeightedPatches(shape.windowCount(), rowStride, shape.inputRowSize(), rowStride);
   }
 
   @Override
   public void clear() {
-    weightGradient.clear();
-    Arrays.fill(biasGradient, 0);
+    gradWeight.clear();
+    Arrays.fill(gradBias, 0);
   }
 
   @Override
-  public void add(float[] input, float[] winners, float[] outputError) {
-    int filters = shape.outChannels();
-    AlignedFloats sums = weightGradient.numbers();
-    picture.copy(input, 0, input.length);
-    for (int filter = 0; filter < filters; filter++) {
-      int count = listWinners(winners, outputError, filter, filters);
-      biasGradient[filter] += winningPatches.sumOfFactors(count);
-      winningPatches.addTo(sums.array, sums.origin + weightGradient.start(filter), picture, count);
+  public void add(float[] input, float[] argmax, float[] gradOutput) {
+    int outChannels = shape.outChannels();
+    AlignedFloats sums = gradWeight.values();
+    alignedInput.copy(input, 0, input.length);
+    for (int filter = 0; filter < outChannels; filter++) {
+      int count = listMaxPatches(argmax, gradOutput, filter, outChannels);
+      gradBias[filter] += maxPatches.sumOfFactors(count);
+      maxPatches.addTo(sums.array, sums.origin + gradWeight.start(filter), alignedInput, count);
     }
   }
 
-  private int listWinners(float[] winners, float[] outputError, int filter, int filters) {
+  private int listMaxPatches(float[] argmax, float[] gradOutput, int filter, int outChannels) {
     int count = 0;
-    for (int window = 0, i = filter; window < windowStarts.length; window++, i += filters) {
-      int winner = (int) winners[i];
-      winningPatches.starts[count] = windowStarts[window] + patchStarts[winner];
-      winningPatches.factors[count] = outputError[i];
-      // Counts it unless it is NO_WINNER. The processor could not predict a condition.
-      count += (winner - NO_WINNER) >>> 31;
+    for (int window = 0, i = filter; window < windowStarts.length; window++, i += outChannels) {
+      int maxPatch = (int) argmax[i];
+      maxPatches.starts[count] = windowStarts[window] + patchStarts[maxPatch];
+      maxPatches.factors[count] = gradOutput[i];
+      // Counts it unless it is NO_ARGMAX. The processor could not predict a condition.
+      count += (maxPatch - NO_ARGMAX) >>> 31;
     }
     return count;
   }
 
   @Override
   public void copyTo(float[] gradient, int to) {
-    System.arraycopy(biasGradient, 0, gradient, to, biasGradient.length);
-    weightGradient.copyTo(gradient, to);
+    System.arraycopy(gradBias, 0, gradient, to, gradBias.length);
+    gradWeight.copyTo(gradient, to);
   }
 }

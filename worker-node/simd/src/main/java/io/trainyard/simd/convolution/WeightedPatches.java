@@ -16,8 +16,8 @@ final class WeightedPatches {
   static final int STRIP = 3 * LANES;
 
   private final int columns;
-  private final int sourceRow;
-  private final int destinationRow;
+  private final int sourceStride;
+  private final int destinationStride;
 
   /** Callers fill both directly, because a call for each patch would take longer than its sum. */
   final int[] starts;
@@ -25,13 +25,13 @@ final class WeightedPatches {
   final float[] factors;
 
   /**
-   * @param sourceRow the distance between two rows of a patch in the source
-   * @param destinationRow the same in the destination
+   * @param sourceStride the distance between two rows of a patch in the source
+   * @param destinationStride the same in the destination
    */
-  WeightedPatches(int capacity, int columns, int sourceRow, int destinationRow) {
+  WeightedPatches(int capacity, int columns, int sourceStride, int destinationStride) {
     this.columns = columns;
-    this.sourceRow = sourceRow;
-    this.destinationRow = destinationRow;
+    this.sourceStride = sourceStride;
+    this.destinationStride = destinationStride;
     this.starts = new int[capacity];
     this.factors = new float[capacity];
   }
@@ -67,18 +67,18 @@ final class WeightedPatches {
       a0 = FloatVector.fromArray(FLOATS, source, from).fma(factor, a0);
       b0 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b0);
       c0 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c0);
-      from = (from + sourceRow) & INDEX;
+      from = (from + sourceStride) & INDEX;
       a1 = FloatVector.fromArray(FLOATS, source, from).fma(factor, a1);
       b1 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b1);
       c1 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c1);
-      from = (from + sourceRow) & INDEX;
+      from = (from + sourceStride) & INDEX;
       a2 = FloatVector.fromArray(FLOATS, source, from).fma(factor, a2);
       b2 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b2);
       c2 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c2);
     }
     int at = to & INDEX;
-    int second = (at + destinationRow) & INDEX;
-    int third = (second + destinationRow) & INDEX;
+    int second = (at + destinationStride) & INDEX;
+    int third = (second + destinationStride) & INDEX;
     FloatVector.fromArray(FLOATS, destination, at).add(a0).intoArray(destination, at);
     FloatVector.fromArray(FLOATS, destination, at + LANES)
         .add(b0)

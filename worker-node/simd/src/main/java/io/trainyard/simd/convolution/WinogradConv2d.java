@@ -22,121 +22,127 @@ final class WinogradConv2d implements Conv2dAlgorithm {
   private static final int POINTS = 4;
 
   /** Transforms the three weights of a row, or of a column, into four. */
-  private static final float[][] OF_WEIGHTS = {
+  private static final float[][] WEIGHT_TRANSFORM = {
     {1, 0, 0}, {0.5f, 0.5f, 0.5f}, {0.5f, -0.5f, 0.5f}, {0, 0, 1}
   };
 
   /** Each of four points is one pixel of a row or column, plus or minus another. */
-  private static final int[] ONE = {0, 1, 2, 1};
+  private static final int[] FIRST_PIXEL = {0, 1, 2, 1};
 
-  private static final int[] OTHER = {2, 2, 1, 3};
+  private static final int[] SECOND_PIXEL = {2, 2, 1, 3};
   private static final float[] SIGN = {-1, 1, -1, -1};
 
-  private final int channels;
-  private final int filters;
-  private final int down;
+  private final int inChannels;
+  private final int outChannels;
+  private final int rowStride;
   private final int[] windowStarts;
-  private final MatMul[] weights = new MatMul[POINTS * POINTS];
+  private final MatMul[] matMuls = new MatMul[POINTS * POINTS];
 
   // A row for each window, in which the 16 points follow each other at this distance.
 
   private final Matrix products = new Matrix();
 
-  private final int productStep;
+  private final int productStride;
 
   private float[] biases = {};
 
   WinogradConv2d(Conv2dShape shape) {
-    this.channels = shape.inChannels();
-    this.filters = shape.outChannels();
-    this.down = shape.inputRowSize();
+    this.inChannels = shape.inChannels();
+    this.outChannels = shape.outChannels();
+    this.rowStride = shape.inputRowSize();
     this.windowStarts = shape.windowStarts();
 
-    this.productStep = Matrix.roundUp(filters, GemmTile.NARROW);
-    Arrays.setAll(weights, point -> new MatMul());
+    this.productStride = Matrix.roundUp(outChannels, GemmTile.NARROW);
+    Arrays.setAll(matMuls, point -> new MatMul());
 
-    products.reserve(WINDOWS_AT_ONCE, weights.length * productStep);
+    products.reserve(WINDOWS_AT_ONCE, matMuls.length * productStride);
   }
 
   @Override
-  public void load(Matrix byPatch, float[] ofFilters) {
-    biases = ofFilters;
+  public void load(Matrix weights, float[] newBiases) {
+    biases = newBiases;
     Matrix transformed = new Matrix();
-    for (int point = 0; point < weights.length; point++) {
-      transformed.clear(channels, filters);
+    for (int point = 0; point < matMuls.length; point++) {
+      transformed.clear(inChannels, outChannels);
       for (int pixel = 0; pixel < KERNEL_SIZE * KERNEL_SIZE; pixel++) {
         float factor =
-            OF_WEIGHTS[point / POINTS][pixel / KERNEL_SIZE]
-                * OF_WEIGHTS[point % POINTS][pixel % KERNEL_SIZE];
-        for (int channel = 0; factor != 0 && channel < channels; channel++) {
-          float[] source = byPatch.row(pixel * channels + channel);
-          Elementwise.addScaled(factor, source, transformed.row(channel), filters);
+            WEIGHT_TRANSFORM[point / POINTS][pixel / KERNEL_SIZE]
+                * WEIGHT_TRANSFORM[point % POINTS][pixel % KERNEL_SIZE];
+        for (int channel = 0; factor != 0 && channel < inChannels; channel++) {
+          float[] source = weights.row(pixel * inChannels + channel);
+          Elementwise.addScaled(factor, source, transformed.row(channel), outChannels);
         }
       }
-      weights[point].pack(transformed.whole(), channels, filters, Splitter.NONE);
+      matMuls[point].pack(transformed.whole(), inChannels, outChannels, Splitter.NONE);
     }
   }
 
   @Override
-  public void compute(float[] input, int firstWindow, int windows, float[][] sums) {
-    for (int point = 0; point < weights.length; point++) {
-      weights[point].multiply(
-          pixels(input, firstWindow, point), windows, products.from(0, point * productStep), false);
+  public void compute(float[] input, int firstWindow, int windows, float[][] output) {
+    for (int point = 0; point < matMuls.length; point++) {
+      matMuls[point].multiply(
+          transformedInput(input, firstWindow, point),
+          windows,
+          products.from(0, point * productStride),
+          false);
     }
     for (int window = 0; window < windows; window++) {
       float[] row = products.row(window);
-      transformBack(row, 0, 1, sums[0], sums[1], window * filters);
-      transformBack(row, POINTS * productStep, -1, sums[2], sums[3], window * filters);
+      transformOutput(row, 0, 1, output[0], output[1], window * outChannels);
+      transformOutput(row, POINTS * productStride, -1, output[2], output[3], window * outChannels);
     }
   }
 
   /**
    * One point of the transformed pixels, with a row for each window and a column for each channel.
    */
-  private LeftOperand pixels(float[] input, int firstWindow, int point) {
+  private LeftOperand transformedInput(float[] input, int firstWindow, int point) {
     return (firstRow, rows, firstColumn, columns, packed) -> {
       for (int i = 0; i < columns; i += LANES) {
-        transformPixels(input, firstColumn + i, point, firstWindow + firstRow, rows, packed, i);
+        transformInput(input, firstColumn + i, point, firstWindow + firstRow, rows, packed, i);
       }
     };
   }
 
-  private void transformPixels(
+  private void transformInput(
       float[] input, int channel, int point, int firstWindow, int windows, float[] packed, int to) {
-    int first = ONE[point / POINTS] * down + ONE[point % POINTS] * channels + channel;
-    int otherRow = (OTHER[point / POINTS] - ONE[point / POINTS]) * down;
-    int otherColumn = (OTHER[point % POINTS] - ONE[point % POINTS]) * channels;
-    FloatVector ofRow = FloatVector.broadcast(FLOATS, SIGN[point / POINTS]);
-    FloatVector ofColumn = FloatVector.broadcast(FLOATS, SIGN[point % POINTS]);
+    int first =
+        FIRST_PIXEL[point / POINTS] * rowStride
+            + FIRST_PIXEL[point % POINTS] * inChannels
+            + channel;
+    int otherRow = (SECOND_PIXEL[point / POINTS] - FIRST_PIXEL[point / POINTS]) * rowStride;
+    int otherColumn = (SECOND_PIXEL[point % POINTS] - FIRST_PIXEL[point % POINTS]) * inChannels;
+    FloatVector rowSign = FloatVector.broadcast(FLOATS, SIGN[point / POINTS]);
+    FloatVector columnSign = FloatVector.broadcast(FLOATS, SIGN[point % POINTS]);
     for (int i = 0; i < windows; i++) {
       int at = windowStarts[firstWindow + i] + first;
       FloatVector a = FloatVector.fromArray(FLOATS, input, at + otherRow);
       FloatVector b = FloatVector.fromArray(FLOATS, input, at + otherRow + otherColumn);
-      a = a.fma(ofRow, FloatVector.fromArray(FLOATS, input, at));
-      b = b.fma(ofRow, FloatVector.fromArray(FLOATS, input, at + otherColumn));
-      b.fma(ofColumn, a).intoArray(packed, to + i * GemmTile.DEPTH);
+      a = a.fma(rowSign, FloatVector.fromArray(FLOATS, input, at));
+      b = b.fma(rowSign, FloatVector.fromArray(FLOATS, input, at + otherColumn));
+      b.fma(columnSign, a).intoArray(packed, to + i * GemmTile.DEPTH);
     }
   }
 
   /** Makes two patches from a row of four points plus or minus the next two rows. */
-  private void transformBack(
+  private void transformOutput(
       float[] row, int from, float sign, float[] left, float[] right, int to) {
     FloatVector factor = FloatVector.broadcast(FLOATS, sign);
-    int step = productStep;
-    for (int i = 0; i < filters; i += LANES) {
+    int stride = productStride;
+    for (int i = 0; i < outChannels; i += LANES) {
       int at = from + i;
-      FloatVector a = FloatVector.fromArray(FLOATS, row, at + 4 * step);
-      FloatVector b = FloatVector.fromArray(FLOATS, row, at + 5 * step);
-      FloatVector c = FloatVector.fromArray(FLOATS, row, at + 6 * step);
-      FloatVector d = FloatVector.fromArray(FLOATS, row, at + 7 * step);
-      a = a.add(FloatVector.fromArray(FLOATS, row, at + 8 * step));
-      b = b.add(FloatVector.fromArray(FLOATS, row, at + 9 * step));
-      c = c.add(FloatVector.fromArray(FLOATS, row, at + 10 * step));
-      d = d.add(FloatVector.fromArray(FLOATS, row, at + 11 * step));
+      FloatVector a = FloatVector.fromArray(FLOATS, row, at + 4 * stride);
+      FloatVector b = FloatVector.fromArray(FLOATS, row, at + 5 * stride);
+      FloatVector c = FloatVector.fromArray(FLOATS, row, at + 6 * stride);
+      FloatVector d = FloatVector.fromArray(FLOATS, row, at + 7 * stride);
+      a = a.add(FloatVector.fromArray(FLOATS, row, at + 8 * stride));
+      b = b.add(FloatVector.fromArray(FLOATS, row, at + 9 * stride));
+      c = c.add(FloatVector.fromArray(FLOATS, row, at + 10 * stride));
+      d = d.add(FloatVector.fromArray(FLOATS, row, at + 11 * stride));
       a = a.fma(factor, FloatVector.fromArray(FLOATS, row, at));
-      b = b.fma(factor, FloatVector.fromArray(FLOATS, row, at + step));
-      c = c.fma(factor, FloatVector.fromArray(FLOATS, row, at + 2 * step));
-      d = d.fma(factor, FloatVector.fromArray(FLOATS, row, at + 3 * step));
+      b = b.fma(factor, FloatVector.fromArray(FLOATS, row, at + stride));
+      c = c.fma(factor, FloatVector.fromArray(FLOATS, row, at + 2 * stride));
+      d = d.fma(factor, FloatVector.fromArray(FLOATS, row, at + 3 * stride));
       b = b.add(FloatVector.fromArray(FLOATS, biases, i));
       b.add(c).add(a).intoArray(left, to + i);
       b.sub(c).sub(d).intoArray(right, to + i);

@@ -17,10 +17,10 @@ public final class GroupUpdate {
   private static final float SMALLEST = 1e-16f;
 
   private final OptimizerStep.Rule rule;
-  private final float perItem;
-  private final float rate;
+  private final float gradientScale;
+  private final float stepSize;
   private final float l2;
-  private final float kept;
+  private final float decayFactor;
 
   /** Where the numbers of consecutive parameters start. Nesterov's velocities are its means. */
   @SuppressWarnings("ArrayRecordComponent")
@@ -28,21 +28,21 @@ public final class GroupUpdate {
       float[] values, int firstValue, float[] state, int firstMean, int firstSquare) {}
 
   private GroupUpdate(
-      OptimizerStep step, Group group, double correction, int items, boolean weights) {
+      OptimizerStep step, Group group, double correction, int batchSize, boolean decays) {
     double learningRate = step.learningRate() * group.rateFactor();
     this.rule = step.rule();
-    this.perItem = (float) step.batchWeight() / items;
-    this.rate = (float) (learningRate * correction);
-    this.l2 = weights ? (float) step.l2() : 0;
-    this.kept = weights ? (float) (1 - learningRate * step.decoupledDecay()) : 1;
+    this.gradientScale = (float) step.batchWeight() / batchSize;
+    this.stepSize = (float) (learningRate * correction);
+    this.l2 = decays ? (float) step.l2() : 0;
+    this.decayFactor = decays ? (float) (1 - learningRate * step.decoupledDecay()) : 1;
   }
 
   /** One for each group of the step. */
-  public static GroupUpdate[] of(OptimizerStep step, int items, boolean weights) {
+  public static GroupUpdate[] of(OptimizerStep step, int batchSize, boolean decays) {
     double correction = biasCorrection(step);
     GroupUpdate[] all = new GroupUpdate[step.groups().size()];
     for (int i = 0; i < all.length; i++) {
-      all[i] = new GroupUpdate(step, step.groups().get(i), correction, items, weights);
+      all[i] = new GroupUpdate(step, step.groups().get(i), correction, batchSize, decays);
     }
     return all;
   }
@@ -71,7 +71,7 @@ public final class GroupUpdate {
     float beta2 = (float) adam.beta2();
     float epsilon = (float) adam.epsilon();
     float share = 1f / (float) adam.parts();
-    FloatVector ofItem = FloatVector.broadcast(FLOATS, perItem);
+    FloatVector scale = FloatVector.broadcast(FLOATS, gradientScale);
     // The slow root and division of a vector follow in the next turn, when its moments are known.
     // The first turn subtracts zero.
     int previous = at.firstValue;
@@ -80,11 +80,11 @@ public final class GroupUpdate {
     FloatVector square = FloatVector.broadcast(FLOATS, 1f);
     for (int i = 0; i < length; i += LANES) {
       previousValue
-          .sub(mean.mul(rate).div(square.sqrt().add(epsilon)))
+          .sub(mean.mul(stepSize).div(square.sqrt().add(epsilon)))
           .intoArray(at.values, previous);
       FloatVector value = FloatVector.fromArray(FLOATS, at.values, at.firstValue + i);
       FloatVector gradient =
-          FloatVector.fromArray(FLOATS, gradients, from + i).fma(ofItem, value.mul(l2));
+          FloatVector.fromArray(FLOATS, gradients, from + i).fma(scale, value.mul(l2));
       gradient = gradient.blend(0f, gradient.abs().lt(SMALLEST));
       mean = FloatVector.fromArray(FLOATS, at.state, at.firstMean + i).mul(beta1);
       mean = mean.add(gradient.mul(1 - beta1));
@@ -95,25 +95,25 @@ public final class GroupUpdate {
       square = square.blend(0f, square.lt(SMALLEST * SMALLEST));
       mean.intoArray(at.state, at.firstMean + i);
       square.intoArray(at.state, at.firstSquare + i);
-      previousValue = value.mul(kept).blend(0f, value.abs().lt(SMALLEST));
+      previousValue = value.mul(decayFactor).blend(0f, value.abs().lt(SMALLEST));
       previous = at.firstValue + i;
     }
     previousValue
-        .sub(mean.mul(rate).div(square.sqrt().add(epsilon)))
+        .sub(mean.mul(stepSize).div(square.sqrt().add(epsilon)))
         .intoArray(at.values, previous);
   }
 
   private void stepByVelocity(float[] gradients, int from, Numbers at, int length, float momentum) {
-    FloatVector ofItem = FloatVector.broadcast(FLOATS, perItem);
+    FloatVector scale = FloatVector.broadcast(FLOATS, gradientScale);
     for (int i = 0; i < length; i += LANES) {
       FloatVector value = FloatVector.fromArray(FLOATS, at.values, at.firstValue + i);
       FloatVector gradient =
-          FloatVector.fromArray(FLOATS, gradients, from + i).fma(ofItem, value.mul(l2));
-      FloatVector descent = gradient.blend(0f, gradient.abs().lt(SMALLEST)).mul(-rate);
+          FloatVector.fromArray(FLOATS, gradients, from + i).fma(scale, value.mul(l2));
+      FloatVector descent = gradient.blend(0f, gradient.abs().lt(SMALLEST)).mul(-stepSize);
       FloatVector velocity =
           FloatVector.fromArray(FLOATS, at.state, at.firstMean + i).mul(momentum).add(descent);
       velocity.blend(0f, velocity.abs().lt(SMALLEST)).intoArray(at.state, at.firstMean + i);
-      value = value.mul(kept).blend(0f, value.abs().lt(SMALLEST));
+      value = value.mul(decayFactor).blend(0f, value.abs().lt(SMALLEST));
       value.add(velocity.mul(momentum).add(descent)).intoArray(at.values, at.firstValue + i);
     }
   }

@@ -39,12 +39,12 @@ public final class GemmTile {
 
   // The innermost loops read these directly, because a call would cost them their registers.
   final float[] left;
-  final float[] panels;
+  final float[] packedRight;
   final float[][] result;
   float[][] addends = ZEROS;
 
   /** All bits if the sums start from the result, else none: it masks the indexes of the addends. */
-  int adding;
+  int accumulateMask;
 
   int resultRow;
   int resultColumn;
@@ -53,17 +53,17 @@ public final class GemmTile {
 
   /**
    * @param left working memory of {@link #ROWS} times {@link #DEPTH} numbers
-   * @param panels parts of the right factor, whose rows have {@link #WIDTH} numbers
+   * @param packedRight parts of the right factor, whose rows have {@link #WIDTH} numbers
    */
-  public GemmTile(float[] left, float[] panels, float[][] result) {
+  public GemmTile(float[] left, float[] packedRight, float[][] result) {
     this.left = left;
-    this.panels = panels;
+    this.packedRight = packedRight;
     this.result = result;
   }
 
   /** Takes a part of the left factor. An odd last column is followed by zeros, as in the panels. */
-  public void packLeft(LeftOperand factor, int firstRow, int rows, int firstColumn, int columns) {
-    factor.pack(firstRow, rows, firstColumn, columns, left);
+  public void packLeft(LeftOperand operand, int firstRow, int rows, int firstColumn, int columns) {
+    operand.pack(firstRow, rows, firstColumn, columns, left);
     for (int row = 0; columns % 2 == 1 && row < rows; row++) {
       left[row * DEPTH + columns] = 0;
     }
@@ -79,9 +79,9 @@ public final class GemmTile {
    * Sets whether products add to the result. With a condition instead of these fields, the JVM
    * would compile the innermost loops again when it first changes.
    */
-  public void setAccumulate(boolean adds) {
-    addends = adds ? result : ZEROS;
-    adding = adds ? -1 : 0;
+  public void setAccumulate(boolean accumulate) {
+    addends = accumulate ? result : ZEROS;
+    accumulateMask = accumulate ? -1 : 0;
   }
 
   /** Multiplies the left factor with the panel at an index, into a part of the result. */

@@ -16,7 +16,7 @@ final class TallTileProduct {
   private TallTileProduct() {}
 
   static void compute(GemmTile tile, int row) {
-    float[] panel = tile.panels;
+    float[] panel = tile.packedRight;
     int at = tile.panelStart & INDEX;
     int depth = tile.depth & GemmTile.DEPTH_MASK;
     float[] left = tile.left;
@@ -28,8 +28,8 @@ final class TallTileProduct {
     float[] result3 = tile.result[tile.resultRow + row + 3];
     float[] result4 = tile.result[tile.resultRow + row + 4];
     float[] result5 = tile.result[tile.resultRow + row + 5];
-    int start = tile.resultColumn & tile.adding & INDEX;
-    int startRow = (tile.resultRow + row) & tile.adding;
+    int start = tile.resultColumn & tile.accumulateMask & INDEX;
+    int startRow = (tile.resultRow + row) & tile.accumulateMask;
     float[] sums = tile.addends[startRow];
     FloatVector a0 = FloatVector.fromArray(FLOATS, sums, start);
     FloatVector b0 = FloatVector.fromArray(FLOATS, sums, start + LANES);

@@ -16,7 +16,7 @@ final class WideTileProduct {
   private WideTileProduct() {}
 
   static void compute(GemmTile tile, int row) {
-    float[] panel = tile.panels;
+    float[] panel = tile.packedRight;
     int at = tile.panelStart & INDEX;
     int depth = tile.depth & GemmTile.DEPTH_MASK;
     float[] left = tile.left;
@@ -26,8 +26,8 @@ final class WideTileProduct {
     float[] result1 = tile.result[tile.resultRow + row + 1];
     float[] result2 = tile.result[tile.resultRow + row + 2];
     float[] result3 = tile.result[tile.resultRow + row + 3];
-    int start = tile.resultColumn & tile.adding & INDEX;
-    int startRow = (tile.resultRow + row) & tile.adding;
+    int start = tile.resultColumn & tile.accumulateMask & INDEX;
+    int startRow = (tile.resultRow + row) & tile.accumulateMask;
     float[] sums = tile.addends[startRow];
     FloatVector a0 = FloatVector.fromArray(FLOATS, sums, start);
     FloatVector b0 = FloatVector.fromArray(FLOATS, sums, start + LANES);

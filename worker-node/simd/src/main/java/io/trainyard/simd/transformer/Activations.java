@@ -11,37 +11,37 @@ import java.util.function.IntConsumer;
  */
 final class Activations {
   /** Matrices grow by so many rows, so that they seldom do. */
-  private static final int GROWTH = 32;
+  private static final int ROW_STEP = 32;
 
   final Splitter splitter;
   private final IdentityHashMap<Object, Matrix> matrices = new IdentityHashMap<>();
-  private int tokens;
+  private int tokenCount;
 
   /** Matrices that all blocks share. */
   enum Shared {
-    STATE,
-    INPUT_ERROR,
+    RESIDUAL,
+    GRAD_INPUT,
     HIDDEN,
-    HIDDEN_ERROR,
-    ATTENDED_ERROR
+    GRAD_HIDDEN,
+    GRAD_CONTEXT
   }
 
   Activations(Splitter splitter) {
     this.splitter = splitter;
   }
 
-  void begin(int tokens) {
-    this.tokens = Matrix.roundUp(tokens, GROWTH);
+  void begin(int tokenCount) {
+    this.tokenCount = Matrix.roundUp(tokenCount, ROW_STEP);
   }
 
   /** The matrix of a layer, or a {@link Shared} one. */
   Matrix matrix(Object owner, int width) {
-    return matrices.computeIfAbsent(owner, key -> new Matrix()).reserve(tokens, width);
+    return matrices.computeIfAbsent(owner, key -> new Matrix()).reserve(tokenCount, width);
   }
 
   /** For work that reads and writes a row of this width a few times. */
-  void forEachRow(Tokens some, int width, IntConsumer work) {
-    int[] rows = some.rows();
+  void forEachRow(Tokens tokens, int width, IntConsumer work) {
+    int[] rows = tokens.rows();
     splitter.forEachRow(rows.length, 8L * width, i -> work.accept(rows[i]));
   }
 }

@@ -10,48 +10,50 @@ import io.trainyard.simd.Transposed;
  * One head of attention on one sequence. Its shares have a row for each key, and a column for each
  * query. The backward pass computes them again, because they grow with the square of the tokens.
  *
- * @param asking how many queries there are
- * @param tokens how many keys and values
+ * @param queryCount how many queries there are
+ * @param keyCount how many keys and values
  */
-record AttentionHead(Block queries, Block keys, Block values, int asking, int tokens, int width) {
+record AttentionHead(
+    Block query, Block key, Block value, int queryCount, int keyCount, int headSize) {
   void forward(Block output) {
-    Matrix shares = shares();
-    packed(values, tokens).multiply(new Transposed(shares.whole()), asking, output, false);
+    Matrix attentionWeights = attentionWeights();
+    packed(value, keyCount)
+        .multiply(new Transposed(attentionWeights.whole()), queryCount, output, false);
   }
 
   /** Replaces the queries, keys and values by their errors. */
-  void backward(Block error) {
-    Matrix shares = shares();
-    Matrix errors = timesTransposed(values, error, Scratch.ofThread().scoreErrors);
-    Softmax.backward(shares, errors, tokens, asking, scale());
-    packed(error, asking).multiply(shares.whole(), tokens, values, false);
-    MatMul ofKeys = Scratch.ofThread().keys;
-    ofKeys.pack(keys, tokens, width, Splitter.NONE);
-    packed(queries, asking).multiply(errors.whole(), tokens, keys, false);
-    ofKeys.multiply(new Transposed(errors.whole()), asking, queries, false);
+  void backward(Block gradOutput) {
+    Matrix attentionWeights = attentionWeights();
+    Matrix gradScores = timesTransposed(value, gradOutput, Scratch.current().gradScores);
+    Softmax.backward(attentionWeights, gradScores, keyCount, queryCount, scale());
+    packed(gradOutput, queryCount).multiply(attentionWeights.whole(), keyCount, value, false);
+    MatMul keyMatMul = Scratch.current().keyMatMul;
+    keyMatMul.pack(key, keyCount, headSize, Splitter.NONE);
+    packed(query, queryCount).multiply(gradScores.whole(), keyCount, key, false);
+    keyMatMul.multiply(new Transposed(gradScores.whole()), queryCount, query, false);
   }
 
-  private Matrix shares() {
-    Matrix scores = timesTransposed(keys, queries, Scratch.ofThread().shares);
-    Softmax.forward(scores, tokens, asking, scale());
+  private Matrix attentionWeights() {
+    Matrix scores = timesTransposed(key, query, Scratch.current().attentionWeights);
+    Softmax.forward(scores, keyCount, queryCount, scale());
     return scores;
   }
 
   private float scale() {
-    return (float) (1 / Math.sqrt(width));
+    return (float) (1 / Math.sqrt(headSize));
   }
 
-  private Matrix timesTransposed(Block ofKeys, Block ofQueries, Matrix result) {
-    MatMul panels = Scratch.ofThread().panels;
-    panels.packTransposed(ofQueries, asking, width, Splitter.NONE);
-    panels.multiply(ofKeys, tokens, result.reserve(tokens, asking).whole(), false);
+  private Matrix timesTransposed(Block keyMatMul, Block ofQueries, Matrix result) {
+    MatMul matMul = Scratch.current().matMul;
+    matMul.packTransposed(ofQueries, queryCount, headSize, Splitter.NONE);
+    matMul.multiply(keyMatMul, keyCount, result.reserve(keyCount, queryCount).whole(), false);
     return result;
   }
 
   /** Valid until the next product is packed. */
   private MatMul packed(Block factor, int rows) {
-    MatMul panels = Scratch.ofThread().panels;
-    panels.pack(factor, rows, width, Splitter.NONE);
-    return panels;
+    MatMul matMul = Scratch.current().matMul;
+    matMul.pack(factor, rows, headSize, Splitter.NONE);
+    return matMul;
   }
 }

@@ -8,43 +8,52 @@ import org.jspecify.annotations.Nullable;
  * Two linear layers around a GELU. The backward pass computes that again, which saves a quarter of
  * the memory.
  */
-record FeedForward(LoraLinear widening, LoraLinear narrowing) implements Sublayer {
+record FeedForward(LoraLinear fc1, LoraLinear fc2) implements Sublayer {
   @Override
-  public void forward(Activations memory, Tokens all, Tokens wanted, Matrix input, Matrix state) {
-    widening.forward(memory, wanted, input);
-    narrowing.forwardAdding(state, memory, wanted, activate(memory, wanted, null));
+  public void forward(
+      Activations activations,
+      Tokens allTokens,
+      Tokens outputTokens,
+      Matrix input,
+      Matrix residual) {
+    fc1.forward(activations, outputTokens, input);
+    fc2.forwardAdding(residual, activations, outputTokens, gelu(activations, outputTokens, null));
   }
 
   @Override
   public void backward(
-      Activations memory,
-      Tokens all,
-      Tokens wanted,
+      Activations activations,
+      Tokens allTokens,
+      Tokens outputTokens,
       Matrix input,
-      Matrix error,
-      @Nullable Matrix inputError,
-      float[] gradient) {
-    Matrix hiddenError = memory.matrix(Activations.Shared.HIDDEN_ERROR, widening.outputSize);
-    narrowing.backward(memory, wanted, error, hiddenError, false);
-    narrowing.addAdapterGradient(
-        memory, wanted, activate(memory, wanted, hiddenError), error, gradient);
-    widening.backward(memory, wanted, hiddenError, inputError, true);
-    widening.addAdapterGradient(memory, wanted, input, hiddenError, gradient);
+      Matrix gradOutput,
+      @Nullable Matrix gradInput,
+      float[] gradAdapters) {
+    Matrix gradHidden = activations.matrix(Activations.Shared.GRAD_HIDDEN, fc1.outputSize);
+    fc2.backward(activations, outputTokens, gradOutput, gradHidden, false);
+    fc2.addAdapterGradient(
+        activations,
+        outputTokens,
+        gelu(activations, outputTokens, gradHidden),
+        gradOutput,
+        gradAdapters);
+    fc1.backward(activations, outputTokens, gradHidden, gradInput, true);
+    fc1.addAdapterGradient(activations, outputTokens, input, gradHidden, gradAdapters);
   }
 
   /** Returns the activations, and turns their errors into those of the sums. */
-  private Matrix activate(Activations memory, Tokens tokens, @Nullable Matrix errors) {
-    int width = widening.outputSize;
-    Matrix sums = widening.output(memory);
-    Matrix hidden = memory.matrix(Activations.Shared.HIDDEN, width);
-    memory.forEachRow(
+  private Matrix gelu(Activations activations, Tokens tokens, @Nullable Matrix gradHidden) {
+    int hiddenSize = fc1.outputSize;
+    Matrix preActivation = fc1.output(activations);
+    Matrix hidden = activations.matrix(Activations.Shared.HIDDEN, hiddenSize);
+    activations.forEachRow(
         tokens,
-        width,
+        hiddenSize,
         row -> {
-          float[] slopes = Scratch.ofThread().slopes.reserve(1, width).row(0);
-          Gelu.forward(sums.row(row), hidden.row(row), slopes, width);
-          if (errors != null) {
-            Elementwise.multiply(slopes, errors.row(row), width);
+          float[] derivatives = Scratch.current().derivatives.reserve(1, hiddenSize).row(0);
+          Gelu.forward(preActivation.row(row), hidden.row(row), derivatives, hiddenSize);
+          if (gradHidden != null) {
+            Elementwise.multiply(derivatives, gradHidden.row(row), hiddenSize);
           }
         });
     return hidden;

@@ -23,42 +23,46 @@ final class Gelu {
   private Gelu() {}
 
   /** Writes the activations, and the slope of each. */
-  static void forward(float[] input, float[] output, float[] slopes, int length) {
+  static void forward(float[] input, float[] output, float[] derivatives, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector x = FloatVector.fromArray(FLOATS, input, i);
-      FloatVector size = x.abs();
-      size = size.blend(LIMIT, FloatVector.broadcast(FLOATS, LIMIT).lt(size));
-      FloatVector p = size.mul(D6).add(D5);
-      p = p.fma(size, FloatVector.broadcast(FLOATS, D4));
-      p = p.fma(size, FloatVector.broadcast(FLOATS, D3));
-      p = p.fma(size, FloatVector.broadcast(FLOATS, D2));
-      p = p.fma(size, FloatVector.broadcast(FLOATS, D1));
+      FloatVector magnitude = x.abs();
+      magnitude = magnitude.blend(LIMIT, FloatVector.broadcast(FLOATS, LIMIT).lt(magnitude));
+      FloatVector p = magnitude.mul(D6).add(D5);
+      p = p.fma(magnitude, FloatVector.broadcast(FLOATS, D4));
+      p = p.fma(magnitude, FloatVector.broadcast(FLOATS, D3));
+      p = p.fma(magnitude, FloatVector.broadcast(FLOATS, D2));
+      p = p.fma(magnitude, FloatVector.broadcast(FLOATS, D1));
       FloatVector inverse =
-          FloatVector.broadcast(FLOATS, 1f).div(p.fma(size, FloatVector.broadcast(FLOATS, 1f)));
+          FloatVector.broadcast(FLOATS, 1f)
+              .div(p.fma(magnitude, FloatVector.broadcast(FLOATS, 1f)));
       FloatVector power = inverse.mul(inverse);
       power = power.mul(power);
       power = power.mul(power);
       FloatVector tail = power.mul(0.5f).mul(power);
-      tail.mul(inverse).intoArray(slopes, i);
+      tail.mul(inverse).intoArray(derivatives, i);
       FloatVector.broadcast(FLOATS, 1f).sub(tail).blend(tail, x.lt(0f)).intoArray(output, i);
     }
-    finish(input, output, slopes, length);
+    finish(input, output, derivatives, length);
   }
 
   /** The output arrives as Φ(x), and the slopes as the tail divided by p. */
-  private static void finish(float[] input, float[] output, float[] slopes, int length) {
+  private static void finish(float[] input, float[] output, float[] derivatives, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector x = FloatVector.fromArray(FLOATS, input, i);
-      FloatVector size = x.abs();
-      size = size.blend(LIMIT, FloatVector.broadcast(FLOATS, LIMIT).lt(size));
-      FloatVector rise = size.mul(16 * 6 * D6).add(16 * 5 * D5);
-      rise = rise.fma(size, FloatVector.broadcast(FLOATS, 16 * 4 * D4));
-      rise = rise.fma(size, FloatVector.broadcast(FLOATS, 16 * 3 * D3));
-      rise = rise.fma(size, FloatVector.broadcast(FLOATS, 16 * 2 * D2));
-      rise = rise.fma(size, FloatVector.broadcast(FLOATS, 16 * D1));
-      FloatVector share = FloatVector.fromArray(FLOATS, output, i);
-      FloatVector.fromArray(FLOATS, slopes, i).mul(rise).fma(x, share).intoArray(slopes, i);
-      x.mul(share).intoArray(output, i);
+      FloatVector magnitude = x.abs();
+      magnitude = magnitude.blend(LIMIT, FloatVector.broadcast(FLOATS, LIMIT).lt(magnitude));
+      FloatVector pDerivative = magnitude.mul(16 * 6 * D6).add(16 * 5 * D5);
+      pDerivative = pDerivative.fma(magnitude, FloatVector.broadcast(FLOATS, 16 * 4 * D4));
+      pDerivative = pDerivative.fma(magnitude, FloatVector.broadcast(FLOATS, 16 * 3 * D3));
+      pDerivative = pDerivative.fma(magnitude, FloatVector.broadcast(FLOATS, 16 * 2 * D2));
+      pDerivative = pDerivative.fma(magnitude, FloatVector.broadcast(FLOATS, 16 * D1));
+      FloatVector cdf = FloatVector.fromArray(FLOATS, output, i);
+      FloatVector.fromArray(FLOATS, derivatives, i)
+          .mul(pDerivative)
+          .fma(x, cdf)
+          .intoArray(derivatives, i);
+      x.mul(cdf).intoArray(output, i);
     }
   }
 }

@@ -14,60 +14,62 @@ public final class LayerNorm {
   private static final int PARTS = 16;
 
   final int width;
-  private final float[] gain;
+  private final float[] weight;
   private final float[] bias;
   private final float[] ones;
   private final float epsilon;
-  private final Object standardised = new Object();
+  private final Object normalizedKey = new Object();
 
-  public LayerNorm(float[] gain, float[] bias, float epsilon) {
-    if (gain.length % PARTS != 0 || bias.length != gain.length) {
-      throw new IllegalArgumentException("no whole vectors in " + gain.length + " numbers");
+  public LayerNorm(float[] weight, float[] bias, float epsilon) {
+    if (weight.length % PARTS != 0 || bias.length != weight.length) {
+      throw new IllegalArgumentException("no whole vectors in " + weight.length + " numbers");
     }
-    this.width = gain.length;
-    this.gain = gain;
+    this.width = weight.length;
+    this.weight = weight;
     this.bias = bias;
     this.epsilon = epsilon;
     this.ones = new float[width];
     Arrays.fill(ones, 1);
   }
 
-  Matrix output(Activations memory) {
-    return memory.matrix(this, width);
+  Matrix output(Activations activations) {
+    return activations.matrix(this, width);
   }
 
-  Matrix forward(Activations memory, Tokens tokens, Matrix input) {
-    Matrix kept = memory.matrix(standardised, width + 1);
-    Matrix output = output(memory);
-    memory.forEachRow(
-        tokens, width, row -> normalise(input.row(row), kept.row(row), output.row(row)));
+  Matrix forward(Activations activations, Tokens tokens, Matrix input) {
+    Matrix normalized = activations.matrix(normalizedKey, width + 1);
+    Matrix output = output(activations);
+    activations.forEachRow(
+        tokens, width, row -> forwardRow(input.row(row), normalized.row(row), output.row(row)));
     return output;
   }
 
   /** Keeps the standardised numbers, and behind them the factor that made them so. */
-  private void normalise(float[] input, float[] kept, float[] output) {
-    combine(input, ones, -meanProduct(input, ones), 1, kept);
-    kept[width] = (float) (1 / Math.sqrt(meanProduct(kept, kept) + epsilon));
-    combine(kept, ones, 0, kept[width], kept);
-    Elementwise.multiplyAdd(kept, gain, bias, output, width);
+  private void forwardRow(float[] input, float[] normalized, float[] output) {
+    addScaled(input, ones, -meanProduct(input, ones), 1, normalized);
+    normalized[width] = (float) (1 / Math.sqrt(meanProduct(normalized, normalized) + epsilon));
+    addScaled(normalized, ones, 0, normalized[width], normalized);
+    Elementwise.multiplyAdd(normalized, weight, bias, output, width);
   }
 
   /** Turns the error of the output into that of the input. */
-  void backward(Activations memory, Tokens tokens, Matrix error) {
-    Matrix kept = memory.matrix(standardised, width + 1);
-    memory.forEachRow(tokens, width, row -> backward(kept.row(row), error.row(row)));
+  void backward(Activations activations, Tokens tokens, Matrix gradient) {
+    Matrix normalized = activations.matrix(normalizedKey, width + 1);
+    activations.forEachRow(
+        tokens, width, row -> backwardRow(normalized.row(row), gradient.row(row)));
   }
 
-  private void backward(float[] kept, float[] error) {
-    Elementwise.multiply(gain, error, width);
-    combine(error, ones, -meanProduct(error, ones), 1, error);
-    combine(error, kept, -meanProduct(error, kept), kept[width], error);
+  private void backwardRow(float[] normalized, float[] gradient) {
+    Elementwise.multiply(weight, gradient, width);
+    addScaled(gradient, ones, -meanProduct(gradient, ones), 1, gradient);
+    addScaled(
+        gradient, normalized, -meanProduct(gradient, normalized), normalized[width], gradient);
   }
 
   /** Writes (x + weight y) scale. */
-  private void combine(float[] x, float[] y, float weight, float scale, float[] result) {
+  private void addScaled(float[] x, float[] y, float alpha, float scale, float[] result) {
     for (int i = 0; i < width; i += LANES) {
-      FloatVector term = FloatVector.fromArray(FLOATS, y, i).mul(weight);
+      FloatVector term = FloatVector.fromArray(FLOATS, y, i).mul(alpha);
       FloatVector.fromArray(FLOATS, x, i).add(term).mul(scale).intoArray(result, i);
     }
   }

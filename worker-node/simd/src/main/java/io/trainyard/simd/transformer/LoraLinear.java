@@ -19,48 +19,48 @@ public final class LoraLinear {
   final int outputSize;
   private final int offset;
   private final float[] scales;
-  private final LoraMatMul forward;
-  private final LoraMatMul backward;
+  private final LoraMatMul forwardMatMul;
+  private final LoraMatMul backwardMatMul;
 
   /**
-   * @param weights a row for each output
+   * @param weight a row for each output
    * @param scales multiply the outputs
    * @param offset where down lies among the parameters; up follows it
    * @param allocator gives room for so many floats
    */
   public LoraLinear(
-      float[] weights,
+      float[] weight,
       float[] bias,
       float[] scales,
       int offset,
       IntFunction<FloatBuffer> allocator) {
     this.outputSize = bias.length;
-    this.inputSize = weights.length / outputSize;
+    this.inputSize = weight.length / outputSize;
     this.offset = offset;
     this.scales = scales;
     if (inputSize % LoraMatMul.SLICE != 0 || outputSize % LoraMatMul.SLICE != 0) {
       throw new IllegalArgumentException("no whole panels in " + inputSize + " by " + outputSize);
     }
-    forward =
+    forwardMatMul =
         new LoraMatMul(
             inputSize,
-            (in, out) -> weights[out * inputSize + in] * scales[out],
+            (in, out) -> weight[out * inputSize + in] * scales[out],
             scaled(bias, 0, 1, 1),
-            allocator.apply(weights.length));
-    backward =
+            allocator.apply(weight.length));
+    backwardMatMul =
         new LoraMatMul(
             outputSize,
-            (out, in) -> weights[out * inputSize + in] * scales[out],
+            (out, in) -> weight[out * inputSize + in] * scales[out],
             new float[inputSize],
-            allocator.apply(weights.length));
+            allocator.apply(weight.length));
   }
 
   /** No pass may run meanwhile. */
   public void setAdapter(float[] adapters) {
     float[] down = Arrays.copyOfRange(adapters, offset, offset + RANK * inputSize);
     float[] up = scaled(adapters, offset + down.length, RANK, SCALE);
-    forward.setAdapter(down, up);
-    backward.setAdapter(up, down);
+    forwardMatMul.setAdapter(down, up);
+    backwardMatMul.setAdapter(up, down);
   }
 
   private float[] scaled(float[] values, int from, int rows, float factor) {
@@ -73,51 +73,60 @@ public final class LoraLinear {
     return scaled;
   }
 
-  /** Where {@link #forward} writes. */
-  Matrix output(Activations memory) {
-    return memory.matrix(this, outputSize);
+  /** Where {@link #forwardMatMul} writes. */
+  Matrix output(Activations activations) {
+    return activations.matrix(this, outputSize);
   }
 
-  void forward(Activations memory, Tokens tokens, Matrix input) {
-    multiply(forward, memory, tokens, input, output(memory), false);
+  void forward(Activations activations, Tokens tokens, Matrix input) {
+    multiply(forwardMatMul, activations, tokens, input, output(activations), false);
   }
 
-  void forwardAdding(Matrix sum, Activations memory, Tokens tokens, Matrix input) {
-    multiply(forward, memory, tokens, input, sum, true);
+  void forwardAdding(Matrix sum, Activations activations, Tokens tokens, Matrix input) {
+    multiply(forwardMatMul, activations, tokens, input, sum, true);
   }
 
   /** Writes or adds the error of the input, if that is wanted. */
   void backward(
-      Activations memory, Tokens tokens, Matrix error, @Nullable Matrix inputError, boolean add) {
-    multiply(backward, memory, tokens, error, inputError, add);
+      Activations activations,
+      Tokens tokens,
+      Matrix gradOutput,
+      @Nullable Matrix gradInput,
+      boolean accumulate) {
+    multiply(backwardMatMul, activations, tokens, gradOutput, gradInput, accumulate);
   }
 
-  /** Follows {@link #backward}. */
+  /** Follows {@link #backwardMatMul}. */
   void addAdapterGradient(
-      Activations memory, Tokens tokens, Matrix input, Matrix error, float[] gradient) {
-    Matrix narrow = memory.matrix(forward, RANK);
-    Matrix narrowError = memory.matrix(backward, RANK);
-    memory.splitter.forEach(
+      Activations activations,
+      Tokens tokens,
+      Matrix input,
+      Matrix gradOutput,
+      float[] gradAdapters) {
+    Matrix lowRank = activations.matrix(forwardMatMul, RANK);
+    Matrix gradLowRank = activations.matrix(backwardMatMul, RANK);
+    activations.splitter.forEach(
         2,
         factor -> {
           if (factor == 0) {
-            add(
-                LowRankMatMul.gradient(narrowError, input, tokens.rows(), inputSize)::row,
+            addRows(
+                LowRankMatMul.factorGradient(gradLowRank, input, tokens.rows(), inputSize)::row,
                 inputSize,
-                gradient,
+                gradAdapters,
                 offset);
           } else {
-            Matrix ofUp = LowRankMatMul.gradient(narrow, error, tokens.rows(), outputSize);
-            add(
-                rank -> scaled(ofUp.row(rank), 0, 1, SCALE),
+            Matrix gradUp =
+                LowRankMatMul.factorGradient(lowRank, gradOutput, tokens.rows(), outputSize);
+            addRows(
+                rank -> scaled(gradUp.row(rank), 0, 1, SCALE),
                 outputSize,
-                gradient,
+                gradAdapters,
                 offset + RANK * inputSize);
           }
         });
   }
 
-  private static void add(IntFunction<float[]> rows, int width, float[] sum, int first) {
+  private static void addRows(IntFunction<float[]> rows, int width, float[] sum, int first) {
     for (int rank = 0; rank < RANK; rank++) {
       float[] row = rows.apply(rank);
       for (int i = 0; i < width; i++) {
@@ -127,14 +136,14 @@ public final class LoraLinear {
   }
 
   private void multiply(
-      LoraMatMul product,
-      Activations memory,
+      LoraMatMul matMul,
+      Activations activations,
       Tokens tokens,
       Matrix input,
       @Nullable Matrix result,
-      boolean add) {
-    Matrix narrow = memory.matrix(product, RANK);
-    memory.splitter.split(
+      boolean accumulate) {
+    Matrix lowRank = activations.matrix(matMul, RANK);
+    activations.splitter.split(
         tokens.rows().length,
         ROW_STEP,
         (long) inputSize * outputSize / Splitter.PRODUCTS_PER_COPY,
@@ -143,7 +152,7 @@ public final class LoraLinear {
             int[] rows =
                 Arrays.copyOfRange(
                     tokens.rows(), first, Math.min(to, first + LoraMatMul.ROWS_AT_ONCE));
-            product.multiply(rows, input, narrow, result, add);
+            matMul.multiply(rows, input, lowRank, result, accumulate);
           }
         });
   }

@@ -25,9 +25,9 @@ final class LoraMatMul {
   /** The rows of up, the bias, and a row of zeros, because a tile needs an even depth. */
   private static final int EXTRA_ROWS = RANK + 2;
 
-  private final int inputs;
-  private final int outputs;
-  private final FloatBuffer frozen;
+  private final int inputSize;
+  private final int outputSize;
+  private final FloatBuffer frozenWeight;
   private final AlignedFloats down = new AlignedFloats();
   private final float[] extraRows;
 
@@ -36,36 +36,36 @@ final class LoraMatMul {
     float at(int input, int output);
   }
 
-  LoraMatMul(int inputs, Weights weights, float[] bias, FloatBuffer memory) {
-    this.inputs = inputs;
-    this.outputs = bias.length;
-    this.frozen = memory;
-    this.extraRows = new float[EXTRA_ROWS * outputs];
+  LoraMatMul(int inputSize, Weights weights, float[] bias, FloatBuffer storage) {
+    this.inputSize = inputSize;
+    this.outputSize = bias.length;
+    this.frozenWeight = storage;
+    this.extraRows = new float[EXTRA_ROWS * outputSize];
     setExtraRow(RANK, bias, 0);
     float[] row = new float[WIDTH];
-    for (int column = 0; column < outputs; column += WIDTH) {
-      for (int input = 0; input < inputs; input++) {
+    for (int column = 0; column < outputSize; column += WIDTH) {
+      for (int input = 0; input < inputSize; input++) {
         for (int i = 0; i < WIDTH; i++) {
           row[i] = weights.at(input, column + i);
         }
-        frozen.put(column * inputs + input * WIDTH, row);
+        frozenWeight.put(column * inputSize + input * WIDTH, row);
       }
     }
   }
 
   /** Each factor has {@link LoraLinear#RANK} rows. */
   void setAdapter(float[] newDown, float[] up) {
-    down.reserve(inputs * RANK + WIDTH);
+    down.reserve(inputSize * RANK + WIDTH);
     for (int rank = 0; rank < RANK; rank++) {
-      setExtraRow(rank, up, rank * outputs);
-      for (int i = 0; i < inputs; i++) {
-        down.array[down.origin + i * RANK + rank] = newDown[rank * inputs + i];
+      setExtraRow(rank, up, rank * outputSize);
+      for (int i = 0; i < inputSize; i++) {
+        down.array[down.origin + i * RANK + rank] = newDown[rank * inputSize + i];
       }
     }
   }
 
   private void setExtraRow(int row, float[] values, int from) {
-    for (int column = 0; column < outputs; column += WIDTH) {
+    for (int column = 0; column < outputSize; column += WIDTH) {
       System.arraycopy(values, from + column, extraRows, column * EXTRA_ROWS + row * WIDTH, WIDTH);
     }
   }
@@ -73,15 +73,16 @@ final class LoraMatMul {
   /**
    * Computes up to {@link #ROWS_AT_ONCE} rows.
    *
-   * @param narrow receives x downᵀ
+   * @param lowRank receives x downᵀ
    * @param result null if only that is wanted
    */
-  void multiply(int[] rows, Matrix input, Matrix narrow, @Nullable Matrix result, boolean add) {
-    float[][] slices = Scratch.ofThread().slices;
-    float[][] projected = narrow.select(rows).rows();
+  void multiply(
+      int[] rows, Matrix input, Matrix lowRank, @Nullable Matrix result, boolean accumulate) {
+    float[][] slices = Scratch.current().slices;
+    float[][] projected = lowRank.select(rows).rows();
     Matrix.Block left = input.select(rows).whole();
-    for (int first = 0; first < inputs; first += SLICES_AT_ONCE * SLICE) {
-      int count = Math.min(SLICES_AT_ONCE, (inputs - first) / SLICE);
+    for (int first = 0; first < inputSize; first += SLICES_AT_ONCE * SLICE) {
+      int count = Math.min(SLICES_AT_ONCE, (inputSize - first) / SLICE);
       for (int i = 0; i < count; i++) {
         int from = first + i * SLICE;
         left.pack(0, rows.length, from, SLICE, slices[i]);
@@ -89,7 +90,7 @@ final class LoraMatMul {
       }
       if (result != null) {
         appendExtraColumns(projected, rows.length, slices[count - 1]);
-        multiplySlices(first, count, rows.length, result.select(rows), add);
+        multiplySlices(first, count, rows.length, result.select(rows), accumulate);
       }
     }
   }
@@ -102,24 +103,24 @@ final class LoraMatMul {
     }
   }
 
-  private void multiplySlices(int first, int count, int rows, Matrix result, boolean add) {
-    Scratch scratch = Scratch.ofThread();
+  private void multiplySlices(int first, int count, int rows, Matrix result, boolean accumulate) {
+    Scratch scratch = Scratch.current();
     AlignedFloats panel = scratch.panel.reserve(GemmTile.DEPTH * WIDTH);
-    for (int column = 0; column < outputs; column += WIDTH) {
+    for (int column = 0; column < outputSize; column += WIDTH) {
       for (int i = 0; i < count; i++) {
         int from = first + i * SLICE;
         GemmTile tile = new GemmTile(scratch.slices[i], panel.array, result.rows());
-        tile.usePackedLeft(load(from, column, panel));
-        tile.setAccumulate(add || from > 0);
+        tile.usePackedLeft(loadPanel(from, column, panel));
+        tile.setAccumulate(accumulate || from > 0);
         tile.multiply(panel.origin, 0, rows, column, WIDTH);
       }
     }
   }
 
   /** Returns the panel's rows. */
-  private int load(int from, int column, AlignedFloats panel) {
-    frozen.get(column * inputs + from * WIDTH, panel.array, panel.origin, SLICE * WIDTH);
-    if (from + SLICE < inputs) {
+  private int loadPanel(int from, int column, AlignedFloats panel) {
+    frozenWeight.get(column * inputSize + from * WIDTH, panel.array, panel.origin, SLICE * WIDTH);
+    if (from + SLICE < inputSize) {
       return SLICE;
     }
     System.arraycopy(

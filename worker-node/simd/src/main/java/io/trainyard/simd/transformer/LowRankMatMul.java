@@ -32,12 +32,12 @@ final class LowRankMatMul {
     }
     for (int row = 0; row < result.length; row += 4) {
       for (int lane = 0; lane < RANK; lane += LANES) {
-        projectFour(slice, down.array, down.origin + input * RANK + lane, result, row, lane);
+        projectFourRows(slice, down.array, down.origin + input * RANK + lane, result, row, lane);
       }
     }
   }
 
-  private static void projectFour(
+  private static void projectFourRows(
       float[] slice, float[] down, int start, float[][] result, int row, int lane) {
     int from = (row * DEPTH) & INDEX;
     FloatVector sum0 = FloatVector.fromArray(FLOATS, result[row], lane);
@@ -58,14 +58,14 @@ final class LowRankMatMul {
   }
 
   /** Returns narrowᵀ wide over these rows, in the thread's working memory. */
-  static Matrix gradient(Matrix narrow, Matrix wide, int[] rows, int width) {
-    Scratch scratch = Scratch.ofThread();
-    Matrix sum = scratch.gradient.reserve(RANK, width);
+  static Matrix factorGradient(Matrix lowRank, Matrix wide, int[] rows, int width) {
+    Scratch scratch = Scratch.current();
+    Matrix sum = scratch.gradFactor.reserve(RANK, width);
     for (int first = 0; first < rows.length; first += ROWS_AT_ONCE) {
-      int[] some = Arrays.copyOfRange(rows, first, Math.min(rows.length, first + ROWS_AT_ONCE));
-      scratch.panels.pack(wide.select(some).whole(), some.length, width, Splitter.NONE);
-      scratch.panels.multiply(
-          new Transposed(narrow.select(some).whole()), RANK, sum.whole(), first > 0);
+      int[] subset = Arrays.copyOfRange(rows, first, Math.min(rows.length, first + ROWS_AT_ONCE));
+      scratch.matMul.pack(wide.select(subset).whole(), subset.length, width, Splitter.NONE);
+      scratch.matMul.multiply(
+          new Transposed(lowRank.select(subset).whole()), RANK, sum.whole(), first > 0);
     }
     return sum;
   }

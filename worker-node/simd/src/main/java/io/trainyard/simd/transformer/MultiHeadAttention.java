@@ -8,78 +8,88 @@ import org.jspecify.annotations.Nullable;
 
 /** Multi-head self-attention. */
 record MultiHeadAttention(
-    int heads, LoraLinear query, LoraLinear key, LoraLinear value, LoraLinear output)
+    int headCount, LoraLinear query, LoraLinear key, LoraLinear value, LoraLinear output)
     implements Sublayer {
   MultiHeadAttention {
-    if (query.outputSize % (heads * GemmTile.NARROW) != 0) {
-      throw new IllegalArgumentException("no whole tiles in one of " + heads + " heads");
+    if (query.outputSize % (headCount * GemmTile.NARROW) != 0) {
+      throw new IllegalArgumentException("no whole tiles in one of " + headCount + " heads");
     }
   }
 
   @Override
-  public void forward(Activations memory, Tokens all, Tokens wanted, Matrix input, Matrix state) {
-    query.forward(memory, wanted, input);
-    key.forward(memory, all, input);
-    value.forward(memory, all, input);
-    Matrix attended = memory.matrix(this, output.inputSize);
-    forEachHead(memory, all, wanted, attended, AttentionHead::forward);
-    output.forwardAdding(state, memory, wanted, attended);
+  public void forward(
+      Activations activations,
+      Tokens allTokens,
+      Tokens outputTokens,
+      Matrix input,
+      Matrix residual) {
+    query.forward(activations, outputTokens, input);
+    key.forward(activations, allTokens, input);
+    value.forward(activations, allTokens, input);
+    Matrix context = activations.matrix(this, output.inputSize);
+    forEachHead(activations, allTokens, outputTokens, context, AttentionHead::forward);
+    output.forwardAdding(residual, activations, outputTokens, context);
   }
 
   @Override
   public void backward(
-      Activations memory,
-      Tokens all,
-      Tokens wanted,
+      Activations activations,
+      Tokens allTokens,
+      Tokens outputTokens,
       Matrix input,
-      Matrix error,
-      @Nullable Matrix inputError,
-      float[] gradient) {
-    Matrix attendedError = memory.matrix(Activations.Shared.ATTENDED_ERROR, output.inputSize);
-    output.backward(memory, wanted, error, attendedError, false);
+      Matrix gradOutput,
+      @Nullable Matrix gradInput,
+      float[] gradAdapters) {
+    Matrix gradContext = activations.matrix(Activations.Shared.GRAD_CONTEXT, output.inputSize);
+    output.backward(activations, outputTokens, gradOutput, gradContext, false);
     output.addAdapterGradient(
-        memory, wanted, memory.matrix(this, output.inputSize), error, gradient);
-    forEachHead(memory, all, wanted, attendedError, AttentionHead::backward);
-    for (LoraLinear layer : List.of(query, key, value)) {
-      Tokens tokens = layer.equals(query) ? wanted : all;
-      layer.backward(memory, tokens, layer.output(memory), inputError, true);
-      layer.addAdapterGradient(memory, tokens, input, layer.output(memory), gradient);
+        activations,
+        outputTokens,
+        activations.matrix(this, output.inputSize),
+        gradOutput,
+        gradAdapters);
+    forEachHead(activations, allTokens, outputTokens, gradContext, AttentionHead::backward);
+    for (LoraLinear projection : List.of(query, key, value)) {
+      Tokens tokens = projection.equals(query) ? outputTokens : allTokens;
+      projection.backward(activations, tokens, projection.output(activations), gradInput, true);
+      projection.addAdapterGradient(
+          activations, tokens, input, projection.output(activations), gradAdapters);
     }
   }
 
   /** The work also gets the head's part of a matrix with a row for each query. */
   private void forEachHead(
-      Activations memory,
-      Tokens all,
-      Tokens wanted,
-      Matrix other,
+      Activations activations,
+      Tokens allTokens,
+      Tokens outputTokens,
+      Matrix perQuery,
       BiConsumer<AttentionHead, Matrix.Block> work) {
-    int width = query.outputSize / heads;
-    Matrix queries = query.output(memory);
-    Matrix keys = key.output(memory);
-    Matrix values = value.output(memory);
-    memory.splitter.split(
-        heads,
+    int headSize = query.outputSize / headCount;
+    Matrix queries = query.output(activations);
+    Matrix keys = key.output(activations);
+    Matrix values = value.output(activations);
+    activations.splitter.split(
+        headCount,
         1,
-        (long) all.rows().length * width * width,
+        (long) allTokens.rows().length * headSize * headSize,
         (from, to) -> {
-          for (int i = 0; i < all.sequences().size(); i++) {
-            int[] asking = wanted.sequences().get(i);
-            int[] rows = all.sequences().get(i);
-            Matrix q = queries.select(asking);
-            Matrix k = keys.select(rows);
-            Matrix v = values.select(rows);
-            Matrix own = other.select(asking);
-            for (int at = from * width; at < to * width; at += width) {
+          for (int i = 0; i < allTokens.sequences().size(); i++) {
+            int[] queryRows = outputTokens.sequences().get(i);
+            int[] keyRows = allTokens.sequences().get(i);
+            Matrix q = queries.select(queryRows);
+            Matrix k = keys.select(keyRows);
+            Matrix v = values.select(keyRows);
+            Matrix ofSequence = perQuery.select(queryRows);
+            for (int at = from * headSize; at < to * headSize; at += headSize) {
               work.accept(
                   new AttentionHead(
                       q.from(0, at),
                       k.from(0, at),
                       v.from(0, at),
-                      asking.length,
-                      rows.length,
-                      width),
-                  own.from(0, at));
+                      queryRows.length,
+                      keyRows.length,
+                      headSize),
+                  ofSequence.from(0, at));
             }
           }
         });

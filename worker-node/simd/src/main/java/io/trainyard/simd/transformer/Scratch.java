@@ -12,16 +12,16 @@ final class Scratch {
   final float[][] slices =
       new float[LoraMatMul.SLICES_AT_ONCE][LoraMatMul.ROWS_AT_ONCE * GemmTile.DEPTH];
   final AlignedFloats panel = new AlignedFloats();
-  final MatMul panels = new MatMul();
-  final MatMul keys = new MatMul();
-  final Matrix gradient = new Matrix();
-  final Matrix slopes = new Matrix();
-  final Matrix shares = new Matrix();
-  final Matrix scoreErrors = new Matrix();
+  final MatMul matMul = new MatMul();
+  final MatMul keyMatMul = new MatMul();
+  final Matrix gradFactor = new Matrix();
+  final Matrix derivatives = new Matrix();
+  final Matrix attentionWeights = new Matrix();
+  final Matrix gradScores = new Matrix();
 
   private Scratch() {}
 
-  static Scratch ofThread() {
+  static Scratch current() {
     return OF_THREAD.get();
   }
 }

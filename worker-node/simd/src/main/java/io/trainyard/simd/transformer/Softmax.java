@@ -11,7 +11,7 @@ import jdk.incubator.vector.FloatVector;
 /** The softmax of each column, so that each lane of a vector holds a sum of its own. */
 final class Softmax {
   /** Smaller exponents change no sum, and would lead to slow subnormal numbers. */
-  private static final float LOWEST = -24;
+  private static final float MIN_EXPONENT = -24;
 
   /** exp(x) is this power of a short series for exp(x / 32). */
   private static final float POWER = 32;
@@ -20,13 +20,13 @@ final class Softmax {
 
   /** Replaces scores by the softmax of their multiples. */
   static void forward(Matrix scores, int rows, int columns, float scale) {
-    float[] largest = Arrays.copyOf(scores.row(0), Matrix.roundUp(columns, LANES));
-    float[] sums = new float[largest.length];
+    float[] max = Arrays.copyOf(scores.row(0), Matrix.roundUp(columns, LANES));
+    float[] sums = new float[max.length];
     for (int row = 1; row < rows; row++) {
-      raise(largest, scores.row(row));
+      updateMax(max, scores.row(row));
     }
     for (int row = 0; row < rows; row++) {
-      exponentiate(scores.row(row), largest, scale / POWER, sums);
+      exponentiate(scores.row(row), max, scale / POWER, sums);
     }
     for (int i = 0; i < columns; i++) {
       sums[i] = 1 / sums[i];
@@ -37,29 +37,30 @@ final class Softmax {
   }
 
   /** Turns the errors of the shares into those of the scores. */
-  static void backward(Matrix shares, Matrix errors, int rows, int columns, float scale) {
-    float[] means = new float[Matrix.roundUp(columns, LANES)];
+  static void backward(Matrix probabilities, Matrix gradient, int rows, int columns, float scale) {
+    float[] weightedSums = new float[Matrix.roundUp(columns, LANES)];
     for (int row = 0; row < rows; row++) {
-      Elementwise.multiplyAdd(shares.row(row), errors.row(row), means, means, columns);
+      Elementwise.multiplyAdd(
+          probabilities.row(row), gradient.row(row), weightedSums, weightedSums, columns);
     }
     for (int row = 0; row < rows; row++) {
-      centre(errors.row(row), means, shares.row(row), scale);
+      backwardRow(gradient.row(row), weightedSums, probabilities.row(row), scale);
     }
   }
 
-  private static void raise(float[] largest, float[] scores) {
-    for (int i = 0; i < largest.length; i += LANES) {
-      FloatVector before = FloatVector.fromArray(FLOATS, largest, i);
+  private static void updateMax(float[] max, float[] scores) {
+    for (int i = 0; i < max.length; i += LANES) {
+      FloatVector current = FloatVector.fromArray(FLOATS, max, i);
       FloatVector score = FloatVector.fromArray(FLOATS, scores, i);
-      before.blend(score, before.lt(score)).intoArray(largest, i);
+      current.blend(score, current.lt(score)).intoArray(max, i);
     }
   }
 
-  private static void exponentiate(float[] scores, float[] largest, float scale, float[] sums) {
-    for (int i = 0; i < largest.length; i += LANES) {
+  private static void exponentiate(float[] scores, float[] max, float scale, float[] sums) {
+    for (int i = 0; i < max.length; i += LANES) {
       FloatVector x = FloatVector.fromArray(FLOATS, scores, i);
-      x = x.sub(FloatVector.fromArray(FLOATS, largest, i)).mul(scale);
-      x = x.blend(LOWEST / POWER, x.lt(LOWEST / POWER));
+      x = x.sub(FloatVector.fromArray(FLOATS, max, i)).mul(scale);
+      x = x.blend(MIN_EXPONENT / POWER, x.lt(MIN_EXPONENT / POWER));
       FloatVector y = x.mul(1f / 120).add(1f / 24);
       y = y.fma(x, FloatVector.broadcast(FLOATS, 1f / 6));
       y = y.fma(x, FloatVector.broadcast(FLOATS, 0.5f));
@@ -75,11 +76,15 @@ final class Softmax {
     }
   }
 
-  private static void centre(float[] errors, float[] means, float[] shares, float scale) {
-    for (int i = 0; i < means.length; i += LANES) {
-      FloatVector mean = FloatVector.fromArray(FLOATS, means, i);
-      FloatVector share = FloatVector.fromArray(FLOATS, shares, i).mul(scale);
-      FloatVector.fromArray(FLOATS, errors, i).sub(mean).mul(share).intoArray(errors, i);
+  private static void backwardRow(
+      float[] gradient, float[] weightedSums, float[] probabilities, float scale) {
+    for (int i = 0; i < weightedSums.length; i += LANES) {
+      FloatVector weightedSum = FloatVector.fromArray(FLOATS, weightedSums, i);
+      FloatVector probability = FloatVector.fromArray(FLOATS, probabilities, i).mul(scale);
+      FloatVector.fromArray(FLOATS, gradient, i)
+          .sub(weightedSum)
+          .mul(probability)
+          .intoArray(gradient, i);
     }
   }
 }

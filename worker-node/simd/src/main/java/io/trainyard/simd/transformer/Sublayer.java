@@ -8,18 +8,23 @@ import org.jspecify.annotations.Nullable;
  * of the wanted ones.
  */
 sealed interface Sublayer permits MultiHeadAttention, FeedForward {
-  void forward(Activations memory, Tokens all, Tokens wanted, Matrix input, Matrix state);
+  void forward(
+      Activations activations,
+      Tokens allTokens,
+      Tokens outputTokens,
+      Matrix input,
+      Matrix residual);
 
   /**
    * Adds to the gradient of the adapters, and to the error of the input if that is given. That may
    * be the same matrix as the error of the state.
    */
   void backward(
-      Activations memory,
-      Tokens all,
-      Tokens wanted,
+      Activations activations,
+      Tokens allTokens,
+      Tokens outputTokens,
       Matrix input,
-      Matrix error,
-      @Nullable Matrix inputError,
-      float[] gradient);
+      Matrix gradOutput,
+      @Nullable Matrix gradInput,
+      float[] gradAdapters);
 }

@@ -14,92 +14,107 @@ import java.util.stream.IntStream;
  * neither on the others nor on the threads. Reusable, and not thread-safe.
  */
 public final class TransformerPass {
-  private final Transformer layers;
-  private final Activations memory;
+  private final Transformer transformer;
+  private final Activations activations;
   private final int width;
-  private final int depth;
+  private final int sublayerCount;
   private final boolean postNorm;
-  private final List<int[]> rows = new ArrayList<>();
+  private final List<int[]> sequenceRows = new ArrayList<>();
 
-  public TransformerPass(Transformer layers, Threads threads) {
-    this.layers = layers;
-    this.memory = new Activations(new Splitter(threads));
-    this.width = layers.width;
-    this.depth = layers.sublayers.size();
-    this.postNorm = layers.style == Transformer.Style.BERT;
+  public TransformerPass(Transformer transformer, Threads threads) {
+    this.transformer = transformer;
+    this.activations = new Activations(new Splitter(threads));
+    this.width = transformer.width;
+    this.sublayerCount = transformer.sublayers.size();
+    this.postNorm = transformer.style == Transformer.Style.BERT;
   }
 
   /**
    * Takes the tokens of each sequence one after the other, and returns a vector for each sequence.
    */
   public List<float[]> forward(List<float[]> sequences) {
-    Matrix state = load(sequences);
-    Tokens all = Tokens.of(rows);
-    for (int i = 0; i < depth; i++) {
-      Matrix input = layers.norms.get(i).forward(memory, before(i, all), state);
+    Matrix residual = load(sequences);
+    Tokens allTokens = Tokens.of(sequenceRows);
+    for (int i = 0; i < sublayerCount; i++) {
+      Matrix input =
+          transformer.norms.get(i).forward(activations, liveTokens(i, allTokens), residual);
       if (postNorm) {
-        memory.forEachRow(
-            all, width, row -> System.arraycopy(input.row(row), 0, state.row(row), 0, width));
+        activations.forEachRow(
+            allTokens,
+            width,
+            row -> System.arraycopy(input.row(row), 0, residual.row(row), 0, width));
       }
-      layers.sublayers.get(i).forward(memory, all, before(i + 1, all), input, state);
+      transformer
+          .sublayers
+          .get(i)
+          .forward(activations, allTokens, liveTokens(i + 1, allTokens), input, residual);
     }
-    Tokens pooled = before(depth, all);
-    Matrix last = layers.norms.get(depth).forward(memory, pooled, state);
-    return pooled.sequences().stream().map(own -> sum(last, own)).toList();
+    Tokens pooled = liveTokens(sublayerCount, allTokens);
+    Matrix last = transformer.norms.get(sublayerCount).forward(activations, pooled, residual);
+    return pooled.sequences().stream().map(rows -> sumRows(last, rows)).toList();
   }
 
   /**
    * Adds to the gradient of the adapters, once after each {@link #forward}.
    *
-   * @param errors of the results. A sequence whose errors are all zero takes no time
+   * @param gradOutputs of the results. A sequence whose errors are all zero takes no time
    */
-  public void backward(List<float[]> errors, float[] gradient) {
-    List<Integer> kept =
-        IntStream.range(0, rows.size())
-            .filter(i -> IntStream.range(0, width).anyMatch(at -> errors.get(i)[at] != 0))
+  public void backward(List<float[]> gradOutputs, float[] gradAdapters) {
+    List<Integer> active =
+        IntStream.range(0, sequenceRows.size())
+            .filter(i -> IntStream.range(0, width).anyMatch(at -> gradOutputs.get(i)[at] != 0))
             .boxed()
             .toList();
-    if (kept.isEmpty()) {
+    if (active.isEmpty()) {
       return;
     }
-    Tokens all = Tokens.of(kept.stream().map(rows::get).toList());
-    Tokens pooled = before(depth, all);
-    Matrix error = zeros(Activations.Shared.STATE, all);
-    for (int i = 0; i < kept.size(); i++) {
+    Tokens allTokens = Tokens.of(active.stream().map(sequenceRows::get).toList());
+    Tokens pooled = liveTokens(sublayerCount, allTokens);
+    Matrix gradResidual = zeros(Activations.Shared.RESIDUAL, allTokens);
+    for (int i = 0; i < active.size(); i++) {
       for (int row : pooled.sequences().get(i)) {
-        System.arraycopy(errors.get(kept.get(i)), 0, error.row(row), 0, width);
+        System.arraycopy(gradOutputs.get(active.get(i)), 0, gradResidual.row(row), 0, width);
       }
     }
-    layers.norms.get(depth).backward(memory, pooled, error);
-    for (int i = depth - 1; i > 0; i--) {
-      backward(i, all, error, gradient);
+    transformer.norms.get(sublayerCount).backward(activations, pooled, gradResidual);
+    for (int i = sublayerCount - 1; i > 0; i--) {
+      sublayerBackward(i, allTokens, gradResidual, gradAdapters);
     }
-    layers
+    transformer
         .sublayers
         .get(0)
         .backward(
-            memory, all, before(1, all), layers.norms.get(0).output(memory), error, null, gradient);
+            activations,
+            allTokens,
+            liveTokens(1, allTokens),
+            transformer.norms.get(0).output(activations),
+            gradResidual,
+            null,
+            gradAdapters);
   }
 
-  private void backward(int sublayer, Tokens all, Matrix error, float[] gradient) {
-    LayerNorm norm = layers.norms.get(sublayer);
-    Tokens read = before(sublayer, all);
-    Matrix inputError = postNorm ? error : zeros(Activations.Shared.INPUT_ERROR, read);
-    layers
+  private void sublayerBackward(
+      int sublayer, Tokens allTokens, Matrix gradResidual, float[] gradAdapters) {
+    LayerNorm norm = transformer.norms.get(sublayer);
+    Tokens inputTokens = liveTokens(sublayer, allTokens);
+    Matrix gradInput = postNorm ? gradResidual : zeros(Activations.Shared.GRAD_INPUT, inputTokens);
+    transformer
         .sublayers
         .get(sublayer)
         .backward(
-            memory,
-            all,
-            before(sublayer + 1, all),
-            norm.output(memory),
-            error,
-            inputError,
-            gradient);
-    norm.backward(memory, read, inputError);
+            activations,
+            allTokens,
+            liveTokens(sublayer + 1, allTokens),
+            norm.output(activations),
+            gradResidual,
+            gradInput,
+            gradAdapters);
+    norm.backward(activations, inputTokens, gradInput);
     if (!postNorm) {
-      memory.forEachRow(
-          read, width, row -> Elementwise.add(inputError.row(row), error.row(row), 0, width));
+      activations.forEachRow(
+          inputTokens,
+          width,
+          row -> Elementwise.add(gradInput.row(row), gradResidual.row(row), 0, width));
     }
   }
 
@@ -107,33 +122,35 @@ public final class TransformerPass {
    * The tokens whose state before a sublayer matters. After a ViT's last attention, that is only
    * the first.
    */
-  private Tokens before(int sublayer, Tokens all) {
-    return layers.style == Transformer.Style.VIT && sublayer >= depth - 1 ? all.classTokens() : all;
+  private Tokens liveTokens(int sublayer, Tokens allTokens) {
+    return transformer.style == Transformer.Style.VIT && sublayer >= sublayerCount - 1
+        ? allTokens.classTokens()
+        : allTokens;
   }
 
   private Matrix load(List<float[]> sequences) {
-    memory.begin(sequences.stream().mapToInt(tokens -> tokens.length / width).sum());
-    Matrix state = memory.matrix(Activations.Shared.STATE, width);
-    rows.clear();
+    activations.begin(sequences.stream().mapToInt(tokens -> tokens.length / width).sum());
+    Matrix residual = activations.matrix(Activations.Shared.RESIDUAL, width);
+    sequenceRows.clear();
     int row = 0;
     for (float[] tokens : sequences) {
-      rows.add(IntStream.range(row, row + tokens.length / width).toArray());
+      sequenceRows.add(IntStream.range(row, row + tokens.length / width).toArray());
       for (int at = 0; at < tokens.length; at += width) {
-        System.arraycopy(tokens, at, state.row(row++), 0, width);
+        System.arraycopy(tokens, at, residual.row(row++), 0, width);
       }
     }
-    return state;
+    return residual;
   }
 
   private Matrix zeros(Activations.Shared name, Tokens tokens) {
-    Matrix matrix = memory.matrix(name, width);
-    memory.forEachRow(tokens, width, row -> Arrays.fill(matrix.row(row), 0));
+    Matrix matrix = activations.matrix(name, width);
+    activations.forEachRow(tokens, width, row -> Arrays.fill(matrix.row(row), 0));
     return matrix;
   }
 
-  private float[] sum(Matrix matrix, int[] some) {
+  private float[] sumRows(Matrix matrix, int[] rows) {
     float[] sum = new float[width];
-    for (int row : some) {
+    for (int row : rows) {
       Elementwise.add(matrix.row(row), sum, 0, width);
     }
     return sum;

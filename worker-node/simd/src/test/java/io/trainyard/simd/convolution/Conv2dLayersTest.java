@@ -52,22 +52,22 @@ class Conv2dLayersTest {
   private static void assertEqualsDefinition(
       Conv2dShape shape, int filters, DoubleSupplier values) {
     float[] parameters =
-        numbers(shape.parameterCount() + shape.next(filters).parameterCount(), values);
+        randomFloats(shape.parameterCount() + shape.next(filters).parameterCount(), values);
     Conv2dLayers layers =
         new Conv2dLayers(
             new LayerParameters(FloatBuffer.wrap(parameters), 0),
             List.of(shape.inChannels(), shape.height(), shape.width()),
             List.of(shape.outChannels(), filters));
-    float[] input = numbers(2 * shape.inputSize(), values);
-    float[] error = numbers(2 * layers.outputSize(), values);
+    float[] input = randomFloats(2 * shape.inputSize(), values);
+    float[] gradOutput = randomFloats(2 * layers.outputSize(), values);
     float[] gradient = new float[parameters.length];
     Layer.Pass pass = new Layer.Pass(0, 2, true, 0, Splitter.NONE);
 
     Matrix output = layers.forward(twoRows(input), pass);
     layers.backward(
-        twoRows(error),
+        twoRows(gradOutput),
         pass,
-        (parameter, piece, from, length, weights) ->
+        (parameter, piece, from, length, decays) ->
             System.arraycopy(piece, from, gradient, parameter, length));
 
     ReferenceConv2d first = new ReferenceConv2d(shape, 0);
@@ -79,32 +79,32 @@ class Conv2dLayersTest {
       assertThat(part(output.row(item), 0, layers.outputSize()))
           .as("output of %s, then %d filters", shape, filters)
           .isEqualTo(second.forward(parameters, between));
-      double[] errors = part(error, item, layers.outputSize());
+      double[] gradOfItem = part(gradOutput, item, layers.outputSize());
       first.backward(
-          parameters, pixels, second.backward(parameters, between, errors, expected), expected);
+          parameters, pixels, second.backward(parameters, between, gradOfItem, expected), expected);
     }
     assertThat(part(gradient, 0, gradient.length))
         .as("gradient of %s, then %d filters", shape, filters)
         .isEqualTo(expected);
   }
 
-  private static Matrix twoRows(float[] numbers) {
-    int length = numbers.length / 2;
+  private static Matrix twoRows(float[] floats) {
+    int length = floats.length / 2;
     Matrix matrix = new Matrix().reserve(2, length);
-    System.arraycopy(numbers, 0, matrix.row(0), 0, length);
-    System.arraycopy(numbers, length, matrix.row(1), 0, length);
+    System.arraycopy(floats, 0, matrix.row(0), 0, length);
+    System.arraycopy(floats, length, matrix.row(1), 0, length);
     return matrix;
   }
 
-  private static float[] numbers(int length, DoubleSupplier values) {
-    float[] numbers = new float[length];
+  private static float[] randomFloats(int length, DoubleSupplier values) {
+    float[] floats = new float[length];
     for (int i = 0; i < length; i++) {
-      numbers[i] = (float) values.getAsDouble();
+      floats[i] = (float) values.getAsDouble();
     }
-    return numbers;
+    return floats;
   }
 
-  private static double[] part(float[] numbers, int index, int length) {
-    return IntStream.range(0, length).mapToDouble(i -> numbers[index * length + i]).toArray();
+  private static double[] part(float[] floats, int index, int length) {
+    return IntStream.range(0, length).mapToDouble(i -> floats[index * length + i]).toArray();
   }
 }

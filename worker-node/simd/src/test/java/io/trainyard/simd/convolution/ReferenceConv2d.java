@@ -12,32 +12,32 @@ record ReferenceConv2d(Conv2dShape shape, int first) {
     for (int i = 0; i < output.length; i++) {
       output[i] =
           Math.max(
-              0, sum(parameters, input, i / shape.windowCount(), winner(parameters, input, i)));
+              0, sum(parameters, input, i / shape.windowCount(), argmax(parameters, input, i)));
     }
     return output;
   }
 
   /** Adds to the gradient, and returns the error of the input. */
-  double[] backward(float[] parameters, double[] input, double[] error, double[] gradient) {
-    double[] inputError = new double[input.length];
-    for (int i = 0; i < error.length; i++) {
+  double[] backward(float[] parameters, double[] input, double[] gradOutput, double[] gradient) {
+    double[] gradInput = new double[input.length];
+    for (int i = 0; i < gradOutput.length; i++) {
       int filter = i / shape.windowCount();
-      int start = winner(parameters, input, i);
+      int start = argmax(parameters, input, i);
       if (sum(parameters, input, filter, start) > 0) {
-        gradient[first + filter] += error[i];
+        gradient[first + filter] += gradOutput[i];
         for (int k = 0, weight = first + shape.firstWeight(filter);
             k < 9 * shape.inChannels();
             k++) {
-          gradient[weight + k] += error[i] * input[start + offset(k)];
-          inputError[start + offset(k)] += error[i] * parameters[weight + k];
+          gradient[weight + k] += gradOutput[i] * input[start + offset(k)];
+          gradInput[start + offset(k)] += gradOutput[i] * parameters[weight + k];
         }
       }
     }
-    return inputError;
+    return gradInput;
   }
 
   /** The first pixel of the first patch with the largest sum. */
-  private int winner(float[] parameters, double[] input, int output) {
+  private int argmax(float[] parameters, double[] input, int output) {
     int filter = output / shape.windowCount();
     int window = output % shape.windowCount();
     int corner = 2 * (window / shape.outWidth() * shape.width() + window % shape.outWidth());

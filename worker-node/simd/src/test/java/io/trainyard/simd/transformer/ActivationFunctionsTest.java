@@ -22,12 +22,12 @@ class ActivationFunctionsTest {
   })
   void geluFollowsTheNormalDistribution(float x, double distribution) {
     float[] output = new float[16];
-    float[] slopes = new float[16];
-    Gelu.forward(Arrays.copyOf(new float[] {x, Float.NaN}, 16), output, slopes, 2);
+    float[] derivatives = new float[16];
+    Gelu.forward(Arrays.copyOf(new float[] {x, Float.NaN}, 16), output, derivatives, 2);
 
     double density = Math.exp(-x * x / 2) / Math.sqrt(2 * Math.PI);
     assertThat((double) output[0]).isCloseTo(x * distribution, within(2e-6));
-    assertThat((double) slopes[0]).isCloseTo(distribution + x * density, within(1e-5));
+    assertThat((double) derivatives[0]).isCloseTo(distribution + x * density, within(1e-5));
     assertThat(output[1]).isNaN();
   }
 

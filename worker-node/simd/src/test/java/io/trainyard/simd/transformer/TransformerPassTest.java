@@ -35,8 +35,8 @@ class TransformerPassTest {
   void theGradientOfEachFactorIsTheSlopeOfTheResult(Style style) {
     Transformer layers = transformer(style);
     List<float[]> sequences = sequences(5, 1, 18);
-    List<float[]> errors = sequences(1, 1, 1);
-    float[] gradient = gradient(pass(layers, 1), sequences, errors);
+    List<float[]> gradOutputs = sequences(1, 1, 1);
+    float[] gradient = gradient(pass(layers, 1), sequences, gradOutputs);
     for (int factor = 1; factor < factorStarts.size(); factor++) {
       int from = factorStarts.get(factor - 1);
       float[] own = Arrays.copyOfRange(gradient, from, factorStarts.get(factor));
@@ -49,7 +49,7 @@ class TransformerPassTest {
         layers.setAdapters(moved, new ReverseOrderThreads(1));
         List<float[]> results = pass(layers, 1).forward(sequences);
         slope +=
-            IntStream.range(0, 3).mapToDouble(i -> dot(results.get(i), errors.get(i))).sum()
+            IntStream.range(0, 3).mapToDouble(i -> dot(results.get(i), gradOutputs.get(i))).sum()
                 / (2 * step);
       }
       assertThat(slope / length).as("factor %s", factor).isCloseTo(1, within(0.01));
@@ -64,15 +64,16 @@ class TransformerPassTest {
     for (int length : new int[] {1, 2, 31, 33, 65, 161, 257, 7}) {
       List<float[]> all = sequences(1 + random.nextInt(150), length, 1 + length / 2);
       Arrays.fill(all.get(0), Float.NaN);
-      List<float[]> errors = List.of(new float[WIDTH], numbers(WIDTH, 1), numbers(WIDTH, 1));
+      List<float[]> gradOutputs =
+          List.of(new float[WIDTH], randomFloats(WIDTH, 1), randomFloats(WIDTH, 1));
       // On a new thread, because larger working memory would hide a wrong index.
       float[] alone =
           CompletableFuture.supplyAsync(
-                  () -> gradient(pass(layers, 1), all.subList(1, 3), errors.subList(1, 3)),
+                  () -> gradient(pass(layers, 1), all.subList(1, 3), gradOutputs.subList(1, 3)),
                   task -> new Thread(task).start())
               .join();
 
-      assertThat(gradient(used, all, errors)).isEqualTo(alone).doesNotContain(Float.NaN);
+      assertThat(gradient(used, all, gradOutputs)).isEqualTo(alone).doesNotContain(Float.NaN);
     }
   }
 
@@ -90,15 +91,16 @@ class TransformerPassTest {
   void layersOfOtherWidthsAreRefused() {
     List<LoraLinear> block = Collections.nCopies(6, linear(WIDTH, HIDDEN));
     List<LayerNorm> norms =
-        Collections.nCopies(3, new LayerNorm(numbers(WIDTH, 1), numbers(WIDTH, 1), 1));
+        Collections.nCopies(3, new LayerNorm(randomFloats(WIDTH, 1), randomFloats(WIDTH, 1), 1));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Transformer(Style.VIT, 2, block, norms));
   }
 
-  private float[] gradient(TransformerPass pass, List<float[]> sequences, List<float[]> errors) {
+  private float[] gradient(
+      TransformerPass pass, List<float[]> sequences, List<float[]> gradOutputs) {
     float[] gradient = new float[adapters.length];
     pass.forward(sequences);
-    pass.backward(errors, gradient);
+    pass.backward(gradOutputs, gradient);
     return gradient;
   }
 
@@ -113,10 +115,10 @@ class TransformerPassTest {
             .toList();
     List<LayerNorm> norms =
         IntStream.range(0, 5)
-            .mapToObj(i -> new LayerNorm(numbers(WIDTH, 2), numbers(WIDTH, 0.2f), 1e-6f))
+            .mapToObj(i -> new LayerNorm(randomFloats(WIDTH, 2), randomFloats(WIDTH, 0.2f), 1e-6f))
             .toList();
     Transformer layers = new Transformer(style, style == Style.BERT ? 4 : 2, linear, norms);
-    adapters = numbers(Collections.max(factorStarts), 0.1f);
+    adapters = randomFloats(Collections.max(factorStarts), 0.1f);
     layers.setAdapters(adapters, new ReverseOrderThreads(1));
     return layers;
   }
@@ -126,23 +128,23 @@ class TransformerPassTest {
     factorStarts.add(offset + LoraLinear.RANK * inputs);
     factorStarts.add(offset + LoraLinear.RANK * (inputs + outputs));
     return new LoraLinear(
-        numbers(inputs * outputs, 0.1f),
-        numbers(outputs, 0.1f),
-        numbers(outputs, 2),
+        randomFloats(inputs * outputs, 0.1f),
+        randomFloats(outputs, 0.1f),
+        randomFloats(outputs, 2),
         offset,
         FloatBuffer::allocate);
   }
 
   private List<float[]> sequences(int... tokens) {
-    return IntStream.of(tokens).mapToObj(count -> numbers(count * WIDTH, 1)).toList();
+    return IntStream.of(tokens).mapToObj(count -> randomFloats(count * WIDTH, 1)).toList();
   }
 
-  private float[] numbers(int length, float bound) {
-    float[] numbers = new float[length];
+  private float[] randomFloats(int length, float bound) {
+    float[] floats = new float[length];
     for (int i = 0; i < length; i++) {
-      numbers[i] = (2 * random.nextFloat() - 1) * bound;
+      floats[i] = (2 * random.nextFloat() - 1) * bound;
     }
-    return numbers;
+    return floats;
   }
 
   private static double dot(float[] x, float[] y) {
