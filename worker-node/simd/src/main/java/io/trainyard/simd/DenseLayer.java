@@ -12,7 +12,7 @@ import java.util.Arrays;
  * and then the biases. Only a block of the weights is in the heap at a time, so the layer may be of
  * any size. Threads divide the results of each product, never a sum.
  */
-final class DenseLayer implements Layer {
+public final class DenseLayer implements Layer {
   /** Both are whole tiles. Blocks stay in the processor's second cache. */
   private static final int BLOCK_INPUTS = 1024;
 
@@ -26,6 +26,7 @@ final class DenseLayer implements Layer {
   private final int outputSize;
   private final boolean relu;
   private final float[] bias;
+  private final float[] gradBias;
   private final Matrix unitMajor = new Matrix();
   private final Matrix output = new Matrix();
   private final Matrix gradInput = new Matrix();
@@ -34,13 +35,14 @@ final class DenseLayer implements Layer {
   private boolean inputIsSparse;
   private Matrix input = new Matrix();
 
-  DenseLayer(LayerParameters parameters, int inputSize, int outputSize, boolean relu) {
+  public DenseLayer(LayerParameters parameters, int inputSize, int outputSize, boolean relu) {
     this.parameters = parameters;
     this.inputSize = inputSize;
     this.outputSize = outputSize;
     this.relu = relu;
     this.sparseInput = new SparseInput(parameters, inputSize, outputSize);
     this.bias = new float[Matrix.roundUp(outputSize, LANES)];
+    this.gradBias = new float[bias.length];
   }
 
   SparseInput sparseInput() {
@@ -112,7 +114,7 @@ final class DenseLayer implements Layer {
 
   private void addBiasAndActivate(int first, int count, int batchSize) {
     for (int unit = first; unit < first + count; unit++) {
-      Elementwise.addBias(unitMajor.row(unit), batchSize, bias[unit], floor());
+      Relu.forwardUnit(unitMajor.row(unit), batchSize, bias[unit], floor());
     }
     output.from(0, first).putTransposed(unitMajor.from(first, 0), count, batchSize);
   }
@@ -124,10 +126,10 @@ final class DenseLayer implements Layer {
   @Override
   public Matrix backward(Matrix gradOutput, Pass pass, GradientReceiver receiver) {
     int batchSize = pass.batchSize();
-    Arrays.fill(bias, 0);
+    Arrays.fill(gradBias, 0);
     splitUnits(
         pass, 6L * batchSize, (first, end) -> reluAndBiasBackward(gradOutput, first, end, pass));
-    receiver.accept(parameters.offset() + inputSize * outputSize, bias, 0, outputSize, false);
+    receiver.accept(parameters.offset() + inputSize * outputSize, gradBias, 0, outputSize, false);
     gradInput.reserve(parameters.isFirstLayer() ? 0 : batchSize, inputSize);
     if (!parameters.isFirstLayer()) {
       long cost = (long) outputSize * (2 + batchSize / PRODUCTS_PER_COPY);
@@ -163,10 +165,9 @@ final class DenseLayer implements Layer {
     int batchSize = pass.batchSize();
     for (int item = 0; item < batchSize; item++) {
       if (relu) {
-        Elementwise.reluBackward(
-            output.row(pass.forwardRow(item)), gradOutput.row(item), first, end);
+        Relu.backward(output.row(pass.forwardRow(item)), gradOutput.row(item), first, end);
       }
-      Elementwise.add(gradOutput.row(item), bias, first, end);
+      Elementwise.add(gradOutput.row(item), gradBias, first, end);
     }
     if (!inputIsSparse) {
       unitMajor.from(first, 0).putTransposed(gradOutput.from(0, first), batchSize, end - first);

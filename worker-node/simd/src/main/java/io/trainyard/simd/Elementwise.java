@@ -46,31 +46,6 @@ public final class Elementwise {
     }
   }
 
-  /** Adds a bias to the sums of a unit; the results are at least the lowest value. */
-  static void addBias(float[] values, int length, float bias, float floor) {
-    for (int i = 0; i < length; i += LANES) {
-      FloatVector value = FloatVector.fromArray(FLOATS, values, i).add(bias);
-      value.blend(floor, value.lt(floor)).intoArray(values, i);
-    }
-  }
-
-  /** The same for the sums of an item. */
-  static void addBiases(float[] values, float[] biases, int from, int to, float floor) {
-    for (int i = from; i < to; i += LANES) {
-      FloatVector bias = FloatVector.fromArray(FLOATS, biases, i);
-      FloatVector value = FloatVector.fromArray(FLOATS, values, i).add(bias);
-      value.blend(floor, value.lt(floor)).intoArray(values, i);
-    }
-  }
-
-  /** Turns the error of a ReLU's output into that of its input. */
-  static void reluBackward(float[] output, float[] gradient, int from, int to) {
-    for (int i = from; i < to; i += LANES) {
-      FloatVector value = FloatVector.fromArray(FLOATS, output, i);
-      FloatVector.fromArray(FLOATS, gradient, i).blend(0f, value.eq(0f)).intoArray(gradient, i);
-    }
-  }
-
   /**
    * Sets numbers that are closer to zero than a limit to zero. What shrinks from step to step would
    * otherwise become subnormal, with which processors compute a hundred times more slowly.

@@ -58,7 +58,7 @@ public interface Layer {
     }
 
     /** The backward pass of some items of this forward pass. */
-    Pass subset(int[] rows) {
+    public Pass subset(int[] rows) {
       return new Pass(firstItem, rows.length, training, seed, splitter, rows);
     }
 

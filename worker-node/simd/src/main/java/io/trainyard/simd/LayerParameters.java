@@ -8,7 +8,7 @@ import java.nio.FloatBuffer;
  */
 public record LayerParameters(FloatBuffer buffer, int offset) {
   /** The first layer needs no error of its input. */
-  boolean isFirstLayer() {
+  public boolean isFirstLayer() {
     return offset == 0;
   }
 

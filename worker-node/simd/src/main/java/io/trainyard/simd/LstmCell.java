@@ -12,6 +12,11 @@ import jdk.incubator.vector.FloatVector;
 final class LstmCell {
   static final int GATES = 4;
 
+  // These are the positions of the gates in a row. The candidate is at position 0.
+  private static final int FORGET = 1;
+  private static final int OUTPUT = 2;
+  private static final int INPUT = 3;
+
   /** Errors shrink with each step back; smaller ones change nothing. */
   private static final float MIN_GRADIENT = 1e-18f;
 
@@ -42,15 +47,15 @@ final class LstmCell {
     Elementwise.sigmoid(gates, gates, gateStride, GATES * gateStride);
     for (int i = 0; i < gateStride; i += LANES) {
       FloatVector candidate = FloatVector.fromArray(FLOATS, gates, i);
-      FloatVector forgetGate = FloatVector.fromArray(FLOATS, gates, gateStride + i);
-      FloatVector inputGate = FloatVector.fromArray(FLOATS, gates, 3 * gateStride + i);
+      FloatVector forgetGate = FloatVector.fromArray(FLOATS, gates, FORGET * gateStride + i);
+      FloatVector inputGate = FloatVector.fromArray(FLOATS, gates, INPUT * gateStride + i);
       forgetGate
           .fma(FloatVector.fromArray(FLOATS, previousCell, i), inputGate.mul(candidate))
           .intoArray(cell, i);
     }
     Elementwise.tanh(cell, tanhCell, 0, gateStride);
     for (int i = 0; i < gateStride; i += LANES) {
-      FloatVector outputGate = FloatVector.fromArray(FLOATS, gates, 2 * gateStride + i);
+      FloatVector outputGate = FloatVector.fromArray(FLOATS, gates, OUTPUT * gateStride + i);
       outputGate.mul(FloatVector.fromArray(FLOATS, tanhCell, i)).intoArray(hidden, i);
     }
   }
@@ -73,12 +78,12 @@ final class LstmCell {
   private void hiddenBackward(float[] gates, float[] gradHidden, float[] gradCell) {
     FloatVector one = FloatVector.broadcast(FLOATS, 1f);
     for (int i = 0; i < gateStride; i += LANES) {
-      FloatVector outputGate = FloatVector.fromArray(FLOATS, gates, 2 * gateStride + i);
+      FloatVector outputGate = FloatVector.fromArray(FLOATS, gates, OUTPUT * gateStride + i);
       FloatVector tanh = FloatVector.fromArray(FLOATS, tanhCell, i);
       FloatVector gradTanh = FloatVector.fromArray(FLOATS, gradHidden, i).mul(outputGate);
       FloatVector gradFromNextStep = FloatVector.fromArray(FLOATS, gradCell, i);
       gradTanh.fma(one.sub(tanh.mul(tanh)), gradFromNextStep).intoArray(gradCell, i);
-      gradTanh.mul(tanh).mul(one.sub(outputGate)).intoArray(gates, 2 * gateStride + i);
+      gradTanh.mul(tanh).mul(one.sub(outputGate)).intoArray(gates, OUTPUT * gateStride + i);
     }
   }
 
@@ -86,8 +91,8 @@ final class LstmCell {
     FloatVector one = FloatVector.broadcast(FLOATS, 1f);
     for (int i = 0; i < gateStride; i += LANES) {
       FloatVector candidate = FloatVector.fromArray(FLOATS, gates, i);
-      FloatVector forgetGate = FloatVector.fromArray(FLOATS, gates, gateStride + i);
-      FloatVector inputGate = FloatVector.fromArray(FLOATS, gates, 3 * gateStride + i);
+      FloatVector forgetGate = FloatVector.fromArray(FLOATS, gates, FORGET * gateStride + i);
+      FloatVector inputGate = FloatVector.fromArray(FLOATS, gates, INPUT * gateStride + i);
       FloatVector gradient = FloatVector.fromArray(FLOATS, gradCell, i);
       FloatVector gradCandidate = gradient.mul(inputGate);
       FloatVector gradPreviousCell = gradient.mul(forgetGate);
@@ -95,8 +100,8 @@ final class LstmCell {
       gradPreviousCell
           .mul(FloatVector.fromArray(FLOATS, previousCell, i))
           .mul(one.sub(forgetGate))
-          .intoArray(gates, gateStride + i);
-      gradCandidate.mul(candidate).mul(one.sub(inputGate)).intoArray(gates, 3 * gateStride + i);
+          .intoArray(gates, FORGET * gateStride + i);
+      gradCandidate.mul(candidate).mul(one.sub(inputGate)).intoArray(gates, INPUT * gateStride + i);
       gradPreviousCell.intoArray(gradCell, i);
     }
   }

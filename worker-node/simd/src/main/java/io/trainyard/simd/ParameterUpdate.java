@@ -2,40 +2,43 @@ package io.trainyard.simd;
 
 import static io.trainyard.simd.VectorWidth.LANES;
 
-import io.trainyard.simd.optimizer.GroupUpdate;
-import io.trainyard.simd.optimizer.GroupUpdate.Numbers;
+import io.trainyard.simd.optimizer.Adam;
 import io.trainyard.simd.optimizer.OptimizerStep;
-import io.trainyard.simd.optimizer.OptimizerStep.Adam;
 import io.trainyard.simd.optimizer.OptimizerStep.Group;
+import io.trainyard.simd.optimizer.ParameterArrays;
+import io.trainyard.simd.optimizer.StepFactors;
+import io.trainyard.simd.optimizer.UpdateRule;
 import java.nio.FloatBuffer;
 import java.util.List;
 import java.util.Objects;
 
 /**
- * Applies one step of the optimizer to each piece of the gradient that it receives. Numbers in the
- * heap change in place. Vectors cannot reach others, so those are copied, which takes as long
- * again.
+ * Applies one step of the optimizer to each piece of the gradient that it receives. ParameterArrays
+ * in the heap change in place. Vectors cannot reach others, so those are copied, which takes as
+ * long again.
  */
 public final class ParameterUpdate implements GradientReceiver {
   private static final int BLOCK = Workspace.UPDATE_BLOCK;
 
   private final FloatBuffer parameters;
   private final FloatBuffer optimizerState;
+  private final UpdateRule rule;
   private final boolean inHeap;
   private final boolean hasSecondMoment;
   private final Group[] groups;
-  private final GroupUpdate[] weightUpdates;
-  private final GroupUpdate[] biasUpdates;
+  private final StepFactors[] weightFactors;
+  private final StepFactors[] biasFactors;
 
   public ParameterUpdate(
       FloatBuffer parameters, FloatBuffer optimizerState, OptimizerStep step, int batchSize) {
     this.parameters = parameters;
     this.optimizerState = optimizerState;
+    this.rule = step.rule();
     this.inHeap = isWholeArray(parameters) && isWholeArray(optimizerState);
-    this.hasSecondMoment = step.rule() instanceof Adam;
+    this.hasSecondMoment = rule instanceof Adam;
     this.groups = step.groups().toArray(Group[]::new);
-    this.weightUpdates = GroupUpdate.of(step, batchSize, true);
-    this.biasUpdates = GroupUpdate.of(step, batchSize, false);
+    this.weightFactors = StepFactors.forEachGroup(step, batchSize, true);
+    this.biasFactors = StepFactors.forEachGroup(step, batchSize, false);
   }
 
   /** The start of the values, or of one moment, of consecutive parameters. */
@@ -64,7 +67,7 @@ public final class ParameterUpdate implements GradientReceiver {
     while (groups[group].end() <= offset) {
       group++;
     }
-    GroupUpdate update = decays ? weightUpdates[group] : biasUpdates[group];
+    StepFactors factors = decays ? weightFactors[group] : biasFactors[group];
     // Adam's state has, group after group, all means of a group and then all its squares.
     int firstMoment = hasSecondMoment ? groups[group].first() + offset : offset;
     int secondMoment = groups[group].end() + offset;
@@ -75,32 +78,32 @@ public final class ParameterUpdate implements GradientReceiver {
       Objects.checkFromIndexSize(offset, inPlace, parameters.limit());
       Objects.checkFromIndexSize(
           hasSecondMoment ? secondMoment : firstMoment, inPlace, optimizerState.limit());
-      Numbers live =
-          new Numbers(
+      ParameterArrays live =
+          new ParameterArrays(
               parameters.array(), offset, optimizerState.array(), firstMoment, secondMoment);
-      update.apply(gradient, from, live, inPlace);
+      rule.update(factors, gradient, from, live, inPlace);
     }
     for (int done = inPlace; done < length; done += BLOCK) {
       int block = Math.min(BLOCK, length - done);
       System.arraycopy(gradient, from + done, Workspace.current().gradientBlock, 0, block);
-      updateCopy(update, offset + done, firstMoment + done, secondMoment + done, block);
+      updateCopy(factors, offset + done, firstMoment + done, secondMoment + done, block);
     }
   }
 
   private void updateCopy(
-      GroupUpdate update, int offset, int firstMoment, int secondMoment, int length) {
+      StepFactors factors, int offset, int firstMoment, int secondMoment, int length) {
     Workspace workspace = Workspace.current();
-    Numbers copy = workspace.updateBlock;
-    parameters.get(offset, copy.values(), 0, length);
-    optimizerState.get(firstMoment, copy.state(), 0, length);
+    ParameterArrays copy = workspace.updateBlock;
+    parameters.get(offset, copy.values, 0, length);
+    optimizerState.get(firstMoment, copy.state, 0, length);
     if (hasSecondMoment) {
-      optimizerState.get(secondMoment, copy.state(), BLOCK, length);
+      optimizerState.get(secondMoment, copy.state, BLOCK, length);
     }
-    update.apply(workspace.gradientBlock, 0, copy, length);
-    parameters.put(offset, copy.values(), 0, length);
-    optimizerState.put(firstMoment, copy.state(), 0, length);
+    rule.update(factors, workspace.gradientBlock, 0, copy, length);
+    parameters.put(offset, copy.values, 0, length);
+    optimizerState.put(firstMoment, copy.state, 0, length);
     if (hasSecondMoment) {
-      optimizerState.put(secondMoment, copy.state(), BLOCK, length);
+      optimizerState.put(secondMoment, copy.state, BLOCK, length);
     }
   }
 }

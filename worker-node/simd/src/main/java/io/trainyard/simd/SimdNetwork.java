@@ -128,6 +128,40 @@ public final class SimdNetwork {
     }
   }
 
+  private void trainMicroBatch(float[] features, Pass pass, Loss loss, GradientReceiver receiver) {
+    Matrix logits = forward(features, pass);
+    Matrix gradLogits = lossBackward(logits, pass, loss);
+    Pass backwardPass = sampling == null ? pass : sampling.draw(gradLogits, outputSize(), pass);
+    backward(backwardPass.select(gradLogits), backwardPass, receiver);
+  }
+
+  private Matrix forward(float[] features, Pass pass) {
+    Matrix activations = input.reserve(pass.batchSize(), inputSize);
+    pass.forEachItem(
+        2L * inputSize,
+        item ->
+            System.arraycopy(
+                features, (pass.firstItem() + item) * inputSize, input.row(item), 0, inputSize));
+    for (Layer layer : layers) {
+      activations = layer.forward(activations, pass);
+    }
+    return activations;
+  }
+
+  private static Matrix lossBackward(Matrix logits, Pass pass, Loss loss) {
+    for (int item = 0; item < pass.batchSize(); item++) {
+      loss.backward(pass.firstItem() + item, logits.row(item));
+    }
+    return logits;
+  }
+
+  private void backward(Matrix gradLogits, Pass pass, GradientReceiver receiver) {
+    Matrix gradient = gradLogits;
+    for (int i = layers.size() - 1; i >= 0; i--) {
+      gradient = layers.get(i).backward(gradient, pass, receiver);
+    }
+  }
+
   /**
    * Must follow {@link #trainStep} before anybody else reads or changes the parameters or the
    * memory.
@@ -142,32 +176,7 @@ public final class SimdNetwork {
     }
   }
 
-  private void trainMicroBatch(float[] features, Pass pass, Loss loss, GradientReceiver receiver) {
-    Matrix logits = forward(features, pass);
-    for (int item = 0; item < pass.batchSize(); item++) {
-      loss.backward(pass.firstItem() + item, logits.row(item));
-    }
-    Pass backwardPass = sampling == null ? pass : sampling.draw(logits, outputSize(), pass);
-    Matrix gradients = backwardPass.select(logits);
-    for (int i = layers.size() - 1; i >= 0; i--) {
-      gradients = layers.get(i).backward(gradients, backwardPass, receiver);
-    }
-  }
-
   private int outputSize() {
     return layers.get(layers.size() - 1).outputSize();
-  }
-
-  private Matrix forward(float[] features, Pass pass) {
-    Matrix activations = input.reserve(pass.batchSize(), inputSize);
-    pass.forEachItem(
-        2L * inputSize,
-        item ->
-            System.arraycopy(
-                features, (pass.firstItem() + item) * inputSize, input.row(item), 0, inputSize));
-    for (Layer layer : layers) {
-      activations = layer.forward(activations, pass);
-    }
-    return activations;
   }
 }

@@ -1,6 +1,8 @@
 package io.trainyard.simd;
 
+import io.trainyard.simd.convolution.Conv1dLayer;
 import io.trainyard.simd.convolution.Conv2dLayers;
+import io.trainyard.simd.convolution.GlobalMaxPool1dLayer;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,21 +45,21 @@ public final class SimdNetworkBuilder {
         new LstmLayer(
             nextParameters(),
             new LstmLayer.Shape(
-                outputSize() / sequenceLength, sequenceLength, hiddenSize, lastStepOnly)));
+                currentSize() / sequenceLength, sequenceLength, hiddenSize, lastStepOnly)));
   }
 
   /** Adds a convolution over time without padding, with ReLU. */
   public void addConv1d(int outChannels, int kernelSize, int stride) {
     Conv1dLayer.Shape shape =
         new Conv1dLayer.Shape(
-            outputSize() / sequenceLength, sequenceLength, outChannels, kernelSize, stride);
+            currentSize() / sequenceLength, sequenceLength, outChannels, kernelSize, stride);
     layers.add(new Conv1dLayer(nextParameters(), shape));
     sequenceLength = shape.outputLength();
   }
 
   /** Keeps the largest value of each feature of a sequence. */
   public void addGlobalMaxPool1d() {
-    layers.add(new GlobalMaxPool1dLayer(outputSize() / sequenceLength, sequenceLength));
+    layers.add(new GlobalMaxPool1dLayer(currentSize() / sequenceLength, sequenceLength));
   }
 
   /** Starts the network with copies of each input, side by side. */
@@ -71,16 +73,16 @@ public final class SimdNetworkBuilder {
    * @param decays whether the weight decay applies to these weights
    */
   public void addScale(boolean decays) {
-    layers.add(new ScaleLayer(nextParameters(), outputSize(), decays));
+    layers.add(new ScaleLayer(nextParameters(), currentSize(), decays));
   }
 
   /** Follows scales, or a dense layer without ReLU. */
   public void addActivation(SmoothActivation activation) {
-    layers.add(new ActivationLayer(outputSize(), activation));
+    layers.add(new ActivationLayer(currentSize(), activation));
   }
 
   public void addDense(int outputSize, boolean relu) {
-    layers.add(new DenseLayer(nextParameters(), outputSize(), outputSize, relu));
+    layers.add(new DenseLayer(nextParameters(), currentSize(), outputSize, relu));
   }
 
   /**
@@ -89,7 +91,7 @@ public final class SimdNetworkBuilder {
    * @param keepProbability the share of the numbers that stay
    */
   public void addDropout(double keepProbability) {
-    layers.add(new DropoutLayer(outputSize(), keepProbability, layers.size()));
+    layers.add(new DropoutLayer(currentSize(), keepProbability, layers.size()));
   }
 
   /** Takes only a {@link BatchImportanceSampling} of each slice through the backward pass. */
@@ -115,7 +117,7 @@ public final class SimdNetworkBuilder {
     return new LayerParameters(parameters, layers.stream().mapToInt(Layer::parameterCount).sum());
   }
 
-  private int outputSize() {
+  private int currentSize() {
     return layers.isEmpty() ? inputSize : layers.get(layers.size() - 1).outputSize();
   }
 }

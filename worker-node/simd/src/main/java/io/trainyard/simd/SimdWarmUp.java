@@ -1,5 +1,6 @@
 package io.trainyard.simd;
 
+import io.trainyard.simd.optimizer.Adam;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import io.trainyard.simd.tile.GemmTile;
 import java.nio.FloatBuffer;
@@ -29,7 +30,7 @@ public final class SimdWarmUp {
     var buffers =
         new SimdNetwork.TrainingBuffers(
             FloatBuffer.allocate(2 * parameterCount), FloatBuffer.allocate(parameterCount));
-    var adam = new OptimizerStep.Adam(0.9, 0.999, 1e-8, 1);
+    var adam = new Adam(0.9, 0.999, 1e-8, 1);
     var step =
         new OptimizerStep(
             adam, 0.001, 0, 0, 0, List.of(new OptimizerStep.Group(0, parameterCount, 1)));

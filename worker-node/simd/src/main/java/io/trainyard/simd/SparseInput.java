@@ -100,7 +100,7 @@ final class SparseInput {
           for (int item = 0; item < pass.batchSize(); item++) {
             System.arraycopy(
                 sums.array, sums.origin + item * WIDTH, output.row(item), first, WIDTH);
-            Elementwise.addBiases(output.row(item), bias, first, end, floor);
+            Relu.forwardItem(output.row(item), bias, first, end, floor);
           }
         });
   }
@@ -130,7 +130,7 @@ final class SparseInput {
           if (order.isInputMajor()) {
             receiver.accept(first * inputSize, sums.array, sums.origin, WIDTH * inputSize, true);
           } else {
-            passByUnit(sums, first, end - first, receiver);
+            emitUnitMajor(sums, first, end - first, receiver);
           }
         });
   }
@@ -149,7 +149,7 @@ final class SparseInput {
     return sums;
   }
 
-  private void passByUnit(AlignedFloats sums, int unit, int count, GradientReceiver receiver) {
+  private void emitUnitMajor(AlignedFloats sums, int unit, int count, GradientReceiver receiver) {
     Workspace workspace = Workspace.current();
     Matrix rows = workspace.inputsByUnits.reserve(inputSize, WIDTH);
     for (int input = 0; input < inputSize; input++) {

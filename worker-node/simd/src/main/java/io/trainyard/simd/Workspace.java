@@ -1,6 +1,6 @@
 package io.trainyard.simd;
 
-import io.trainyard.simd.optimizer.GroupUpdate.Numbers;
+import io.trainyard.simd.optimizer.ParameterArrays;
 import io.trainyard.simd.tile.GemmTile;
 
 /**
@@ -11,7 +11,7 @@ final class Workspace {
   /** The optimizer's copies fit into the processor's first cache. */
   static final int UPDATE_BLOCK = 1024;
 
-  private static final ThreadLocal<Workspace> OF_THREAD = ThreadLocal.withInitial(Workspace::new);
+  private static final ThreadLocal<Workspace> CURRENT = ThreadLocal.withInitial(Workspace::new);
 
   final Matrix block = new Matrix();
   final Matrix transposed = new Matrix();
@@ -25,8 +25,8 @@ final class Workspace {
   final MatMul matMul = new MatMul();
   final float[] gradientSums = new float[UPDATE_BLOCK];
   final float[] gradientBlock = new float[UPDATE_BLOCK];
-  final Numbers updateBlock =
-      new Numbers(new float[UPDATE_BLOCK], 0, new float[2 * UPDATE_BLOCK], 0, UPDATE_BLOCK);
+  final ParameterArrays updateBlock =
+      new ParameterArrays(new float[UPDATE_BLOCK], 0, new float[2 * UPDATE_BLOCK], 0, UPDATE_BLOCK);
 
   private final AlignedFloats panelSums = new AlignedFloats();
 
@@ -38,6 +38,6 @@ final class Workspace {
   }
 
   static Workspace current() {
-    return OF_THREAD.get();
+    return CURRENT.get();
   }
 }

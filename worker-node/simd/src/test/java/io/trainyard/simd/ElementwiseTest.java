@@ -33,7 +33,7 @@ class ElementwiseTest {
     float[] values = new float[VectorWidth.LANES];
     values[0] = Float.NaN;
 
-    Elementwise.addBias(values, 1, 0, 0);
+    Relu.forwardUnit(values, 1, 0, 0);
     Elementwise.flushToZero(values, 1, 1);
     Elementwise.tanh(values, values, 0, 1);
     Elementwise.sigmoid(values, values, 0, 1);

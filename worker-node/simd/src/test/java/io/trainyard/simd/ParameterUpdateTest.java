@@ -3,8 +3,11 @@ package io.trainyard.simd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.trainyard.simd.optimizer.Adam;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import io.trainyard.simd.optimizer.OptimizerStep.Group;
+import io.trainyard.simd.optimizer.Sgd;
+import io.trainyard.simd.optimizer.UpdateRule;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.FloatBuffer;
@@ -21,14 +24,14 @@ class ParameterUpdateTest {
 
   private final SplittableRandom random = new SplittableRandom(1);
 
-  static List<OptimizerStep.Rule> rules() {
-    return List.of(new OptimizerStep.Adam(0.9, 0.999, 1e-8, 2), new OptimizerStep.Nesterov(0.9));
+  static List<UpdateRule> rules() {
+    return List.of(new Adam(0.9, 0.999, 1e-8, 2), new Sgd(0.9));
   }
 
   /** Pieces end anywhere within a vector, and must leave their neighbours alone. */
   @ParameterizedTest
   @MethodSource("rules")
-  void changesNumbersInTheHeapLikeThoseInNativeMemory(OptimizerStep.Rule rule) {
+  void changesNumbersInTheHeapLikeThoseInNativeMemory(UpdateRule rule) {
     FloatBuffer values = randomFloats(COUNT);
     FloatBuffer state = randomFloats(2 * COUNT);
     FloatBuffer nativeValues = nativeCopy(values);
@@ -56,7 +59,7 @@ class ParameterUpdateTest {
   @Test
   void theFirstStepOfAdamIsAsLongAsTheLearningRate() {
     FloatBuffer values = FloatBuffer.allocate(COUNT);
-    OptimizerStep.Rule adam = new OptimizerStep.Adam(0.9, 0.999, 1e-8, 1);
+    UpdateRule adam = new Adam(0.9, 0.999, 1e-8, 1);
     OptimizerStep step = new OptimizerStep(adam, 0.01, 0, 0, 0, GROUPS);
 
     new ParameterUpdate(values, FloatBuffer.allocate(2 * COUNT), step, 1)

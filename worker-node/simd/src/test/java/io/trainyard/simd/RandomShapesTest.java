@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.simd.SimdNetwork.TrainingBuffers;
+import io.trainyard.simd.optimizer.Adam;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
@@ -184,7 +185,7 @@ class RandomShapesTest {
               FloatBuffer.allocate(2 * parameters), FloatBuffer.allocate(parameters));
       OptimizerStep step =
           new OptimizerStep(
-              new OptimizerStep.Adam(0.9, 0.999, 1e-8, 1),
+              new Adam(0.9, 0.999, 1e-8, 1),
               1e-3,
               0,
               0,

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.simd.SimdNetwork.TrainingBuffers;
+import io.trainyard.simd.optimizer.Adam;
 import io.trainyard.simd.optimizer.OptimizerStep;
+import io.trainyard.simd.optimizer.UpdateRule;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The engine's tests compare these networks with DL4J's. */
 class SimdNetworkTest {
-  private static final OptimizerStep.Rule ADAM = new OptimizerStep.Adam(0.9, 0.999, 1e-8, 1);
+  private static final UpdateRule ADAM = new Adam(0.9, 0.999, 1e-8, 1);
 
   private final SplittableRandom random = new SplittableRandom(1);
 
@@ -88,7 +90,7 @@ class SimdNetworkTest {
   @Test
   void adamEstimatesTheSecondMomentOfTheWholeBatchFromAShard() {
     FloatBuffer moments = FloatBuffer.allocate(2);
-    OptimizerStep.Rule quarter = new OptimizerStep.Adam(0.9, 0.999, 1e-8, 4);
+    UpdateRule quarter = new Adam(0.9, 0.999, 1e-8, 4);
 
     for (int i = 0; i < 6_000; i++) {
       // The gradient is 1. Its noise is 1 for the whole batch, and so 2 for a quarter of it.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.simd.SimdNetwork.TrainingBuffers;
 import io.trainyard.simd.optimizer.OptimizerStep;
+import io.trainyard.simd.optimizer.UpdateRule;
 import java.nio.ByteBuffer;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
@@ -22,10 +23,10 @@ class WeightOrderTest {
 
   private final SplittableRandom random = new SplittableRandom(1);
 
-  /** Numbers outside the heap never change their order. */
+  /** ParameterArrays outside the heap never change their order. */
   @ParameterizedTest
   @MethodSource("io.trainyard.simd.ParameterUpdateTest#rules")
-  void reorderedWeightsTrainAndPredictTheSameBits(OptimizerStep.Rule rule) {
+  void reorderedWeightsTrainAndPredictTheSameBits(UpdateRule rule) {
     float[] start = randomFloats(COUNT, 1);
     Trainer reordered = new Trainer(FloatBuffer::allocate, start);
     Trainer plain =

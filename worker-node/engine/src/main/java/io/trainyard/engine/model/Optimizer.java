@@ -4,6 +4,8 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.simd.optimizer.OptimizerStep;
+import io.trainyard.simd.optimizer.Sgd;
+import io.trainyard.simd.optimizer.UpdateRule;
 import java.util.List;
 import java.util.Locale;
 import org.nd4j.linalg.learning.config.Adam;
@@ -74,10 +76,10 @@ enum Optimizer {
         settings.gradientScale());
   }
 
-  private OptimizerStep.Rule rule(double beta2, double shardCount) {
+  private UpdateRule rule(double beta2, double shardCount) {
     return this == SGD
-        ? new OptimizerStep.Nesterov(MOMENTUM)
-        : new OptimizerStep.Adam(
+        ? new Sgd(MOMENTUM)
+        : new io.trainyard.simd.optimizer.Adam(
             Adam.DEFAULT_ADAM_BETA1_MEAN_DECAY, beta2, Adam.DEFAULT_ADAM_EPSILON, shardCount);
   }
 

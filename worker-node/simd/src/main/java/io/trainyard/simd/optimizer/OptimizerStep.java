@@ -12,7 +12,7 @@ import java.util.List;
  * @param batchWeight multiplies the mean gradient of the batch
  */
 public record OptimizerStep(
-    Rule rule,
+    UpdateRule rule,
     double learningRate,
     long iteration,
     double l2,
@@ -22,7 +22,7 @@ public record OptimizerStep(
 
   /** A step whose batch counts in full. */
   public OptimizerStep(
-      Rule rule,
+      UpdateRule rule,
       double learningRate,
       long iteration,
       double l2,
@@ -39,19 +39,4 @@ public record OptimizerStep(
    * @param rateFactor multiplies the learning rate
    */
   public record Group(int first, int end, double rateFactor) {}
-
-  /** What the optimizer remembers of earlier gradients. */
-  public sealed interface Rule {}
-
-  /**
-   * Its state is the means of a group's parameters, and then their mean squares.
-   *
-   * @param parts into how many parts the batch is divided, of which this network learns one. The
-   *     gradient of a part has that many times the variance. Adam divides by the mean square, so
-   *     its steps would shrink; it estimates the square for the whole batch instead
-   */
-  public record Adam(double beta1, double beta2, double epsilon, double parts) implements Rule {}
-
-  /** Its state is the velocity of each parameter. */
-  public record Nesterov(double momentum) implements Rule {}
 }

@@ -16,21 +16,26 @@ import io.trainyard.simd.Transposed;
 record AttentionHead(
     Block query, Block key, Block value, int queryCount, int keyCount, int headSize) {
   void forward(Block output) {
-    Matrix attentionWeights = attentionWeights();
-    packed(value, keyCount)
-        .multiply(new Transposed(attentionWeights.whole()), queryCount, output, false);
+    Matrix weights = attentionWeights();
+    times(value, keyCount).multiply(new Transposed(weights.whole()), queryCount, output, false);
   }
 
-  /** Replaces the queries, keys and values by their errors. */
   void backward(Block gradOutput) {
-    Matrix attentionWeights = attentionWeights();
+    Matrix weights = attentionWeights();
     Matrix gradScores = timesTransposed(value, gradOutput, Scratch.current().gradScores);
-    Softmax.backward(attentionWeights, gradScores, keyCount, queryCount, scale());
-    packed(gradOutput, queryCount).multiply(attentionWeights.whole(), keyCount, value, false);
-    MatMul keyMatMul = Scratch.current().keyMatMul;
-    keyMatMul.pack(key, keyCount, headSize, Splitter.NONE);
-    packed(query, queryCount).multiply(gradScores.whole(), keyCount, key, false);
-    keyMatMul.multiply(new Transposed(gradScores.whole()), queryCount, query, false);
+    Softmax.backward(weights, gradScores, keyCount, queryCount, scale());
+
+    Block gradValue = value;
+    times(gradOutput, queryCount).multiply(weights.whole(), keyCount, gradValue, false);
+
+    // The keys are copied first, because gradKey overwrites them and gradQuery still needs them.
+    MatMul timesKey = Scratch.current().keyMatMul;
+    timesKey.pack(key, keyCount, headSize, Splitter.NONE);
+    Block gradKey = key;
+    times(query, queryCount).multiply(gradScores.whole(), keyCount, gradKey, false);
+
+    Block gradQuery = query;
+    timesKey.multiply(new Transposed(gradScores.whole()), queryCount, gradQuery, false);
   }
 
   private Matrix attentionWeights() {
@@ -43,17 +48,17 @@ record AttentionHead(
     return (float) (1 / Math.sqrt(headSize));
   }
 
-  private Matrix timesTransposed(Block keyMatMul, Block ofQueries, Matrix result) {
+  private Matrix timesTransposed(Block left, Block right, Matrix result) {
     MatMul matMul = Scratch.current().matMul;
-    matMul.packTransposed(ofQueries, queryCount, headSize, Splitter.NONE);
-    matMul.multiply(keyMatMul, keyCount, result.reserve(keyCount, queryCount).whole(), false);
+    matMul.packTransposed(right, queryCount, headSize, Splitter.NONE);
+    matMul.multiply(left, keyCount, result.reserve(keyCount, queryCount).whole(), false);
     return result;
   }
 
   /** Valid until the next product is packed. */
-  private MatMul packed(Block factor, int rows) {
+  private MatMul times(Block right, int rows) {
     MatMul matMul = Scratch.current().matMul;
-    matMul.pack(factor, rows, headSize, Splitter.NONE);
+    matMul.pack(right, rows, headSize, Splitter.NONE);
     return matMul;
   }
 }

@@ -31,12 +31,8 @@ record FeedForward(LoraLinear fc1, LoraLinear fc2) implements Sublayer {
       float[] gradAdapters) {
     Matrix gradHidden = activations.matrix(Activations.Shared.GRAD_HIDDEN, fc1.outputSize);
     fc2.backward(activations, outputTokens, gradOutput, gradHidden, false);
-    fc2.addAdapterGradient(
-        activations,
-        outputTokens,
-        gelu(activations, outputTokens, gradHidden),
-        gradOutput,
-        gradAdapters);
+    Matrix hidden = gelu(activations, outputTokens, gradHidden);
+    fc2.addAdapterGradient(activations, outputTokens, hidden, gradOutput, gradAdapters);
     fc1.backward(activations, outputTokens, gradHidden, gradInput, true);
     fc1.addAdapterGradient(activations, outputTokens, input, gradHidden, gradAdapters);
   }

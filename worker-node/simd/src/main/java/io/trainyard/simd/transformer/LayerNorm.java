@@ -46,9 +46,12 @@ public final class LayerNorm {
 
   /** Keeps the standardised numbers, and behind them the factor that made them so. */
   private void forwardRow(float[] input, float[] normalized, float[] output) {
-    addScaled(input, ones, -meanProduct(input, ones), 1, normalized);
-    normalized[width] = (float) (1 / Math.sqrt(meanProduct(normalized, normalized) + epsilon));
-    addScaled(normalized, ones, 0, normalized[width], normalized);
+    float mean = meanProduct(input, ones);
+    addScaled(input, ones, -mean, 1, normalized);
+    float variance = meanProduct(normalized, normalized);
+    float rstd = (float) (1 / Math.sqrt(variance + epsilon));
+    addScaled(normalized, ones, 0, rstd, normalized);
+    normalized[width] = rstd;
     Elementwise.multiplyAdd(normalized, weight, bias, output, width);
   }
 
@@ -60,10 +63,10 @@ public final class LayerNorm {
   }
 
   private void backwardRow(float[] normalized, float[] gradient) {
+    float rstd = normalized[width];
     Elementwise.multiply(weight, gradient, width);
     addScaled(gradient, ones, -meanProduct(gradient, ones), 1, gradient);
-    addScaled(
-        gradient, normalized, -meanProduct(gradient, normalized), normalized[width], gradient);
+    addScaled(gradient, normalized, -meanProduct(gradient, normalized), rstd, gradient);
   }
 
   /** Writes (x + weight y) scale. */

@@ -96,7 +96,6 @@ public final class LoraLinear {
     multiply(backwardMatMul, activations, tokens, gradOutput, gradInput, accumulate);
   }
 
-  /** Follows {@link #backwardMatMul}. */
   void addAdapterGradient(
       Activations activations,
       Tokens tokens,
@@ -109,21 +108,25 @@ public final class LoraLinear {
         2,
         factor -> {
           if (factor == 0) {
-            addRows(
-                LowRankMatMul.factorGradient(gradLowRank, input, tokens.rows(), inputSize)::row,
-                inputSize,
-                gradAdapters,
-                offset);
+            addGradDown(gradLowRank, input, tokens, gradAdapters);
           } else {
-            Matrix gradUp =
-                LowRankMatMul.factorGradient(lowRank, gradOutput, tokens.rows(), outputSize);
-            addRows(
-                rank -> scaled(gradUp.row(rank), 0, 1, SCALE),
-                outputSize,
-                gradAdapters,
-                offset + RANK * inputSize);
+            addGradUp(lowRank, gradOutput, tokens, gradAdapters);
           }
         });
+  }
+
+  private void addGradDown(Matrix gradLowRank, Matrix input, Tokens tokens, float[] gradAdapters) {
+    Matrix gradDown = LowRankMatMul.factorGradient(gradLowRank, input, tokens.rows(), inputSize);
+    addRows(gradDown::row, inputSize, gradAdapters, offset);
+  }
+
+  private void addGradUp(Matrix lowRank, Matrix gradOutput, Tokens tokens, float[] gradAdapters) {
+    Matrix gradUp = LowRankMatMul.factorGradient(lowRank, gradOutput, tokens.rows(), outputSize);
+    addRows(
+        rank -> scaled(gradUp.row(rank), 0, 1, SCALE),
+        outputSize,
+        gradAdapters,
+        offset + RANK * inputSize);
   }
 
   private static void addRows(IntFunction<float[]> rows, int width, float[] sum, int first) {

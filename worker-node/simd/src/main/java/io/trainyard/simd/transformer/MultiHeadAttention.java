@@ -40,20 +40,16 @@ record MultiHeadAttention(
       Matrix gradOutput,
       @Nullable Matrix gradInput,
       float[] gradAdapters) {
+    Matrix context = activations.matrix(this, output.inputSize);
     Matrix gradContext = activations.matrix(Activations.Shared.GRAD_CONTEXT, output.inputSize);
     output.backward(activations, outputTokens, gradOutput, gradContext, false);
-    output.addAdapterGradient(
-        activations,
-        outputTokens,
-        activations.matrix(this, output.inputSize),
-        gradOutput,
-        gradAdapters);
+    output.addAdapterGradient(activations, outputTokens, context, gradOutput, gradAdapters);
     forEachHead(activations, allTokens, outputTokens, gradContext, AttentionHead::backward);
     for (LoraLinear projection : List.of(query, key, value)) {
       Tokens tokens = projection.equals(query) ? outputTokens : allTokens;
-      projection.backward(activations, tokens, projection.output(activations), gradInput, true);
-      projection.addAdapterGradient(
-          activations, tokens, input, projection.output(activations), gradAdapters);
+      Matrix gradProjection = projection.output(activations);
+      projection.backward(activations, tokens, gradProjection, gradInput, true);
+      projection.addAdapterGradient(activations, tokens, input, gradProjection, gradAdapters);
     }
   }
 
@@ -79,7 +75,7 @@ record MultiHeadAttention(
             Matrix q = queries.select(queryRows);
             Matrix k = keys.select(keyRows);
             Matrix v = values.select(keyRows);
-            Matrix ofSequence = perQuery.select(queryRows);
+            Matrix sequenceRows = perQuery.select(queryRows);
             for (int at = from * headSize; at < to * headSize; at += headSize) {
               work.accept(
                   new AttentionHead(
@@ -89,7 +85,7 @@ record MultiHeadAttention(
                       queryRows.length,
                       keyRows.length,
                       headSize),
-                  ofSequence.from(0, at));
+                  sequenceRows.from(0, at));
             }
           }
         });

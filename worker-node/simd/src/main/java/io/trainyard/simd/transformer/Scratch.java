@@ -7,7 +7,7 @@ import io.trainyard.simd.tile.GemmTile;
 
 /** The working memory of a thread. It holds nothing from one piece of work to the next. */
 final class Scratch {
-  private static final ThreadLocal<Scratch> OF_THREAD = ThreadLocal.withInitial(Scratch::new);
+  private static final ThreadLocal<Scratch> CURRENT = ThreadLocal.withInitial(Scratch::new);
 
   final float[][] slices =
       new float[LoraMatMul.SLICES_AT_ONCE][LoraMatMul.ROWS_AT_ONCE * GemmTile.DEPTH];
@@ -22,6 +22,6 @@ final class Scratch {
   private Scratch() {}
 
   static Scratch current() {
-    return OF_THREAD.get();
+    return CURRENT.get();
   }
 }

@@ -44,10 +44,8 @@ public final class TransformerPass {
             width,
             row -> System.arraycopy(input.row(row), 0, residual.row(row), 0, width));
       }
-      transformer
-          .sublayers
-          .get(i)
-          .forward(activations, allTokens, liveTokens(i + 1, allTokens), input, residual);
+      Sublayer sublayer = transformer.sublayers.get(i);
+      sublayer.forward(activations, allTokens, liveTokens(i + 1, allTokens), input, residual);
     }
     Tokens pooled = liveTokens(sublayerCount, allTokens);
     Matrix last = transformer.norms.get(sublayerCount).forward(activations, pooled, residual);
@@ -80,35 +78,22 @@ public final class TransformerPass {
     for (int i = sublayerCount - 1; i > 0; i--) {
       sublayerBackward(i, allTokens, gradResidual, gradAdapters);
     }
-    transformer
-        .sublayers
-        .get(0)
-        .backward(
-            activations,
-            allTokens,
-            liveTokens(1, allTokens),
-            transformer.norms.get(0).output(activations),
-            gradResidual,
-            null,
-            gradAdapters);
+    Sublayer first = transformer.sublayers.get(0);
+    Matrix input = transformer.norms.get(0).output(activations);
+    first.backward(
+        activations, allTokens, liveTokens(1, allTokens), input, gradResidual, null, gradAdapters);
   }
 
   private void sublayerBackward(
-      int sublayer, Tokens allTokens, Matrix gradResidual, float[] gradAdapters) {
-    LayerNorm norm = transformer.norms.get(sublayer);
-    Tokens inputTokens = liveTokens(sublayer, allTokens);
+      int index, Tokens allTokens, Matrix gradResidual, float[] gradAdapters) {
+    LayerNorm norm = transformer.norms.get(index);
+    Tokens inputTokens = liveTokens(index, allTokens);
     Matrix gradInput = postNorm ? gradResidual : zeros(Activations.Shared.GRAD_INPUT, inputTokens);
-    transformer
-        .sublayers
-        .get(sublayer)
-        .backward(
-            activations,
-            allTokens,
-            liveTokens(sublayer + 1, allTokens),
-            norm.output(activations),
-            gradResidual,
-            gradInput,
-            gradAdapters);
+    Tokens outputTokens = liveTokens(index + 1, allTokens);
+    Matrix input = norm.output(activations);
+    Sublayer sublayer = transformer.sublayers.get(index);
+    sublayer.backward(
+        activations, allTokens, outputTokens, input, gradResidual, gradInput, gradAdapters);
     norm.backward(activations, inputTokens, gradInput);
     if (!postNorm) {
       activations.forEachRow(

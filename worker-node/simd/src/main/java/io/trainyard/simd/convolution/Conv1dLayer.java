@@ -1,5 +1,10 @@
-package io.trainyard.simd;
+package io.trainyard.simd.convolution;
 
+import io.trainyard.simd.DenseLayer;
+import io.trainyard.simd.GradientReceiver;
+import io.trainyard.simd.Layer;
+import io.trainyard.simd.LayerParameters;
+import io.trainyard.simd.Matrix;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -9,7 +14,7 @@ import java.util.stream.IntStream;
  * the patches under the kernel. Sequences are ordered by channel, then by step. The parameters are
  * the biases, then the weights by place in the kernel, channel and filter.
  */
-final class Conv1dLayer implements Layer {
+public final class Conv1dLayer implements Layer {
   private final Shape shape;
   private final boolean needsGradInput;
   private final DenseLayer dense;
@@ -29,8 +34,8 @@ final class Conv1dLayer implements Layer {
   private final Matrix output = new Matrix();
   private final Matrix gradInput = new Matrix();
 
-  record Shape(int inChannels, int length, int outChannels, int kernelSize, int stride) {
-    int outputLength() {
+  public record Shape(int inChannels, int length, int outChannels, int kernelSize, int stride) {
+    public int outputLength() {
       return (length - kernelSize) / stride + 1;
     }
 
@@ -49,7 +54,7 @@ final class Conv1dLayer implements Layer {
     }
   }
 
-  Conv1dLayer(LayerParameters parameters, Shape shape) {
+  public Conv1dLayer(LayerParameters parameters, Shape shape) {
     this.shape = shape;
     this.needsGradInput = !parameters.isFirstLayer();
     this.parameters = parameters;
@@ -92,7 +97,11 @@ final class Conv1dLayer implements Layer {
     int outputLength = shape.outputLength();
     patches.reserve(pass.batchSize() * outputLength, shape.patchSize());
     for (int row = 0; row < pass.batchSize() * outputLength; row++) {
-      gather(input.row(row / outputLength), row % outputLength * shape.stride, patches.row(row));
+      Im2Col.im2col(
+          shape,
+          input.row(row / outputLength),
+          row % outputLength * shape.stride,
+          patches.row(row));
     }
     loadParameters();
     Matrix denseOutput = dense.forward(patches, patchPass(pass));
@@ -133,7 +142,8 @@ final class Conv1dLayer implements Layer {
     if (needsGradInput) {
       gradInput.clear(pass.batchSize(), shape.inChannels * shape.length);
       for (int row = 0; row < pass.batchSize() * outputLength; row++) {
-        addBack(
+        Im2Col.col2im(
+            shape,
             gradPatches.row(row),
             row % outputLength * shape.stride,
             gradInput.row(row / outputLength));
@@ -166,24 +176,5 @@ final class Conv1dLayer implements Layer {
     Arrays.setAll(
         rows, row -> pass.forwardRow(row / outputLength) * outputLength + row % outputLength);
     return all.subset(rows);
-  }
-
-  private void gather(float[] sequence, int start, float[] patch) {
-    for (int channel = 0; channel < shape.inChannels; channel++) {
-      System.arraycopy(
-          sequence,
-          channel * shape.length + start,
-          patch,
-          channel * shape.kernelSize,
-          shape.kernelSize);
-    }
-  }
-
-  private void addBack(float[] patch, int start, float[] sequence) {
-    for (int channel = 0; channel < shape.inChannels; channel++) {
-      for (int i = 0; i < shape.kernelSize; i++) {
-        sequence[channel * shape.length + start + i] += patch[channel * shape.kernelSize + i];
-      }
-    }
   }
 }

@@ -1,14 +1,18 @@
-package io.trainyard.simd;
+package io.trainyard.simd.convolution;
+
+import io.trainyard.simd.GradientReceiver;
+import io.trainyard.simd.Layer;
+import io.trainyard.simd.Matrix;
 
 /** The largest value of each feature of a sequence that is ordered by feature, then by step. */
-final class GlobalMaxPool1dLayer implements Layer {
+public final class GlobalMaxPool1dLayer implements Layer {
   private final int channels;
   private final int length;
   private final Matrix output = new Matrix();
   private final Matrix gradInput = new Matrix();
   private Matrix input = new Matrix();
 
-  GlobalMaxPool1dLayer(int channels, int length) {
+  public GlobalMaxPool1dLayer(int channels, int length) {
     this.channels = channels;
     this.length = length;
   }
