@@ -1,6 +1,9 @@
 package io.trainyard.simd;
 
-/** Applies an activation to the output of the layer before it, in place. */
+/**
+ * Applies tanh or SELU in place to a matrix of shape (batch, size). The forward pass saves the
+ * derivatives, so the backward pass is {@code gradInput = gradOutput * derivatives}.
+ */
 final class ActivationLayer implements Layer {
   private final int size;
   private final SmoothActivation activation;

@@ -7,8 +7,9 @@ import java.util.function.ToIntFunction;
 
 /**
  * Working memory that begins at a cache line. A vector that straddles two lines takes two loads,
- * and Java aligns arrays to 8 bytes only. So this class reads where the array lies. If that is
- * wrong, or the garbage collector moves the array, only speed is lost.
+ * and Java aligns arrays to 8 bytes only. So this class reads the address of its array, and uses it
+ * from the index {@link #origin} on. If the address is wrong, or the garbage collector moves the
+ * array, only speed is lost.
  */
 public final class AlignedFloats {
   private static final int CACHE_LINE_BYTES = 64;
@@ -24,7 +25,7 @@ public final class AlignedFloats {
   public float[] array = {};
   public int origin;
 
-  /** Makes room for so many numbers from the origin on. The earlier ones are lost. */
+  /** Makes room for {@code length} floats from the origin on. The earlier content is lost. */
   public AlignedFloats reserve(int length) {
     if (array.length < length + CACHE_LINE_BYTES / Float.BYTES) {
       array = new float[length + CACHE_LINE_BYTES / Float.BYTES];
@@ -35,19 +36,19 @@ public final class AlignedFloats {
     return this;
   }
 
-  /** Becomes so many zeros. */
+  /** Makes room for {@code length} floats, and sets them to zero. */
   public void clear(int length) {
     Arrays.fill(reserve(length).array, 0);
   }
 
-  /** Becomes a copy of a part of an array. */
+  /** Replaces the content with a copy of a part of an array. */
   public AlignedFloats copy(float[] source, int from, int length) {
     reserve(length);
     System.arraycopy(source, from, array, origin, length);
     return this;
   }
 
-  /** By reflection, because a later Java may lack the class or forbid its use. */
+  /** Uses reflection, because a later Java may lack {@code Unsafe} or forbid its use. */
   private static ToIntFunction<Object[]> referenceReader() {
     try {
       Class<?> type = Class.forName("sun.misc.Unsafe");

@@ -6,21 +6,23 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Chooses the items of a backward pass by importance sampling. An item whose error is shorter than
- * a threshold takes part with a probability in proportion to that length, and then counts so much
- * more. So the expected gradient stays the same. See docs/decisions/0048-importance-sampling.md.
+ * Chooses the items of a micro-batch that take part in the backward pass. An item is chosen with
+ * the probability {@code p = min(1, norm(gradLogits) / threshold)}, and its gradient is then
+ * divided by p. So the expected gradient stays the same, and items that the network already gets
+ * right cost little. See docs/decisions/0048-importance-sampling.md.
  */
 final class BatchImportanceSampling {
 
   /**
-   * As a share of the errors' sum of squares: a batch of 128 items gets the noise of one of 125.
+   * The variance that sampling may add, as a fraction of the sum of the squared norms. It gives a
+   * batch of 128 items the noise of one of 125.
    */
   private static final double ADDED_VARIANCE = 0.02;
 
-  /** With the usual noise, an LSTM loses a little accuracy. */
+  /** An LSTM gets less noise, because it loses a little accuracy with the usual amount. */
   private static final double LSTM_ADDED_VARIANCE = ADDED_VARIANCE / 4;
 
-  /** With more of the items, a sample saves too little time to be worth any noise. */
+  /** A larger sample saves too little time to be worth any noise. */
   private static final double MAX_SAMPLED_FRACTION = 0.8;
 
   private final double addedVariance;
@@ -30,7 +32,11 @@ final class BatchImportanceSampling {
     this.addedVariance = recurrent ? LSTM_ADDED_VARIANCE : ADDED_VARIANCE;
   }
 
-  /** Returns the backward pass of a forward pass, and scales the errors of its items. */
+  /**
+   * Returns the backward pass with the chosen items, and scales their gradients in place.
+   *
+   * @param gradLogits a matrix of shape (batch, outputSize)
+   */
   Pass draw(Matrix gradLogits, int outputSize, Pass forward) {
     double[] norms = new double[forward.batchSize()];
     double sumOfSquares = 0;
@@ -38,7 +44,7 @@ final class BatchImportanceSampling {
       norms[item] = norm(gradLogits.row(item), outputSize);
       sumOfSquares += norms[item] * norms[item];
     }
-    // Errors that are not finite must reach the weights, to show that the training has diverged.
+    // Gradients that are not finite must reach the weights, to show that training has diverged.
     if (sumOfSquares == 0 || !Double.isFinite(sumOfSquares)) {
       return forward;
     }
@@ -46,7 +52,7 @@ final class BatchImportanceSampling {
     if (expectedSize(norms, threshold) > MAX_SAMPLED_FRACTION * norms.length) {
       return forward;
     }
-    // The seeds of dropout lie above that of the batch.
+    // Dropout uses the seeds above that of the batch, so sampling uses those below it.
     int[] items = choose(norms, threshold, forward.seed() - 1 - forward.firstItem());
     for (int item : items) {
       scale(gradLogits.row(item), outputSize, Math.max(1, threshold / norms[item]));
@@ -55,8 +61,8 @@ final class BatchImportanceSampling {
   }
 
   /**
-   * A length n below the threshold t adds the variance n (t - n). The longest error always takes
-   * part, so a sample is never empty.
+   * Returns the threshold t at which sampling adds the given variance. Each norm n below t adds n
+   * (t - n). The threshold never exceeds the largest norm, so a sample is never empty.
    */
   private static double threshold(double[] norms, double variance) {
     double[] sorted = norms.clone();

@@ -8,17 +8,29 @@ import io.trainyard.simd.tile.LeftOperand;
 import java.util.Arrays;
 
 /**
- * Multiplies its input with weights, and adds biases. The parameters are the weights of each unit,
- * and then the biases. Only a block of the weights is in the heap at a time, so the layer may be of
- * any size. Threads divide the results of each product, never a sum.
+ * A fully connected (linear) layer with an optional ReLU. The parameters are the weight, followed
+ * by the bias.
+ *
+ * <pre>
+ * input (batch, inputSize)   weight (outputSize, inputSize)   output (batch, outputSize)
+ *
+ * output     = relu(input weightᵀ + bias)
+ * g          = gradOutput, with zeros where the ReLU gave zero
+ * gradBias   = the sum of the rows of g
+ * gradInput  = g weight
+ * gradWeight = gᵀ input
+ * </pre>
+ *
+ * <p>Only a block of the weight is in the heap at a time, so the layer may be of any size. Threads
+ * compute different elements of a product and never share a sum, so their number changes no bit.
  */
 public final class DenseLayer implements Layer {
-  /** Both are whole tiles. Blocks stay in the processor's second cache. */
+  // A block of the weight has this size. It consists of whole tiles and fits into the L2 cache.
   private static final int BLOCK_INPUTS = 1024;
 
   private static final int BLOCK_UNITS = 96;
 
-  /** Ranges of units are whole tiles, vectors and cache lines. */
+  /** Threads get multiples of this many units, which are whole tiles, vectors and cache lines. */
   static final int UNIT_STEP = Math.max(16, LANES);
 
   private final LayerParameters parameters;
@@ -27,7 +39,10 @@ public final class DenseLayer implements Layer {
   private final boolean relu;
   private final float[] bias;
   private final float[] gradBias;
+
+  /** Holds outputᵀ in the forward pass and gᵀ in the backward pass, as (outputSize, batch). */
   private final Matrix unitMajor = new Matrix();
+
   private final Matrix output = new Matrix();
   private final Matrix gradInput = new Matrix();
   private final MatMul inputMatMul = new MatMul();
@@ -71,10 +86,7 @@ public final class DenseLayer implements Layer {
     return sparseInput.paddingFloats(batchSize);
   }
 
-  /**
-   * The weights are the left factor, which needs no transposing. So the product has a row for each
-   * unit.
-   */
+  /** Computes {@code outputᵀ = weight inputᵀ}, because the weight then needs no transposing. */
   @Override
   public Matrix forward(Matrix in, Pass pass) {
     input = in;
@@ -160,7 +172,7 @@ public final class DenseLayer implements Layer {
     }
   }
 
-  /** Computes the error of the sums of some units, and the gradient of their biases. */
+  /** Turns gradOutput into g for a range of units, and computes their gradBias. */
   private void reluAndBiasBackward(Matrix gradOutput, int first, int end, Pass pass) {
     int batchSize = pass.batchSize();
     for (int item = 0; item < batchSize; item++) {
@@ -174,7 +186,7 @@ public final class DenseLayer implements Layer {
     }
   }
 
-  /** Computes the error of some inputs. */
+  /** Computes a range of the columns of gradInput. */
   private void inputBackward(Matrix gradOutput, int first, int end, int batchSize) {
     MatMul weightMatMul = Workspace.current().matMul;
     for (int from = first; from < end; from += BLOCK_INPUTS) {
@@ -228,6 +240,5 @@ public final class DenseLayer implements Layer {
     return new InputRange(from, Math.min(BLOCK_INPUTS, inputSize - from));
   }
 
-  /** Consecutive inputs. */
   private record InputRange(int first, int count) {}
 }

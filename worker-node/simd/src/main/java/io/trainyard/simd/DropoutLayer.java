@@ -3,8 +3,9 @@ package io.trainyard.simd;
 import java.util.SplittableRandom;
 
 /**
- * While the network learns, sets random inputs to zero and scales up the others. The choice depends
- * only on the seed and the place of a number in the batch, so the backward pass repeats it.
+ * Inverted dropout on a matrix of shape (batch, size). In training, {@code output = input * mask /
+ * keepProbability}; otherwise the input passes unchanged. The mask depends only on the seed, the
+ * layer and the position in the batch, so the backward pass draws it again instead of storing it.
  */
 final class DropoutLayer implements Layer {
   private final int size;
@@ -12,10 +13,6 @@ final class DropoutLayer implements Layer {
   private final int layerIndex;
   private final Matrix output = new Matrix();
 
-  /**
-   * @param keepProbability the share of the inputs that stay
-   * @param layerIndex its number in the network
-   */
   DropoutLayer(int size, double keepProbability, int layerIndex) {
     this.size = size;
     this.keepProbability = keepProbability;
@@ -55,7 +52,7 @@ final class DropoutLayer implements Layer {
   }
 
   private void applyMask(float[] source, float[] destination, SplittableRandom random) {
-    // A look-up instead of a condition, which the processor could not predict.
+    // A look-up replaces a branch, which the processor could not predict.
     float[] factors = {0, (float) (1 / keepProbability)};
     long keepThreshold = (long) (keepProbability * (1L << Integer.SIZE));
     for (int i = 0; i < size; i++) {

@@ -6,15 +6,16 @@ import static io.trainyard.simd.VectorWidth.LANES;
 import jdk.incubator.vector.FloatVector;
 
 /**
- * Operations on each number of an array. They work on whole vectors, so arrays need padding. All
- * keep NaN, which shows that a training has diverged.
+ * Elementwise operations on arrays. They read and write whole vectors, so arrays need padding. All
+ * of them keep NaN, which shows that training has diverged.
  */
 public final class Elementwise {
-  /** From here on, the fraction in {@link #tanh} is 1 as a float. */
+  /** Beyond this argument, the approximation of tanh is 1 as a float. */
   private static final float SATURATION = 4.97f * 2;
 
   private Elementwise() {}
 
+  /** Computes {@code sum += source}. */
   public static void add(float[] source, float[] sum, int from, int to) {
     for (int i = from; i < to; i += LANES) {
       FloatVector term = FloatVector.fromArray(FLOATS, source, i);
@@ -22,6 +23,7 @@ public final class Elementwise {
     }
   }
 
+  /** Computes {@code sum += factor * source}. */
   public static void addScaled(float factor, float[] source, float[] sum, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector term = FloatVector.fromArray(FLOATS, source, i).mul(factor);
@@ -29,6 +31,7 @@ public final class Elementwise {
     }
   }
 
+  /** Computes {@code values *= factors}. */
   public static void multiply(float[] factors, float[] values, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector factor = FloatVector.fromArray(FLOATS, factors, i);
@@ -36,7 +39,7 @@ public final class Elementwise {
     }
   }
 
-  /** The destination may be any of the other arrays. */
+  /** Computes {@code destination = left * right + addends}. Any of the arrays may be the same. */
   public static void multiplyAdd(
       float[] left, float[] right, float[] addends, float[] destination, int length) {
     for (int i = 0; i < length; i += LANES) {
@@ -47,8 +50,8 @@ public final class Elementwise {
   }
 
   /**
-   * Sets numbers that are closer to zero than a limit to zero. What shrinks from step to step would
-   * otherwise become subnormal, with which processors compute a hundred times more slowly.
+   * Sets values whose magnitude is below the limit to zero. Values that shrink from step to step
+   * would otherwise become subnormal, with which processors compute a hundred times more slowly.
    */
   static void flushToZero(float[] values, int length, float limit) {
     for (int i = 0; i < length; i += LANES) {
@@ -61,15 +64,16 @@ public final class Elementwise {
     scaledTanh(source, destination, from, to, 1, 0);
   }
 
-  /** 1 / (1 + exp(-x)). */
+  /** Computes {@code 1 / (1 + exp(-x))}, which equals {@code 0.5 + 0.5 * tanh(0.5 * x)}. */
   static void sigmoid(float[] source, float[] destination, int from, int to) {
     scaledTanh(source, destination, from, to, 0.5f, 0.5f);
   }
 
   /**
    * Computes {@code offset + scale * tanh(scale * x)} with an error of at most 3e-7. Lambert's
-   * continued fraction gives the tangent p / q of half the argument, and the double-angle formula
-   * the result. The Vector API's own function has other last bits once it is compiled.
+   * continued fraction gives p / q, the tanh of half the argument, and the double-angle formula
+   * gives the result. The Vector API's own tanh is not used, because its last bits change once it
+   * is compiled.
    */
   private static void scaledTanh(
       float[] source, float[] destination, int from, int to, float scale, float offset) {
@@ -80,8 +84,7 @@ public final class Elementwise {
       p = p.fma(s, FloatVector.broadcast(FLOATS, 135135f)).mul(x);
       FloatVector q = s.mul(28f).add(3150f).fma(s, FloatVector.broadcast(FLOATS, 62370f));
       q = q.fma(s, FloatVector.broadcast(FLOATS, 135135f));
-      // Limiting the result instead of the argument shortens the chain that the processor waits
-      // for.
+      // Clamping the result instead of the argument shortens the chain of dependent instructions.
       p.mul(2 * scale)
           .mul(q)
           .div(p.fma(p, q.mul(q)))

@@ -2,7 +2,7 @@ package io.trainyard.simd;
 
 import java.nio.FloatBuffer;
 
-/** Sums the gradients of a batch's slices outside the heap. */
+/** Sums the gradients of a batch's micro-batches, in a buffer that may be outside the heap. */
 final class GradientAccumulator {
   private final FloatBuffer sum;
 
@@ -10,7 +10,10 @@ final class GradientAccumulator {
     this.sum = sum;
   }
 
-  /** The receiver for a slice. That for the last one passes the sums on to the update. */
+  /**
+   * Returns the receiver for a micro-batch. The first one starts the sum, and the last one hands it
+   * to the update. If a batch has only one, its gradient goes straight to the update.
+   */
   GradientReceiver forMicroBatch(boolean first, boolean last, GradientReceiver update) {
     GradientReceiver next =
         last

@@ -1,16 +1,18 @@
 package io.trainyard.simd;
 
 /**
- * Takes the gradient of a network piece by piece, while the piece is in the processor's cache.
- * Several threads call it at a time, for different parameters.
+ * Receives the gradient of a network's parameters piece by piece, while the piece is in the
+ * processor's cache. So the whole gradient need not be stored. Several threads call it at a time,
+ * for different parameters.
  */
 @FunctionalInterface
 public interface GradientReceiver {
   /**
-   * Takes the gradient of consecutive parameters, summed over the items.
+   * Receives the gradient of consecutive parameters, summed over the items.
    *
-   * @param offset the index of the first one in the network
-   * @param decays false for biases, which never decay
+   * @param offset the index of the first of these parameters in the network
+   * @param from the index of its gradient in the array
+   * @param decays whether weight decay applies to these parameters; it never does to biases
    */
   void accept(int offset, float[] gradient, int from, int length, boolean decays);
 }

@@ -3,46 +3,52 @@ package io.trainyard.simd;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** One step of a {@link SimdNetwork}. Each row of its matrices is an item. Not thread-safe. */
+/**
+ * A layer of a {@link SimdNetwork}. Its input and output have one row for each item; an item with
+ * several dimensions is flattened in row-major order. Not thread-safe.
+ */
 public interface Layer {
-  /** The numbers in the output of an item. */
+  /** Returns the number of floats in the output of one item. */
   int outputSize();
 
   default int parameterCount() {
     return 0;
   }
 
-  /** The numbers that the layer keeps in the heap while it learns a slice of this size. */
+  /** Returns how many floats the layer keeps in the heap while it trains on so many items. */
   long heapFloats(int batchSize);
 
   /**
-   * What it may keep beyond that, for many threads or as padding. The size of a slice does not
-   * depend on it.
+   * Returns how many floats it may keep beyond {@link #heapFloats}, for many threads or as padding.
+   * They do not influence the size of a micro-batch.
    */
   default long extraHeapFloats(int batchSize) {
     return 0;
   }
 
-  /** Returns a matrix of this layer, which stays valid until its next pass. */
+  /** Returns the output, of shape (batch, outputSize). It stays valid until the next pass. */
   Matrix forward(Matrix input, Pass pass);
 
   /**
-   * Follows {@link #forward} of a learning pass. The receiver of the gradient may change the
-   * parameters at once, so a layer must not read a parameter after it has passed on its gradient.
+   * Hands the gradient of the parameters to the receiver, after a {@link #forward} in training. The
+   * receiver may update the parameters at once, so a layer must not read a parameter after it has
+   * handed over its gradient.
    *
-   * @param gradOutput of the output; may be changed
-   * @param pass may have only some items of the forward pass; both errors have a row for each
-   * @return the error of the input; the first layer of a network does not compute it
+   * @param gradOutput the gradient of the output, which the layer may overwrite
+   * @param pass may have only some items of the forward pass; gradOutput and the result have a row
+   *     for each of them
+   * @return the gradient of the input, which the first layer of a network does not compute
    */
   Matrix backward(Matrix gradOutput, Pass pass, GradientReceiver receiver);
 
   /**
-   * A slice of a batch on its way through the layers.
+   * A forward or backward pass of one micro-batch through the layers.
    *
-   * @param firstItem its place in the batch
-   * @param learning whether a backward pass follows
-   * @param seed of the batch's random numbers
-   * @param sample for each item, its row in the forward pass; null if the pass has all items
+   * @param firstItem the position of its first item in the whole batch
+   * @param batchSize the number of items in this pass
+   * @param training whether a backward pass follows, and dropout is active
+   * @param seed the seed of the whole batch's random numbers
+   * @param sampledRows for each item, its row in the forward pass; null if the pass has all items
    */
   @SuppressWarnings("ArrayRecordComponent")
   record Pass(
@@ -57,22 +63,22 @@ public interface Layer {
       this(firstItem, batchSize, training, seed, splitter, null);
     }
 
-    /** The backward pass of some items of this forward pass. */
+    /** Returns a backward pass that has only these rows of this forward pass. */
     public Pass subset(int[] rows) {
       return new Pass(firstItem, rows.length, training, seed, splitter, rows);
     }
 
-    /** The row that an item had in the forward pass. */
+    /** Returns the row that an item of this pass had in the forward pass. */
     public int forwardRow(int item) {
       return sampledRows == null ? item : sampledRows[item];
     }
 
-    /** The live rows of this pass's items in a matrix of the forward pass. */
+    /** Returns a view of the rows that this pass's items have in a matrix of the forward pass. */
     Matrix select(Matrix forwardMatrix) {
       return sampledRows == null ? forwardMatrix : forwardMatrix.select(sampledRows);
     }
 
-    /** Spreads work on single items over the threads; see {@link Splitter} for the cost. */
+    /** Spreads work on single items over the threads. {@link Splitter} defines the unit of cost. */
     void forEachItem(long costEach, IntConsumer item) {
       splitter.forEachRow(batchSize, costEach, item);
     }

@@ -3,16 +3,19 @@ package io.trainyard.simd;
 import java.nio.FloatBuffer;
 
 /**
- * Where the parameters of a layer are among those of its network. Layers read them for each pass,
- * so anybody may change them after {@link SimdNetwork#restoreOrder}.
+ * The position of a layer's parameters among those of its network. Layers read them anew in each
+ * pass, so other code may change them after {@link SimdNetwork#restoreOrder}.
+ *
+ * @param buffer the parameters of the whole network
+ * @param offset the index of the layer's first parameter
  */
 public record LayerParameters(FloatBuffer buffer, int offset) {
-  /** The first layer needs no error of its input. */
+  /** Returns whether no earlier layer has parameters, so that gradInput is not needed. */
   public boolean isFirstLayer() {
     return offset == 0;
   }
 
-  /** Copies parameters, counted from the layer's first one. */
+  /** Copies parameters. The index counts from the layer's first parameter. */
   public void read(int index, float[] destination, int to, int length) {
     // For a short row, the buffer's own checks take longer than the copy.
     if (buffer.hasArray()) {

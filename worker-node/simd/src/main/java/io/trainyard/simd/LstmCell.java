@@ -6,8 +6,19 @@ import static io.trainyard.simd.VectorWidth.LANES;
 import jdk.incubator.vector.FloatVector;
 
 /**
- * What an LSTM computes for one item and step, apart from the matrix products. The gates are in
- * DL4J's order: candidate, forget, output, input. Not thread-safe.
+ * One time step of an LSTM for one item, without the matrix products of {@link LstmWeights}.
+ *
+ * <pre>
+ * candidate  = tanh(gates[0])
+ * forgetGate = sigmoid(gates[1])
+ * outputGate = sigmoid(gates[2])
+ * inputGate  = sigmoid(gates[3])
+ * cell       = forgetGate * previousCell + inputGate * candidate
+ * hidden     = outputGate * tanh(cell)
+ * </pre>
+ *
+ * <p>The gates have the shape (4, gateStride), in DL4J's order. All other arrays have the shape
+ * (gateStride). Not thread-safe.
  */
 final class LstmCell {
   static final int GATES = 4;
@@ -17,10 +28,10 @@ final class LstmCell {
   private static final int OUTPUT = 2;
   private static final int INPUT = 3;
 
-  /** Errors shrink with each step back; smaller ones change nothing. */
+  /** Gradients vanish with each step back in time. Smaller ones than this change nothing. */
   private static final float MIN_GRADIENT = 1e-18f;
 
-  /** The padding decides where products are rounded, so it is the same for all processors. */
+  /** The padding affects where products are rounded, so it is the same on all processors. */
   private static final int MAX_LANES = 16;
 
   private final int gateStride;
@@ -31,16 +42,16 @@ final class LstmCell {
     this.tanhCell = new float[gateStride];
   }
 
-  /** The distance between two gates: the units, padded to whole vectors. */
+  /** Returns the distance between two gates: the hidden size, padded to whole vectors. */
   int gateStride() {
     return gateStride;
   }
 
   /**
-   * Computes a step.
+   * Computes the new cell state and hidden state.
    *
-   * @param gates their sums; receives their values
-   * @param previousCell the state of the cells after the last step; may be the same array as state
+   * @param gates holds the pre-activations, and receives the activations
+   * @param previousCell may be the same array as {@code cell}
    */
   void forward(float[] gates, float[] previousCell, float[] cell, float[] hidden) {
     Elementwise.tanh(gates, gates, 0, gateStride);
@@ -61,10 +72,12 @@ final class LstmCell {
   }
 
   /**
-   * Goes back through a step.
+   * Backpropagates through one time step.
    *
-   * @param gates their values; receives the errors of their sums
-   * @param gradCell that from the next step; receives that for the step before
+   * @param gates holds the activations, and receives the gradient of the pre-activations
+   * @param gradHidden the gradient of the hidden state, from the next step and the next layer
+   * @param gradCell holds the gradient of {@code cell} from the next step, and receives that of
+   *     {@code previousCell}
    */
   void backward(
       float[] gates, float[] previousCell, float[] cell, float[] gradHidden, float[] gradCell) {
@@ -75,6 +88,14 @@ final class LstmCell {
     cellBackward(gates, previousCell, gradCell);
   }
 
+  /**
+   * Backpropagates through {@code hidden = outputGate * tanh(cell)}.
+   *
+   * <pre>
+   * gradCell += gradHidden * outputGate * (1 - tanh(cell)²)
+   * gates[2]  = gradHidden * tanh(cell) * outputGate * (1 - outputGate)
+   * </pre>
+   */
   private void hiddenBackward(float[] gates, float[] gradHidden, float[] gradCell) {
     FloatVector one = FloatVector.broadcast(FLOATS, 1f);
     for (int i = 0; i < gateStride; i += LANES) {
@@ -87,6 +108,16 @@ final class LstmCell {
     }
   }
 
+  /**
+   * Backpropagates through {@code cell = forgetGate * previousCell + inputGate * candidate}.
+   *
+   * <pre>
+   * gates[0] = gradCell * inputGate * (1 - candidate²)
+   * gates[1] = gradCell * previousCell * forgetGate * (1 - forgetGate)
+   * gates[3] = gradCell * candidate * inputGate * (1 - inputGate)
+   * gradCell = gradCell * forgetGate
+   * </pre>
+   */
   private void cellBackward(float[] gates, float[] previousCell, float[] gradCell) {
     FloatVector one = FloatVector.broadcast(FLOATS, 1f);
     for (int i = 0; i < gateStride; i += LANES) {

@@ -5,33 +5,46 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An LSTM without peepholes. The numbers of a sequence are ordered by feature, then by step. Each
- * thread takes some items through all steps; the gradient follows when all errors are known.
+ * An LSTM without peepholes, whose hidden state and cell state start at zero. The input has the
+ * shape (batch, inputSize, sequenceLength). The output is (batch, hiddenSize, sequenceLength), or
+ * (batch, hiddenSize) if only the last step is wanted. Each time step t computes:
+ *
+ * <pre>
+ * stacked      = [hidden, input[t], 1]
+ * gates        = stacked weightᵀ            (LstmWeights)
+ * cell, hidden = lstmCell(gates, cell)      (LstmCell)
+ * </pre>
+ *
+ * <p>Each thread takes some items through all steps, and back through time. The gradient of the
+ * weight follows when the gradients of all gates are known.
  */
 final class LstmLayer implements Layer {
-  /** With fewer items, a core waits for the weights. */
+  /** Threads get multiples of this many items. With fewer, a core would wait for the weights. */
   private static final int ITEM_STEP = 2 * GemmTile.HEIGHT;
 
   private final LayerParameters parameters;
   private final Shape shape;
   private final LstmWeights weights;
 
-  /** What the backward pass needs of each step. A prediction uses the first one for all steps. */
+  /** The activations of each step, for the backward pass. Inference reuses the first entry. */
   private final List<Step> history = new ArrayList<>();
 
   private final Matrix hidden = new Matrix();
   private final Matrix output = new Matrix();
+
+  /** The gradient of [hidden, input[t]]. Its first columns are gradHidden for the step before. */
   private final Matrix gradStacked = new Matrix();
+
   private final Matrix gradCell = new Matrix();
   private final Matrix gradInput = new Matrix();
   private final float[] zeros;
 
-  /**
-   * @param lastStepOnly whether the output is that of the last step instead of a sequence
-   */
   record Shape(int inputSize, int sequenceLength, int hiddenSize, boolean lastStepOnly) {}
 
-  /** After the backward pass, the gates hold the errors of their sums. */
+  /**
+   * The activations of one time step, with a row for each item. After the backward pass, {@code
+   * gates} holds the gradient of the pre-activations.
+   */
   record Step(Matrix stacked, Matrix gates, Matrix cell) {
 
     Step select(Pass pass) {
@@ -59,7 +72,7 @@ final class LstmLayer implements Layer {
 
   @Override
   public long heapFloats(int batchSize) {
-    // Each of the three rows of a step and item is padded, and has the header of an array.
+    // An item has three rows in each step, and each row has padding and the header of an array.
     long floatsPerStep =
         2L * weights.stackedSize() + weights.gatesSize() + shape.hiddenSize + 3 * 40;
     return batchSize * floatsPerStep * (shape.sequenceLength + 2) + 4L * parameterCount();
@@ -164,12 +177,14 @@ final class LstmLayer implements Layer {
     stacked[shape.hiddenSize + shape.inputSize] = 1;
   }
 
+  /** Writes step t of a sequence of shape (length, sequenceLength). */
   private void putStep(float[] features, int from, int length, float[] sequence, int t) {
     for (int i = 0; i < length; i++) {
       sequence[i * shape.sequenceLength + t] = features[from + i];
     }
   }
 
+  /** Adds the gradient that the next layer has for the hidden state of step t, if there is one. */
   private void addGradOutput(float[] gradOutput, int t, float[] gradHidden) {
     if (!shape.lastStepOnly || t == shape.sequenceLength - 1) {
       int stride = shape.lastStepOnly ? 1 : shape.sequenceLength;

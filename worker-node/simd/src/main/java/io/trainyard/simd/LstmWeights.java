@@ -6,10 +6,18 @@ import io.trainyard.simd.tile.GemmTile;
 import java.util.List;
 
 /**
- * The parameters of an LSTM as one matrix, which is packed once for all steps. It multiplies the
- * <em>sources</em> of a step: the output of the step before, the input, and a 1 for the bias. The
- * parameters are the weights of the inputs, those of the outputs, and the biases, each by gate and
- * unit.
+ * The matrix products of an LSTM. Its parameters are joined into one weight of shape (gatesSize,
+ * stackedSize), which is packed once for all time steps. It multiplies the <em>stacked</em> input
+ * of a step: the previous hidden state, the input, and a 1 for the bias.
+ *
+ * <pre>
+ * gates       = stacked weightᵀ                              (batch, gatesSize)
+ * gradStacked = gradGates weight                             (batch, stackedSize)
+ * gradWeight  = the sum over all steps of gradGatesᵀ stacked
+ * </pre>
+ *
+ * <p>The network stores the parameters as the input weight (4 hiddenSize, inputSize), the recurrent
+ * weight (4 hiddenSize, hiddenSize) and the bias (4 hiddenSize).
  */
 final class LstmWeights {
   private final LayerParameters parameters;
@@ -31,7 +39,7 @@ final class LstmWeights {
     return hiddenSize + inputSize + 1;
   }
 
-  /** The sums of all gates, with their padding. */
+  /** Returns the number of pre-activations of all four gates, including their padding. */
   int gatesSize() {
     return GATES * gateStride;
   }
@@ -60,7 +68,7 @@ final class LstmWeights {
     backwardMatMul.multiply(gradGates, batchSize, gradStacked, false);
   }
 
-  /** Each thread adds up all steps and items for some of the sums. */
+  /** Computes gradWeight. Each thread sums over all steps and items for some of its rows. */
   void weightBackward(List<LstmLayer.Step> steps, Layer.Pass pass, GradientReceiver receiver) {
     long cost = (long) steps.size() * pass.batchSize() * stackedSize() / Splitter.PRODUCTS_PER_COPY;
     GradientReceiver layerReceiver =
@@ -79,7 +87,7 @@ final class LstmWeights {
             });
   }
 
-  /** Returns a row for each of these sums. */
+  /** Returns {@code count} rows of gradWeight, in the thread's working memory. */
   private Matrix gradWeightRows(int first, int count, List<LstmLayer.Step> steps, int batchSize) {
     Workspace workspace = Workspace.current();
     Matrix gradWeight = workspace.block.clear(stackedSize(), count);
@@ -93,8 +101,9 @@ final class LstmWeights {
   }
 
   /**
-   * Visits the three pieces of a sum's row, with the index of each among the layer's parameters.
-   * The padding between the gates has none, so its rows stay zero.
+   * Visits the input weights, the recurrent weights and the bias in a row of the joined weight,
+   * each with its offset among the layer's parameters. Rows in the padding between two gates have
+   * no parameters, so they stay zero.
    */
   private void visitParameters(int gateRow, float[] row, GradientReceiver visitor) {
     if (gateRow % gateStride < hiddenSize) {

@@ -11,15 +11,23 @@ import java.util.Arrays;
 import jdk.incubator.vector.FloatVector;
 
 /**
- * The right factor of matrix products, packed into panels that are as wide as a {@link GemmTile}
- * and stay in the processor's cache. Once it is packed, several threads may multiply with it.
+ * Matrix multiplication (GEMM): {@code result = left right}, or {@code result += left right}.
  *
- * <p>OpenBLAS is no faster. It also needs native copies of its factors, and packs the weights again
- * for each step of an LSTM.
+ * <pre>
+ * left (rows, height)   right (height, width)   result (rows, width)
+ * </pre>
+ *
+ * <p>Call {@link #pack} or {@link #packTransposed} with the right operand, and then {@link
+ * #multiply} with any number of left operands, also from several threads. Packing copies the
+ * operand into <em>panels</em> of shape (panelDepth, {@link GemmTile#WIDTH}), which stay in the
+ * processor's cache.
+ *
+ * <p>OpenBLAS is no faster. It also needs native copies of its operands, and packs the weights
+ * again for each step of an LSTM.
  */
 public final class MatMul {
 
-  /** The panels by row, then by column. */
+  /** The right operand, with the shape (panelsDown, panelsAcross, panelDepth, WIDTH). */
   private final AlignedFloats packedRight = new AlignedFloats();
 
   private int height;
@@ -27,7 +35,7 @@ public final class MatMul {
   private int panelDepth;
   private int panelsAcross;
 
-  /** Takes a block of this size as the factor. */
+  /** Uses a block of shape (rows, columns) as the right operand. */
   public void pack(Block source, int rows, int columns, Splitter splitter) {
     reserve(rows, columns);
     splitter.forEachRow(rows, 2L * columns, row -> packRow(source.row(row), source.column(), row));
@@ -37,7 +45,7 @@ public final class MatMul {
     int to =
         packedRight.origin
             + (row / panelDepth * panelsAcross * panelDepth + row % panelDepth) * WIDTH;
-    // Up to the end of a tile, so that nothing of an earlier factor reaches the result's padding.
+    // Copying to the end of a tile keeps an earlier operand out of the result's padding.
     int end = (width + GemmTile.NARROW - 1) & -GemmTile.NARROW;
     for (int column = 0; column < end; column += LANES) {
       FloatVector.fromArray(FLOATS, source, from + column)
@@ -46,7 +54,7 @@ public final class MatMul {
     }
   }
 
-  /** Takes the transpose of a block of this size as the factor. */
+  /** Uses the transpose of a block of shape (rows, columns) as the right operand. */
   public void packTransposed(Block source, int rows, int columns, Splitter splitter) {
     reserve(columns, rows);
     int used = ((columns - 1) / panelDepth + 1) * panelsAcross;
@@ -85,10 +93,10 @@ public final class MatMul {
   }
 
   /**
-   * Multiplies a left factor with this one. Whole tiles are written, so a result that ends within
-   * one must end at the edge of its matrix.
+   * Multiplies a left operand with the packed one. Whole tiles are written, so a result that ends
+   * within a tile must end at the edge of its matrix.
    *
-   * @param rows of the left factor and of the result
+   * @param rows the number of rows of the left operand and of the result
    * @param accumulate whether to add the product to the result instead of replacing it
    */
   public void multiply(LeftOperand left, int rows, Block result, boolean accumulate) {

@@ -7,9 +7,9 @@ import io.trainyard.simd.tile.LeftOperand;
 import java.util.Arrays;
 
 /**
- * Rows of numbers that grow on demand. Each row is an array of its own, for which the JVM omits
+ * A matrix of floats that grows on demand. Each row is an array of its own, which lets the JVM omit
  * more bounds checks. Rows and columns are padded to whole {@link GemmTile}s; the padding may hold
- * any numbers and never reaches a result. Not thread-safe.
+ * any values and never reaches a result. Not thread-safe.
  */
 public final class Matrix {
   private static final int PADDING = Math.max(32, GemmTile.NARROW);
@@ -19,7 +19,7 @@ public final class Matrix {
   private float[] spareRow = {};
   private int width;
 
-  /** Makes room for this size. The numbers are lost if the matrix must grow. */
+  /** Makes room for this shape. The content is lost if the matrix must grow. */
   public Matrix reserve(int height, int columns) {
     if (height > rows.length || columns > width) {
       width = Math.max(width, roundUp(columns, PADDING));
@@ -29,7 +29,7 @@ public final class Matrix {
     return this;
   }
 
-  /** Makes room for this size, and sets its numbers to zero. */
+  /** Makes room for this shape, and fills it with zeros. */
   public Matrix clear(int height, int columns) {
     reserve(height, columns);
     for (int row = 0; row < height; row++) {
@@ -38,7 +38,7 @@ public final class Matrix {
     return this;
   }
 
-  /** The live arrays, until the matrix grows. */
+  /** Returns the rows without copying them. They are valid until the matrix grows. */
   public float[][] rows() {
     return rows;
   }
@@ -47,7 +47,7 @@ public final class Matrix {
     return rows[row];
   }
 
-  /** A matrix that shares these rows. Its padding is a spare row that any thread may overwrite. */
+  /** Returns a view of these rows. Its padding is a spare row that any thread may overwrite. */
   public Matrix select(int[] indices) {
     Matrix view = new Matrix();
     view.width = width;
@@ -59,7 +59,7 @@ public final class Matrix {
     return view;
   }
 
-  /** The part from this row and column on. */
+  /** Returns the block that begins at this row and column. */
   public Block from(int row, int column) {
     return new Block(this, row, column);
   }
@@ -68,13 +68,13 @@ public final class Matrix {
     return from(0, 0);
   }
 
-  /** Becomes the transpose of a block of this size. */
+  /** Replaces the content with the transpose of a block of shape (height, columns). */
   Matrix transpose(Block source, int height, int columns) {
     reserve(columns, height).whole().putTransposed(source, height, columns);
     return this;
   }
 
-  /** Beyond the last row, it repeats that one into the padding. */
+  /** Writes eight rows as columns. If there are fewer, it repeats the last into the padding. */
   private static void transposeEightRows(Block source, int first, int last, int length, Block to) {
     float[] row0 = source.row(first);
     float[] row1 = source.row(Math.min(last, first + 1));
@@ -104,7 +104,7 @@ public final class Matrix {
     return (number + multiple - 1) / multiple * multiple;
   }
 
-  /** The upper left corner of a part of a matrix. */
+  /** A view of a matrix from a row and a column on. Its users know its shape. */
   public record Block(Matrix matrix, int firstRow, int column) implements LeftOperand {
     @Override
     public void pack(int first, int rows, int firstColumn, int columns, float[] packed) {
@@ -122,7 +122,7 @@ public final class Matrix {
       return matrix.rows[firstRow + row];
     }
 
-    /** Takes the transpose of a block of this size. It writes eight columns at a time. */
+    /** Writes the transpose of a block of shape (height, columns) into this block. */
     void putTransposed(Block source, int height, int columns) {
       for (int row = 0; row < height; row += TRANSPOSED_AT_ONCE) {
         transposeEightRows(source, row, height - 1, columns, this);

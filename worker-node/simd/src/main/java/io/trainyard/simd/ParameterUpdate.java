@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Applies one step of the optimizer to each piece of the gradient that it receives. ParameterArrays
- * in the heap change in place. Vectors cannot reach others, so those are copied, which takes as
- * long again.
+ * Applies one optimizer step to each piece of the gradient that it receives. The formulas are in
+ * the {@link UpdateRule}s. Parameters in the heap change in place. Vectors cannot reach native
+ * memory, so parameters there are copied in and out, which doubles the time.
  */
 public final class ParameterUpdate implements GradientReceiver {
   private static final int BLOCK = Workspace.UPDATE_BLOCK;
@@ -45,7 +45,10 @@ public final class ParameterUpdate implements GradientReceiver {
   @SuppressWarnings("ArrayRecordComponent")
   record Region(float[] array, int offset) {}
 
-  /** A group never divides the weights of a layer. Empty if the numbers are not in the heap. */
+  /**
+   * Returns where the values and each moment of the first group begin, or nothing if they are not
+   * in the heap. That group contains all weights of the first layer.
+   */
   List<Region> firstGroupRegions() {
     if (!inHeap) {
       return List.of();
@@ -68,7 +71,7 @@ public final class ParameterUpdate implements GradientReceiver {
       group++;
     }
     StepFactors factors = decays ? weightFactors[group] : biasFactors[group];
-    // Adam's state has, group after group, all means of a group and then all its squares.
+    // Adam's state has, group after group, a group's first moments and then its second moments.
     int firstMoment = hasSecondMoment ? groups[group].first() + offset : offset;
     int secondMoment = groups[group].end() + offset;
     int inPlace = inHeap ? length - length % LANES : 0;

@@ -2,7 +2,10 @@ package io.trainyard.simd;
 
 import java.util.Arrays;
 
-/** Puts several copies of each input side by side. Can only be the first layer. */
+/**
+ * Repeats each input, like PyTorch's {@code repeat_interleave}: (batch, inputSize) becomes (batch,
+ * inputSize * repeats). It computes no gradInput, so it can only be the first layer.
+ */
 final class RepeatLayer implements Layer {
   private final int inputSize;
   private final int repeats;

@@ -5,8 +5,15 @@ import static io.trainyard.simd.VectorWidth.LANES;
 import java.util.Arrays;
 
 /**
- * Multiplies each input with a weight of its own, and adds a bias. The parameters are the weights,
- * and then the biases.
+ * An elementwise affine layer on a matrix of shape (batch, size). The parameters are the weight
+ * (size), followed by the bias (size).
+ *
+ * <pre>
+ * output     = input * weight + bias
+ * gradWeight = the sum of the rows of gradOutput * input
+ * gradBias   = the sum of the rows of gradOutput
+ * gradInput  = gradOutput * weight
+ * </pre>
  */
 final class ScaleLayer implements Layer {
   private final LayerParameters parameters;

@@ -8,19 +8,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Learns and predicts with parameters that belong to somebody else, in the order of a DL4J network.
- * A batch that needs too much heap passes the layers in slices. Their size depends only on the
- * layers, so every computer gets the same bits. One thread may call it at a time; it spreads the
- * work of each layer over its {@link Threads}.
+ * A sequence of {@link Layer}s that trains and predicts. The caller owns the parameters, which are
+ * one flat buffer in the order of a DL4J network.
+ *
+ * <p>A large batch passes the layers in micro-batches. Their size depends only on the layers, so
+ * every computer gets the same bits. One thread may call the network at a time; it spreads the work
+ * of each layer over its {@link Threads}.
  */
 public final class SimdNetwork {
-  /** For the items of a slice: 64 MB. */
+  /** The activations of a micro-batch may take 64 MB. */
   private static final long MICRO_BATCH_FLOATS = 16 << 20;
 
-  /** For the layers and one item: 160 MB. A lack of heap would end the process. */
+  /** The layers may take 160 MB for the smallest batch. A lack of heap would end the process. */
   private static final long MAX_HEAP_FLOATS = 40 << 20;
 
-  /** Larger slices are no faster, because they do not fit into the processor's cache. */
+  /** Larger micro-batches are no faster, because they do not fit into the processor's cache. */
   private static final int MAX_MICRO_BATCH_SIZE = 128;
 
   private final FloatBuffer parameters;
@@ -31,17 +33,18 @@ public final class SimdNetwork {
   private final @Nullable BatchImportanceSampling sampling;
   private final Matrix input = new Matrix();
 
-  /** Turns the output of the last layer for an item into its error, in place. */
+  /** The loss function. It includes the last activation, such as the softmax. */
   @FunctionalInterface
   public interface Loss {
+    /** Replaces the logits of the item at this position of the batch with their gradient. */
     void backward(int item, float[] logits);
   }
 
   /**
-   * What learning needs besides the parameters.
+   * The memory that training needs besides the parameters.
    *
-   * @param state of the optimizer, see {@link OptimizerStep.Rule}
-   * @param gradient room for a number for each parameter
+   * @param optimizerState the moments of Adam, or the velocities of SGD
+   * @param gradient one float for each parameter, in which micro-batches sum their gradients
    */
   public record TrainingBuffers(FloatBuffer optimizerState, FloatBuffer gradient) {}
 
@@ -60,18 +63,18 @@ public final class SimdNetwork {
     this.microBatchSize = (int) Math.max(1, Math.min(MAX_MICRO_BATCH_SIZE, fitting));
   }
 
-  /** If this is false, the network must not be used. */
+  /** Returns whether the layers are small enough. If not, the network must not be used. */
   public boolean fitsIntoHeap() {
     return heapFloats(GemmTile.HEIGHT) <= MAX_HEAP_FLOATS;
   }
 
-  /** The most heap that the layers take, for batches of any size. */
+  /** Returns the most heap that the layers take, for batches of any size. */
   public long heapBytes() {
     long extra = layers.stream().mapToLong(layer -> layer.extraHeapFloats(microBatchSize)).sum();
     return Float.BYTES * (heapFloats(microBatchSize) + extra);
   }
 
-  /** Whether its parameters are in this very buffer. */
+  /** Returns whether the parameters are in this very buffer. */
   @SuppressWarnings("ReferenceEquality")
   public boolean uses(FloatBuffer buffer) {
     return parameters == buffer;
@@ -82,7 +85,7 @@ public final class SimdNetwork {
         + layers.stream().mapToLong(layer -> layer.heapFloats(batchSize)).sum();
   }
 
-  /** Returns the output of the last layer, item by item. */
+  /** Returns the logits (batchSize, outputSize) for features of shape (batchSize, inputSize). */
   public float[] predict(float[] features, int batchSize) {
     int outputSize = outputSize();
     float[] result = new float[batchSize * outputSize];
@@ -102,10 +105,17 @@ public final class SimdNetwork {
   }
 
   /**
-   * Changes the parameters by one step. They and the memory may be in another order until {@link
+   * Trains on one batch: forward pass, loss, backward pass and update.
+   *
+   * <p>The update is fused with the backward pass. Each layer hands its gradient to a {@link
+   * ParameterUpdate}, which applies the optimizer at once. With several micro-batches, a {@link
+   * GradientAccumulator} sums their gradients, and the update happens during the last one.
+   *
+   * <p>Afterwards, the parameters and the optimizer's state may be in another order until {@link
    * #restoreOrder}.
    *
-   * @param seed of the dropout and of the {@link BatchImportanceSampling}
+   * @param features the inputs, of shape (batchSize, inputSize)
+   * @param seed the seed of dropout and of {@link BatchImportanceSampling}
    */
   public void trainStep(
       float[] features,
@@ -116,7 +126,7 @@ public final class SimdNetwork {
       TrainingBuffers buffers) {
     ParameterUpdate update =
         new ParameterUpdate(parameters, buffers.optimizerState(), step, batchSize);
-    // The gradients of several slices would need the same order.
+    // The gradients of several micro-batches could not be added if their orders differed.
     allowReordering(batchSize <= microBatchSize ? update.firstGroupRegions() : List.of());
     GradientAccumulator accumulator = new GradientAccumulator(buffers.gradient());
     for (int first = 0; first < batchSize; first += microBatchSize) {
@@ -148,6 +158,7 @@ public final class SimdNetwork {
     return activations;
   }
 
+  /** Replaces the logits with their gradient, and returns the same matrix. */
   private static Matrix lossBackward(Matrix logits, Pass pass, Loss loss) {
     for (int item = 0; item < pass.batchSize(); item++) {
       loss.backward(pass.firstItem() + item, logits.row(item));
@@ -163,8 +174,8 @@ public final class SimdNetwork {
   }
 
   /**
-   * Must follow {@link #trainStep} before anybody else reads or changes the parameters or the
-   * memory.
+   * Puts the parameters and the optimizer's state back into DL4J's order (see {@link WeightOrder}).
+   * Call it after {@link #trainStep}, before other code reads or changes them.
    */
   public void restoreOrder() {
     allowReordering(List.of());

@@ -7,20 +7,20 @@ import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects the layers of a {@link SimdNetwork}, from the input on. */
+/** Collects the layers of a {@link SimdNetwork}, from the input to the output. */
 public final class SimdNetworkBuilder {
   private final FloatBuffer parameters;
   private final List<Integer> itemShape;
   private final int inputSize;
   private final List<Layer> layers = new ArrayList<>();
 
-  /** Of the sequence that the next layer receives. */
+  /** The length of the sequence that the next layer receives. */
   private int sequenceLength;
 
   private boolean importanceSampling;
 
   /**
-   * @param itemShape [numbers], [features, steps] or [channels, rows, columns]
+   * @param itemShape (features), (channels, length) or (channels, height, width)
    */
   public SimdNetworkBuilder(FloatBuffer parameters, List<Integer> itemShape) {
     this.parameters = parameters;
@@ -29,16 +29,12 @@ public final class SimdNetworkBuilder {
     this.sequenceLength = itemShape.get(itemShape.size() - 1);
   }
 
-  /** Starts the network with convolutions of 3x3 pixels, each with ReLU and 2x2 max pooling. */
+  /** Starts the network with 3x3 convolutions, each with ReLU and 2x2 max pooling. */
   public void addConv2dBlocks(List<Integer> outChannels) {
     layers.add(new Conv2dLayers(nextParameters(), itemShape, outChannels));
   }
 
-  /**
-   * Adds an LSTM without peepholes.
-   *
-   * @param lastStepOnly whether the output is that of the last step instead of a sequence
-   */
+  /** Adds an LSTM, whose output is the hidden state of each step or only of the last one. */
   public void addLstm(int hiddenSize, boolean lastStepOnly) {
 
     layers.add(
@@ -48,7 +44,7 @@ public final class SimdNetworkBuilder {
                 currentSize() / sequenceLength, sequenceLength, hiddenSize, lastStepOnly)));
   }
 
-  /** Adds a convolution over time without padding, with ReLU. */
+  /** Adds a convolution over time without padding, followed by ReLU. */
   public void addConv1d(int outChannels, int kernelSize, int stride) {
     Conv1dLayer.Shape shape =
         new Conv1dLayer.Shape(
@@ -57,26 +53,25 @@ public final class SimdNetworkBuilder {
     sequenceLength = shape.outputLength();
   }
 
-  /** Keeps the largest value of each feature of a sequence. */
   public void addGlobalMaxPool1d() {
     layers.add(new GlobalMaxPool1dLayer(currentSize() / sequenceLength, sequenceLength));
   }
 
-  /** Starts the network with copies of each input, side by side. */
+  /** Starts the network with a {@link RepeatLayer}. */
   public void addRepeat(int repeats) {
     layers.add(new RepeatLayer(inputSize, repeats));
   }
 
   /**
-   * Adds a weight and a bias for each number.
+   * Adds a weight and a bias for each value.
    *
-   * @param decays whether the weight decay applies to these weights
+   * @param decays whether weight decay applies to these weights
    */
   public void addScale(boolean decays) {
     layers.add(new ScaleLayer(nextParameters(), currentSize(), decays));
   }
 
-  /** Follows scales, or a dense layer without ReLU. */
+  /** Adds an activation, which must follow a scale layer or a dense layer without ReLU. */
   public void addActivation(SmoothActivation activation) {
     layers.add(new ActivationLayer(currentSize(), activation));
   }
@@ -85,16 +80,11 @@ public final class SimdNetworkBuilder {
     layers.add(new DenseLayer(nextParameters(), currentSize(), outputSize, relu));
   }
 
-  /**
-   * Drops inputs of the next layer.
-   *
-   * @param keepProbability the share of the numbers that stay
-   */
   public void addDropout(double keepProbability) {
     layers.add(new DropoutLayer(currentSize(), keepProbability, layers.size()));
   }
 
-  /** Takes only a {@link BatchImportanceSampling} of each slice through the backward pass. */
+  /** Lets only some items take part in the backward pass; see {@link BatchImportanceSampling}. */
   public void useImportanceSampling() {
     importanceSampling = true;
   }

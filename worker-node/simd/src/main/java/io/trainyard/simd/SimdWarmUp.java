@@ -7,17 +7,17 @@ import java.nio.FloatBuffer;
 import java.util.List;
 
 /**
- * Makes the JVM compile the innermost loops of dense layers, which takes as long as hundreds of
- * steps.
+ * Makes the JVM compile the kernels of dense layers in advance, because compiling them takes as
+ * long as hundreds of training steps.
  */
 public final class SimdWarmUp {
   private static final int STEPS = 40;
 
   private SimdWarmUp() {}
 
-  /** Needs {@link SimdAvailability}. Thread-safe. */
+  /** Trains a tiny network for a few steps. It requires {@link SimdAvailability}. Thread-safe. */
   public static void run() {
-    // These sizes take tiles of each kind.
+    // These sizes exercise every kind of tile.
     int units = GemmTile.WIDTH + GemmTile.NARROW;
     int batchSize = GemmTile.WIDTH;
     int parameterCount = (units + 1) * (units + 4 * GemmTile.HEIGHT);

@@ -6,15 +6,19 @@ import static io.trainyard.simd.VectorWidth.LANES;
 import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.VectorMask;
 
-/** Activations that are computed from {@link Elementwise#tanh}, and keep NaN as it does. */
+/** The activations that are computed from {@link Elementwise#tanh}. They keep NaN. */
 public enum SmoothActivation {
+  /** Computes {@code y = tanh(x)}, whose derivative is {@code 1 - y²}. */
   TANH,
+  /**
+   * Computes {@code scale * x} for positive x, and {@code scale * alpha * (exp(x) - 1)} otherwise.
+   */
   SELU;
 
   private static final float SELU_SCALE = 1.050701f;
   private static final float SELU_SCALE_ALPHA = SELU_SCALE * 1.6732632f;
 
-  /** Replaces the values by their activations, and writes the derivative of each to the slopes. */
+  /** Replaces the values with their activations, and writes the derivative of each. */
   void forward(float[] values, float[] derivatives, int length) {
     if (this == TANH) {
       Elementwise.tanh(values, values, 0, length);
@@ -32,7 +36,7 @@ public enum SmoothActivation {
     }
   }
 
-  /** The slopes arrive as the logistic function s of the values; exp(x) is s / (1 - s). */
+  /** Expects s = sigmoid(x) in {@code derivatives}, and gets exp(x) as s / (1 - s). */
   private static void selu(float[] values, float[] derivatives, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector x = FloatVector.fromArray(FLOATS, values, i);

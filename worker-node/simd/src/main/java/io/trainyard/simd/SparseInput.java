@@ -9,30 +9,41 @@ import io.trainyard.simd.tile.GemmTile;
 import java.util.List;
 
 /**
- * The sums and the gradient of a {@link DenseLayer} whose input is mostly zero, as in drawings,
- * counted words and one-hot categories. Both need the weights by input, so they are transposed in
- * each pass, unless a {@link WeightOrder} keeps them so.
+ * Computes the output and gradWeight of a {@link DenseLayer} whose input is mostly zero, as with
+ * drawings, word counts and one-hot categories. The formulas and the bits are those of the dense
+ * case.
+ *
+ * <p>Both products need the weight as (inputSize, outputSize), which is <em>input-major</em>. So it
+ * is transposed in each pass, unless {@link WeightOrder} keeps it in that order.
  */
 final class SparseInput {
-  /** The lists of a wider input would take too much heap. */
+  /** The lists of non-zero values of a wider input would take too much heap. */
   private static final int MAX_INPUTS = 4096;
 
-  /** A multiplication takes so many times as long as in a {@link GemmTile}: it reads a number. */
+  /**
+   * A multiplication takes this many times as long as in a {@link GemmTile}, as it loads a weight.
+   */
   private static final double MULTIPLY_COST = 3;
 
   /** Transposing a weight takes as long as this many multiplications in a tile. */
   private static final double TRANSPOSE_COST = 2 * LANES;
 
   /**
-   * Above the density for reordering, because changing the order with every batch would be slow.
+   * Input-major weights stay so up to this density. It is higher than the density at which they
+   * become so, because changing the order with every batch would be slow.
    */
   private static final double DENSITY_TO_REORDER_BACK = 0.5;
 
   private final LayerParameters parameters;
   private final int inputSize;
   private final int outputSize;
+
+  /** The non-zero values of the input, as (batch, inputSize). */
   private final SparseMatMul byItem = new SparseMatMul();
+
+  /** The transpose of {@link #byItem}, for gradWeight. */
   private final SparseMatMul byInput = new SparseMatMul();
+
   private final WeightOrder order;
   private List<ParameterUpdate.Region> reorderable = List.of();
 
@@ -43,7 +54,7 @@ final class SparseInput {
     this.order = new WeightOrder(inputSize, outputSize);
   }
 
-  /** Lets the next passes reorder these numbers. With none, it restores the order. */
+  /** Lets the next passes reorder these regions. An empty list restores the usual order. */
   void allowReordering(List<ParameterUpdate.Region> regions) {
     reorderable = parameters.isFirstLayer() && outputSize % WIDTH == 0 ? regions : List.of();
     if (reorderable.isEmpty()) {
@@ -55,7 +66,7 @@ final class SparseInput {
     return fits() ? 4L * batchSize * inputSize : 0;
   }
 
-  /** Lists have room for whole panels, however few items or inputs there are. */
+  /** Returns the padding of the lists, which always have room for whole panels. */
   long paddingFloats(int batchSize) {
     return fits()
         ? 2L * batchSize * Math.floorMod(-inputSize, DEPTH)
@@ -67,7 +78,7 @@ final class SparseInput {
     return inputSize <= MAX_INPUTS && outputSize >= DEPTH;
   }
 
-  /** Takes the input of a pass, unless skipping its zeros would not pay. */
+  /** Loads the input of a pass, or returns false if skipping its zeros would not save time. */
   boolean tryLoad(Matrix input, Pass pass) {
     double maxDensity = maxDensity(pass.batchSize());
     boolean pays =
@@ -88,7 +99,7 @@ final class SparseInput {
     return order.isInputMajor() ? DENSITY_TO_REORDER_BACK : (1 - transposing) / MULTIPLY_COST;
   }
 
-  /** Computes the output, which is at least the lowest value. It needs room for whole panels. */
+  /** Computes {@code output = max(floor, input weightᵀ + bias)}. The output needs whole panels. */
   void forward(float[] bias, float floor, Matrix output, Pass pass) {
     forEachPanel(
         pass,
@@ -105,7 +116,7 @@ final class SparseInput {
         });
   }
 
-  /** The panel of some units that begins at an input. */
+  /** Returns the input-major panel of the weight that begins at this unit and this input. */
   private AlignedFloats weightPanel(int unit, int count, int input) {
     Workspace workspace = Workspace.current();
     int depth = Math.min(DEPTH, inputSize - input);
@@ -120,7 +131,7 @@ final class SparseInput {
     return workspace.sparsePanel.packTransposed(weights.whole(), count, depth);
   }
 
-  /** Passes on the gradient of the weights, for the error of the sums. */
+  /** Hands over {@code gradWeight = gᵀ input}. The caller has turned gradOutput into g. */
   void weightBackward(Matrix gradOutput, Pass pass, GradientReceiver receiver) {
     byInput.loadTransposed(byItem, pass, inputSize);
     forEachPanel(
@@ -162,7 +173,7 @@ final class SparseInput {
     }
   }
 
-  /** Gives the threads the units of one panel at a time. */
+  /** Gives each thread the units of one panel at a time. */
   private void forEachPanel(Pass pass, Splitter.Range unitRange) {
     pass.splitter()
         .forEachRow(

@@ -8,22 +8,22 @@ import io.trainyard.simd.Layer.Pass;
 import java.util.Arrays;
 
 /**
- * The left factor of products that skip its zeros. A zero adds nothing to a finite sum, so the bits
- * are those of {@link MatMul}. Once it has its rows, several threads may multiply with it.
+ * Matrix multiplication with a sparse left operand, which it stores as compressed sparse rows
+ * (CSR). A zero adds nothing to a finite sum, so the bits are those of {@link MatMul}. Once the
+ * operand is loaded, several threads may multiply with it.
  */
 final class SparseMatMul {
   private static final int SAMPLED_ROWS = 8;
 
-  /** One for each panel. */
   private Slice[] slices = {};
 
   /**
-   * The numbers of {@link SparsePanel#DEPTH} columns that are not zero. Those of the rows that one
-   * thread has listed follow each other, so that the processor can prefetch them.
+   * The non-zero values in {@link SparsePanel#DEPTH} columns. The rows that one thread has
+   * compressed follow each other, so that the processor can prefetch them.
    *
-   * @param rowOffsets for each number, where its row of the right factor begins in a panel
-   * @param starts for each row, the index of its first number
-   * @param ends the index after its last one
+   * @param rowOffsets for each value, where the row that it multiplies begins in a panel
+   * @param starts for each row, the index of its first value
+   * @param ends for each row, the index after its last value
    */
   @SuppressWarnings("ArrayRecordComponent")
   private record Slice(float[] values, int[] rowOffsets, int[] starts, int[] ends) {
@@ -32,7 +32,7 @@ final class SparseMatMul {
     }
   }
 
-  /** The share of the numbers that are not zero, in a few rows. */
+  /** Estimates the fraction of non-zero values from a few rows. */
   static double density(Matrix source, int rows, int columns) {
     int sampled = Math.min(rows, SAMPLED_ROWS);
     double nonZeros = 0;
@@ -50,7 +50,7 @@ final class SparseMatMul {
     return nonZeros;
   }
 
-  /** Takes a matrix of this size as the factor. */
+  /** Uses a matrix of shape (rows, columns) as the left operand. */
   void load(Matrix source, int rows, int columns, Splitter splitter) {
     reserve(rows, columns);
     splitter.split(
@@ -68,9 +68,11 @@ final class SparseMatMul {
         });
   }
 
-  /** Without a condition, which the processor could not predict, and without a call. */
+  /**
+   * Lists the non-zero values of a row. It avoids branches, which the processor could not predict.
+   */
   private static void compressRow(float[] source, int from, int length, Slice slice, int row) {
-    // They hold columns at first, so that the long loop has only one store.
+    // The offsets hold column indices at first, so that the long loop has only one store.
     int[] rowOffsets = slice.rowOffsets;
     int end = slice.starts[row];
     for (int i = from; i < from + length; i++) {
@@ -84,7 +86,7 @@ final class SparseMatMul {
     }
   }
 
-  /** Takes the transpose of the rows of a factor that belong to a pass. */
+  /** Uses the transpose of another operand, restricted to the rows of the pass's items. */
   void loadTransposed(SparseMatMul source, Pass pass, int columns) {
     int rows = pass.batchSize();
     reserve(columns, rows);
@@ -104,7 +106,7 @@ final class SparseMatMul {
             });
   }
 
-  /** A counting sort of some rows by column. */
+  /** Sorts the values of some rows by column, with a counting sort. */
   private void sort(Slice source, Pass pass, int firstRow, int firstColumn, int columns) {
     int endRow = Math.min(pass.batchSize(), firstRow + DEPTH);
     Slice sorted = slices[firstRow / DEPTH];
@@ -146,10 +148,10 @@ final class SparseMatMul {
   }
 
   /**
-   * Multiplies the columns from {@code column} on with their panel. The product of the first panel
-   * replaces the result; the others add to it.
+   * Multiplies the slice that begins at {@code column} with its panel of the right operand. The
+   * product of the first slice replaces the result; the others add to it.
    *
-   * @param result its rows follow each other, as in a panel
+   * @param result a contiguous matrix of shape (rows, {@link SparsePanel#WIDTH})
    */
   void multiply(int rows, int column, AlignedFloats panel, AlignedFloats result) {
     Slice slice = slices[column / DEPTH];

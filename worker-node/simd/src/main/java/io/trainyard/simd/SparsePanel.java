@@ -8,31 +8,28 @@ import io.trainyard.simd.Matrix.Block;
 import jdk.incubator.vector.FloatVector;
 
 /**
- * The part of a right factor with which {@link SparseMatMul} are multiplied next. It is packed just
- * before, and stays in the processor's first cache. For one thread.
+ * A block of shape (DEPTH, WIDTH) of the right operand of a {@link SparseMatMul}, and the kernel
+ * that multiplies with it. It is packed just before its use, and stays in the L1 cache. Not
+ * thread-safe.
  */
 final class SparsePanel {
-  /**
-   * Eight sums keep a core busy, but a panel of eight vectors of AVX-512 would exceed the cache.
-   */
+  /** Eight accumulators keep a core busy, but with AVX-512 such a panel would exceed the cache. */
   private static final boolean EIGHT_VECTORS = LANES <= 8;
 
-  /** The columns that it has room for. */
   static final int WIDTH = (EIGHT_VECTORS ? 8 : 4) * LANES;
 
-  /** The rows that it has room for. */
   static final int DEPTH = 128;
 
   private static final float[] ZEROS = new float[WIDTH];
 
   private final AlignedFloats panel = new AlignedFloats();
 
-  /** Takes rows that follow each other. Copying them is faster than fetching them out of order. */
+  /** Copies rows that are contiguous already. That is faster than fetching them out of order. */
   AlignedFloats copy(float[] source, int from, int rows) {
     return panel.copy(source, from, rows * WIDTH);
   }
 
-  /** Takes a block of at most the panel's size. */
+  /** Copies a block of at most the panel's shape. */
   AlignedFloats pack(Block source, int rows, int columns) {
     panel.reserve(DEPTH * WIDTH);
     for (int row = 0; row < rows; row++) {
@@ -42,7 +39,7 @@ final class SparsePanel {
     return panel;
   }
 
-  /** Takes the transpose of a block. */
+  /** Copies the transpose of a block. */
   AlignedFloats packTransposed(Block source, int rows, int columns) {
     panel.reserve(DEPTH * WIDTH);
     Transposed.write(source, rows, columns, panel.array, panel.origin, WIDTH);
@@ -50,9 +47,10 @@ final class SparsePanel {
   }
 
   /**
-   * The innermost loop: adds up multiples of a panel's rows.
+   * Computes one row of the result: the sum of {@code factors[i]} times the row of the panel at
+   * {@code rowOffsets[i]}, for i from {@code from} to {@code to}.
    *
-   * @param rowOffsets where each of these rows begins, counted from the origin
+   * @param rowOffsets where each row begins, counted from the panel's origin
    * @param accumulate whether to add to the result instead of replacing it
    */
   static void addRows(

@@ -2,15 +2,18 @@ package io.trainyard.simd;
 
 import java.util.function.IntConsumer;
 
-/** Divides the work of a layer among threads. */
+/**
+ * A parallel for-loop, which divides the work of a layer among threads if it is large enough.
+ * Callers estimate its cost, whose unit is the time to copy one float.
+ */
 public final class Splitter {
   /** Leaves all work on the calling thread. */
   public static final Splitter NONE = new Splitter(new CallingThread());
 
-  /** Costs are in copies of a number. In that time, a core makes so many multiplications. */
+  /** A core does this many multiplications in one unit of cost. */
   public static final int PRODUCTS_PER_COPY = 8;
 
-  /** About 20 microseconds. Handing over less, with its cache misses, gains nothing. */
+  /** This is about 20 microseconds. Handing less to another thread gains nothing. */
   private static final long MIN_COST = 100_000;
 
   /** With several pieces for each thread, a slow core can take fewer. */
@@ -18,7 +21,7 @@ public final class Splitter {
 
   private final Threads threads;
 
-  /** Consecutive rows, columns or items. */
+  /** Work on consecutive rows, columns or items. */
   @FunctionalInterface
   public interface Range {
     void compute(int from, int to);
@@ -29,10 +32,11 @@ public final class Splitter {
   }
 
   /**
-   * For work whose bits do not depend on where it is cut: the ranges follow the free threads.
+   * Divides the indices from 0 to {@code length} into ranges. The ranges depend on the number of
+   * free threads, so the result of the work must not depend on them.
    *
-   * @param step each range starts at a multiple of it
-   * @param costEach of one row, column or item
+   * @param step each range starts at a multiple of this
+   * @param costEach the cost of one index
    */
   public void split(int length, int step, long costEach, Range range) {
     int stepCount = (length + step - 1) / step;
@@ -52,7 +56,7 @@ public final class Splitter {
                 Math.min(length, (i + 1) * stepCount / pieces * step)));
   }
 
-  /** For rows that do not depend on each other. */
+  /** Processes rows that do not depend on each other. */
   public void forEachRow(int rows, long costEach, IntConsumer row) {
     split(
         rows,
@@ -65,12 +69,14 @@ public final class Splitter {
         });
   }
 
-  /** For pieces that are the same on any number of threads. */
+  /**
+   * Processes pieces that the caller has defined, so they are the same on any number of threads.
+   */
   public void forEach(int pieces, IntConsumer piece) {
     threads.forEach(pieces, piece);
   }
 
-  /** Lets the calling thread count as busy also between its ranges, and if there are none. */
+  /** Runs the work on the calling thread, which counts as busy for all that time. */
   void runAsBusyThread(Runnable work) {
     threads.forEach(1, only -> work.run());
   }

@@ -5,7 +5,7 @@ import static io.trainyard.simd.VectorWidth.INDEX;
 import io.trainyard.simd.tile.GemmTile;
 import io.trainyard.simd.tile.LeftOperand;
 
-/** The transpose of a block, as a left factor. */
+/** The transpose of a block, as the left operand of a {@link MatMul}. */
 public record Transposed(Matrix.Block block) implements LeftOperand {
   @Override
   public void pack(int firstRow, int rows, int firstColumn, int columns, float[] packed) {
@@ -15,10 +15,10 @@ public record Transposed(Matrix.Block block) implements LeftOperand {
   }
 
   /**
-   * Writes the transpose of a block of this size into an array, four of its rows at a time. Beyond
-   * the last row, it repeats that one.
+   * Writes the transpose of a block of shape (rows, columns) into an array, four rows at a time. If
+   * there are fewer, it repeats the last into the padding.
    *
-   * @param stride between two rows in the array
+   * @param stride the distance between two rows in the array
    */
   static void write(Matrix.Block source, int rows, int columns, float[] array, int to, int stride) {
     for (int row = 0; row < rows; row += 4) {

@@ -5,15 +5,20 @@ import static io.trainyard.simd.SparsePanel.WIDTH;
 import java.util.List;
 
 /**
- * Keeps the weights of a network's first layer by input between two steps, so that {@link
- * SparseInput} need not transpose them and their gradient in each. The units of each panel are
- * transposed in place, and so is their part of the optimizer's state.
+ * Keeps the weight of a network's first layer transposed between two steps, so that {@link
+ * SparseInput} need not transpose it and its gradient in each. The optimizer's state is transposed
+ * with it, in place.
+ *
+ * <pre>
+ * unit-major (DL4J's order)   (panels, WIDTH units, inputSize)
+ * input-major                 (panels, inputSize, WIDTH units)
+ * </pre>
  */
 final class WeightOrder {
   private final int inputSize;
   private final int outputSize;
 
-  /** Empty while the weights are by unit. */
+  /** The regions that are input-major now. */
   private List<ParameterUpdate.Region> reordered = List.of();
 
   WeightOrder(int inputSize, int outputSize) {

@@ -8,7 +8,7 @@ import io.trainyard.simd.tile.GemmTile;
  * It holds nothing from one piece of work to the next.
  */
 final class Workspace {
-  /** The optimizer's copies fit into the processor's first cache. */
+  /** The optimizer copies this many parameters at a time, which fit into the L1 cache. */
   static final int UPDATE_BLOCK = 1024;
 
   private static final ThreadLocal<Workspace> CURRENT = ThreadLocal.withInitial(Workspace::new);
@@ -16,7 +16,7 @@ final class Workspace {
   final Matrix block = new Matrix();
   final Matrix transposed = new Matrix();
 
-  // Not the two above: a matrix keeps its largest height and its largest width.
+  // These cannot reuse the two above, because a matrix keeps its largest height and width.
   final Matrix unitsByInputs = new Matrix();
   final Matrix inputsByUnits = new Matrix();
 
@@ -32,7 +32,7 @@ final class Workspace {
 
   private Workspace() {}
 
-  /** Room for this many rows of a {@link SparsePanel}. */
+  /** Returns room for a result of shape (rows, {@link SparsePanel#WIDTH}). */
   AlignedFloats panelSums(int rows) {
     return panelSums.reserve(rows * SparsePanel.WIDTH);
   }

@@ -2,6 +2,37 @@
  * The fast path of all networks: layers and optimizers written with Java's Vector API. They use
  * DL4J's formulas and its order of the parameters, but none of its code.
  *
+ * <h2>Where to find what</h2>
+ *
+ * <p>Start at {@link io.trainyard.simd.SimdNetwork#trainStep}, which runs the forward pass, the
+ * loss, the backward pass and the update. Each {@link io.trainyard.simd.Layer} has a hand-written
+ * backward pass; there is no autograd.
+ *
+ * <ul>
+ *   <li>Linear layers: {@code DenseLayer} with {@code Relu}, and {@code SparseInput} for inputs
+ *       that are mostly zero.
+ *   <li>Elementwise layers: {@code ActivationLayer} (tanh, SELU), {@code DropoutLayer}, {@code
+ *       ScaleLayer} and {@code RepeatLayer}.
+ *   <li>LSTM: {@code LstmLayer} loops over time, {@code LstmWeights} has the matrix products, and
+ *       {@code LstmCell} the gates.
+ *   <li>Convolution and max pooling: package {@code convolution}.
+ *   <li>Attention, softmax, layer normalization, GELU and LoRA: package {@code transformer}.
+ *   <li>Optimizers: {@code Adam} (also AdamW) and {@code Sgd} in package {@code optimizer}. There
+ *       are no others. {@code ParameterUpdate} applies them, and {@code GradientAccumulator} sums
+ *       micro-batches.
+ *   <li>Skipping the backward pass of easy items: {@code BatchImportanceSampling}.
+ *   <li>Matrix multiplication (GEMM): {@code MatMul}, with its kernels in package {@code tile}, and
+ *       {@code SparseMatMul}.
+ *   <li>Memory and threads: {@code Matrix}, {@code Workspace} and {@code Splitter}.
+ * </ul>
+ *
+ * <p>Comments give shapes in row-major order, such as (batch, inputSize). An <em>item</em> is one
+ * example of a batch, a <em>unit</em> is one output of a layer, and a <em>lane</em> is one float of
+ * a SIMD vector. A name such as {@code gradOutput} means the gradient of the loss with respect to
+ * that tensor.
+ *
+ * <h2>Rules for kernels</h2>
+ *
  * <p>Each lane of a vector holds a sum of its own, so results depend neither on the width of the
  * vectors nor on whether the code is compiled yet.
  *

@@ -68,7 +68,7 @@ class BatchImportanceSamplingTest {
     assertThat(draw(item -> item == 1 ? sign : 1, 1, 0)).startsWith(1, sign, 1);
   }
 
-  /** The error with which each item takes part, or 0. */
+  /** Returns the gradient with which each item takes part, or 0. */
   private static double[] draw(IntToDoubleFunction gradient, long seed, int firstItem) {
     Matrix gradients = new Matrix().reserve(ITEMS, 2);
     for (int item = 0; item < ITEMS; item++) {

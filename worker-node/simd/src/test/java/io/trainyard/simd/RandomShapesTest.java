@@ -151,7 +151,7 @@ class RandomShapesTest {
         .hasValueCloseTo(0.0, within(1e-5));
   }
 
-  /** Errors of one length all take part in a sample, and are not scaled. */
+  /** Gradients of equal norm all take part in a sample, and are not scaled. */
   private static void everyThird(int item, float[] output) {
     Arrays.fill(output, item % 3 == 1 ? 1 : 0);
   }
@@ -171,7 +171,7 @@ class RandomShapesTest {
         builder.useImportanceSampling();
       }
       SimdNetwork network = builder.build(new ReverseOrderThreads(threads));
-      // On a new thread, because the working memory of a larger network would hide a fault.
+      // A new thread is used, because the working memory of a larger network would hide a fault.
       CompletableFuture.runAsync(() -> train(network, loss), task -> new Thread(task).start())
           .join();
       return result;

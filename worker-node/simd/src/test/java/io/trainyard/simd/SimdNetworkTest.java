@@ -111,7 +111,7 @@ class SimdNetworkTest {
     TrainingBuffers buffers =
         new TrainingBuffers(FloatBuffer.allocate(2 * count), FloatBuffer.allocate(count));
     for (int i = 0; i < 150; i++) {
-      // The larger batches take two slices.
+      // The larger batches take two micro-batches.
       int items = i % 50 == 0 ? 131 : 7;
       network.trainStep(
           randomFloats(items * inputs),

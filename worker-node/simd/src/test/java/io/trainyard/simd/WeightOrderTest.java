@@ -23,7 +23,7 @@ class WeightOrderTest {
 
   private final SplittableRandom random = new SplittableRandom(1);
 
-  /** ParameterArrays outside the heap never change their order. */
+  /** Parameters outside the heap never change their order, so they are the reference. */
   @ParameterizedTest
   @MethodSource("io.trainyard.simd.ParameterUpdateTest#rules")
   void reorderedWeightsTrainAndPredictTheSameBits(UpdateRule rule) {

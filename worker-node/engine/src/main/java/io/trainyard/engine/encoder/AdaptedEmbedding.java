@@ -4,7 +4,10 @@ import io.trainyard.data.item.ItemShape;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** The embedding of a fine-tuned model. No worker stores its numbers. */
+/**
+ * The embedding of a fine-tuned model: a frozen one with LoRA adapters. No worker stores its
+ * results.
+ */
 public record AdaptedEmbedding(Embedding frozen, LoraAdapters adapters) implements Embedding {
   @Override
   public void check(ItemShape item) {

@@ -4,13 +4,16 @@ import io.trainyard.engine.graph.OnnxGraph;
 import java.util.List;
 
 /**
- * Adds the mean, the deviation and the mean change of each band of a {@link LogMelSpectrogram} to a
- * graph.
+ * Adds a simple embedding of sounds to a graph: the mean, the standard deviation and the mean
+ * absolute change over time of each band of a {@link LogMelSpectrogram}.
  */
 record BandStatistics(OnnxGraph graph) {
   static final int SIZE = 3 * LogMelSpectrogram.BANDS;
 
-  /** Each statistic gets about a mean of 0 and a deviation of 1 in everyday sounds. */
+  /**
+   * Turns (clips, bands, frames) into (clips, 3 * bands). The constants give each statistic about a
+   * mean of 0 and a deviation of 1 in everyday sounds.
+   */
   String of(String spectrogram) {
     String mean = overTime(spectrogram);
     String centred = graph.apply("Sub", spectrogram, mean);

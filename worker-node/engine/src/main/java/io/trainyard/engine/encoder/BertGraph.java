@@ -8,8 +8,8 @@ import io.trainyard.engine.graph.TensorType;
 import java.util.List;
 
 /**
- * The transformer of the MiniLM encoders (Wang et al., 2020). Its embedding has the direction of
- * the mean token.
+ * The BERT transformer of the MiniLM encoders (Wang et al., 2020), with post-norm blocks. It pools
+ * by summing the tokens, which equals mean pooling once the embedding is normalized.
  */
 final class BertGraph {
   private static final TokenGraph GRAPH = (weights, ids) -> new BertGraph(weights).add(ids);
@@ -25,13 +25,13 @@ final class BertGraph {
           "intermediate.dense",
           "output.dense");
 
-  /** Fills a row of tokens behind a text's end. */
+  /** The token id that pads the end of a text. */
   static final long PADDING = -1;
 
   static final int HEADS = 12;
   static final float EPSILON = 1e-12f;
 
-  /** Leaves padding no share in a softmax. */
+  /** Subtracting this from an attention score gives a padding token the weight zero. */
   private static final double MASK_PENALTY = 1e9;
 
   static final String TOKEN_TYPE_EMBEDDINGS = "embeddings.token_type_embeddings.weight";
@@ -50,7 +50,7 @@ final class BertGraph {
     this.width = weights.shape(WORD_EMBEDDINGS).get(1);
   }
 
-  /** Takes a row of token ids for each text, and gives the sum of its tokens' last states. */
+  /** Turns token ids (texts, tokens) into the sum of the last hidden states (texts, width). */
   String add(String ids) {
     String shape = graph.apply("Shape", ids);
     String mask =
@@ -66,7 +66,7 @@ final class BertGraph {
     }
     String texts =
         graph.apply("Reshape", hiddenStates, graph.concat(0, shape, graph.integers(width)));
-    // Not ReduceSum, whose order of additions depends on the number of texts.
+    // MatMul replaces ReduceSum, whose order of additions depends on the number of texts.
     return graph.reshape(graph.apply("MatMul", graph.reshape(mask, 0, 1, -1), texts), -1, width);
   }
 

@@ -9,9 +9,9 @@ import java.io.IOException;
 import java.nio.FloatBuffer;
 import java.util.List;
 
-/** Chronos-2 in ONNX Runtime. Thread-safe. */
+/** Runs the forecaster Chronos-2 in ONNX Runtime. Thread-safe. */
 public final class Chronos implements SeriesModel {
-  /** Enough for matrix products to reach their speed. */
+  /** This many tokens are enough for matrix products to reach their full speed. */
   private static final int TOKENS_IN_BATCH = 96;
 
   private final EncoderSession session;
@@ -20,7 +20,7 @@ public final class Chronos implements SeriesModel {
     this.session = session;
   }
 
-  /** Blocking. */
+  /** Loads the model, and blocks until it is ready. */
   public static Chronos open(Encoder encoder, WeightsSource weights) throws IOException {
     ForSeries architecture = EncoderArchitecture.of(encoder, ForSeries.class);
     OnnxGraph graph = OnnxGraph.forEncoders();

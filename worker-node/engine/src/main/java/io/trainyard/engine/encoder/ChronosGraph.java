@@ -7,9 +7,9 @@ import io.trainyard.engine.graph.TensorType;
 import java.util.List;
 
 /**
- * The transformer of Chronos-2 (Ansari et al., 2025). Its state has the axes group, member of the
- * group, time and width. Tokens attend along the time and among the members, but never across
- * groups.
+ * The transformer of Chronos-2 (Ansari et al., 2025). Its hidden states have the shape (groups,
+ * members, time, width); a group is a series with its covariates. Each block has attention along
+ * time, attention among the members of a group, and an MLP. Groups never affect each other.
  */
 final class ChronosGraph {
   static final ForSeries CHRONOS_2 =
@@ -19,10 +19,10 @@ final class ChronosGraph {
   private static final double ROPE_THETA = 10_000;
   private static final double EPSILON = 1e-6;
 
-  /** Among the 21 quantiles. */
+  /** The index of the median among the 21 predicted quantiles. */
   private static final int MEDIAN = 10;
 
-  /** Leaves a token no share in a softmax. */
+  /** Adding this to an attention score gives a token the weight zero. */
   private static final double MASK_BIAS = -1e9;
 
   private final GraphWeights weights;
@@ -35,7 +35,7 @@ final class ChronosGraph {
   private final String sines;
 
   /**
-   * @param tokens the {@link ChronosTokens} of some groups
+   * @param tokens a tensor (groups, members, time, SIZE) of {@link ChronosTokens}
    */
   private ChronosGraph(GraphWeights weights, String tokens) {
     this.weights = weights;
@@ -98,11 +98,13 @@ final class ChronosGraph {
         layers.linear(block + "residual_layer", rows));
   }
 
-  /** Unlike in other transformers, the scores are not scaled. */
+  /**
+   * Adds self-attention along time or among members. Unlike elsewhere, the scores are not scaled.
+   */
   private String attention(String layer, String hiddenStates, boolean inTime, String bias) {
     String rows = rmsNorm(layer + ".layer_norm", hiddenStates);
     String part = layer + ".self_attention.";
-    // The heads and the axis to attend along come before the last axis.
+    // The shape becomes (groups, other axis, heads, attended axis, HEAD_SIZE).
     long[] order = inTime ? new long[] {0, 1, 3, 2, 4} : new long[] {0, 2, 3, 1, 4};
     long[] back = inTime ? order : new long[] {0, 3, 1, 2, 4};
     String queries = splitHeads(linear(part + "q", rows), order, inTime);
@@ -114,7 +116,10 @@ final class ChronosGraph {
     return linear(part + "o", graph.reshape(graph.transpose(context, back), -1, width));
   }
 
-  /** Positions are rotary: each number of a head's first half turns with one of its second. */
+  /**
+   * Splits the width into heads, and can apply rotary position embeddings (RoPE). They rotate each
+   * element of a head's first half together with one of its second half.
+   */
   private String splitHeads(String rows, long[] order, boolean rotary) {
     String heads = graph.transpose(inGroups(rows, width / HEAD_SIZE, HEAD_SIZE), order);
     if (!rotary) {
@@ -126,7 +131,7 @@ final class ChronosGraph {
         "Add", graph.apply("Mul", heads, cosines), graph.apply("Mul", rotatedHalf, sines));
   }
 
-  /** For each time and each number of a head. */
+  /** Returns the angles of RoPE, of shape (time, HEAD_SIZE). */
   private String angles() {
     float[] frequencies = new float[HEAD_SIZE];
     for (int i = 0; i < HEAD_SIZE; i++) {
@@ -147,7 +152,7 @@ final class ChronosGraph {
         "Gemm", List.of(rows, weights.tensor(layer + ".weight")), OnnxAttribute.of("transB", 1));
   }
 
-  /** By the root of the mean square, in the order of operations that ONNX Runtime fuses. */
+  /** Adds RMSNorm, in the order of operations that ONNX Runtime fuses. */
   private String rmsNorm(String layer, String rows) {
     String squares = graph.apply("Pow", rows, graph.scalar(2));
     String mean = graph.apply("ReduceMean", squares, graph.integers(-1));

@@ -6,29 +6,29 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * One group as Chronos-2 reads it. Each member has patches of its past, a separator, and patches of
- * its future. A token has the times, the scaled values and the presence of its steps, and two
- * flags.
+ * The input of Chronos-2 for one group. Each member has patches of its past, a separator, and
+ * patches of its future. A token has the times, the scaled values and the mask of its {@link
+ * #PATCH} steps, followed by two flags.
  *
- * @param members the series and then its inputs. Each has {@code past} numbers, with NaN for a gap,
- *     and then its future, as far as that is known
+ * @param members the series and then its covariates. Each has {@code past} values, with NaN for a
+ *     gap, and then its future as far as that is known.
  */
 public record ChronosTokens(List<float[]> members, int past, int horizon) {
-  /** The steps of a token. */
+  /** The number of time steps in a token. */
   public static final int PATCH = 16;
 
-  /** Where a token says that it is a patch of the past with nothing but gaps. */
+  /** The index of the flag that marks a patch of the past with nothing but gaps. */
   static final int EMPTY = 3 * PATCH;
 
-  /** Where it says that it stands between the past and the future. */
+  /** The index of the flag that marks the token between the past and the future. */
   static final int SEPARATOR = EMPTY + 1;
 
   static final int SIZE = SEPARATOR + 1;
 
-  /** The steps that make one unit of time. */
+  /** The model expects times in units of this many steps. */
   private static final float TIME_UNIT = 8192;
 
-  /** The tokens of one member. */
+  /** Returns the number of tokens of one member. */
   public static int count(int past, int horizon) {
     return patches(past) + 1 + patches(horizon);
   }
@@ -37,7 +37,7 @@ public record ChronosTokens(List<float[]> members, int past, int horizon) {
     return (steps + PATCH - 1) / PATCH;
   }
 
-  /** The members, and the tokens of each. */
+  /** Returns the number of members, and the number of tokens of each. */
   List<Integer> shape() {
     return List.of(members.size(), count(past, horizon));
   }
@@ -69,7 +69,7 @@ public record ChronosTokens(List<float[]> members, int past, int horizon) {
     return token;
   }
 
-  /** The forecast in the unit of the series, from the medians for all its tokens. */
+  /** Returns the forecast in the unit of the series, from the medians for all its tokens. */
   double[] forecast(float[] medians) {
     Scale scale = scale(members.get(0));
     int first = (patches(past) + 1) * PATCH;
@@ -89,7 +89,7 @@ public record ChronosTokens(List<float[]> members, int past, int horizon) {
   }
 
   private record Scale(double mean, double deviation) {
-    /** The inverse hyperbolic sine of the standardised value. */
+    /** Returns the inverse hyperbolic sine of the standardized value. */
     double transform(double value) {
       double z = deviation == 0 ? 0 : (value - mean) / deviation;
       return Math.copySign(Math.log(Math.abs(z) + Math.hypot(z, 1)), z);

@@ -7,8 +7,8 @@ import io.trainyard.engine.graph.OnnxGraph;
 import java.util.List;
 
 /**
- * The vision transformer of DINOv2 (Oquab et al., 2023). Its embedding is the class token after the
- * last layer norm.
+ * The vision transformer (ViT) of DINOv2 (Oquab et al., 2023), with pre-norm blocks and LayerScale.
+ * Its embedding is the class token after the last layer normalization.
  */
 final class Dinov2Graph {
   /** The side of the square of pixels that makes a token. */
@@ -16,7 +16,7 @@ final class Dinov2Graph {
 
   static final int BLOCKS = 12;
 
-  /** Those of the trunk, which fine-tuning leaves as they are. */
+  /** The number of blocks in the trunk, which fine-tuning does not change. */
   static final int FROZEN_BLOCKS = 8;
 
   static final List<String> LINEAR_LAYERS =
@@ -48,7 +48,7 @@ final class Dinov2Graph {
   private final int columns;
   private final int tokenCount;
 
-  /** For pictures whose sides are multiples of {@link #PATCH}. */
+  /** The sides of the pictures must be multiples of {@link #PATCH}. */
   Dinov2Graph(GraphWeights weights, int pixelRows, int pixelColumns) {
     this.weights = weights;
     this.graph = weights.graph();
@@ -59,11 +59,16 @@ final class Dinov2Graph {
     this.tokenCount = 1 + rows * columns;
   }
 
-  /** Takes normalised pictures, channels first. */
+  /**
+   * Turns normalized pictures (batch, 3, height, width) into embeddings (batch, embedding size).
+   */
   String add(String pictures) {
     return layers.layerNorm("layernorm", blocks(pictures, BLOCKS), EPSILON);
   }
 
+  /**
+   * Returns the hidden states after the frozen blocks, with a row for each token of each picture.
+   */
   String trunk(String pictures) {
     return blocks(pictures, FROZEN_BLOCKS);
   }
@@ -87,14 +92,17 @@ final class Dinov2Graph {
             layers.withWeights("embeddings.patch_embeddings.projection", pictures),
             OnnxAttribute.of("strides", new long[] {PATCH, PATCH}));
     String inRows = graph.transpose(graph.reshape(patches, -1, width, tokenCount - 1), 0, 2, 1);
-    // A row of zeros in front, to which the class token is added together with its position.
+    // A row of zeros in front makes room for the class token, which is added with its position.
     String padded = graph.apply("Pad", inRows, graph.integers(0, 1, 0, 0, 0, 0));
     String first = graph.slice(weights.tensor(POSITIONS), 1, 0, 1);
     String classToken = graph.apply("Add", first, weights.tensor("embeddings.cls_token"));
     return graph.apply("Add", padded, graph.concat(1, classToken, patchPositions()));
   }
 
-  /** The positions were learned for a larger square, and are interpolated as the publisher does. */
+  /**
+   * Interpolates the position embeddings, which were trained for a larger square, as the publisher
+   * does.
+   */
   private String patchPositions() {
     int positionCount = weights.shape(POSITIONS).get(1);
     long side = Math.round(Math.sqrt(positionCount - 1));
@@ -108,7 +116,7 @@ final class Dinov2Graph {
     return graph.transpose(graph.reshape(resized, 1, width, -1), 0, 2, 1);
   }
 
-  /** Of the last block only the class token is needed, which saves most of its work. */
+  /** The last block computes only the class token, which saves most of its work. */
   private String block(String layer, String hiddenStates, boolean last) {
     String normalized = layers.layerNorm(layer + ".norm1", hiddenStates, EPSILON);
     Tokens allTokens = withHeadShape(normalized, tokenCount);

@@ -9,12 +9,14 @@ import java.util.List;
  */
 public interface Embedder extends AutoCloseable {
   /**
-   * Returns the numbers that the network receives for each item. Memory does not grow with the
-   * number of items, apart from the result.
+   * Returns the network's input for each item. Apart from the result, memory does not grow with the
+   * number of items.
    */
   float[][] embed(List<ItemContent> items);
 
-  /** How many items may be encoded at a time, if they are too large for one on each thread. */
+  /**
+   * Returns how many items may be encoded at a time. Large items may leave threads without work.
+   */
   default int maxBatchSize() {
     return Integer.MAX_VALUE;
   }

@@ -3,32 +3,35 @@ package io.trainyard.engine.encoder;
 import io.trainyard.data.item.ItemShape;
 import java.io.IOException;
 
-/** The frozen step between the items of a dataset and the network. Needs no native library. */
+/**
+ * Describes the frozen step that turns the items of a dataset into the input of a network. Only
+ * {@link #open} needs a native library.
+ */
 public interface Embedding {
   /**
-   * Throws an IllegalArgumentException unless a dataset with such items can have this step. The
-   * size of the network says nothing about them, so it does not bound their memory.
+   * Throws an IllegalArgumentException unless this step can take such items. The check is needed
+   * because the size of the network does not bound the memory of its items.
    */
   void check(ItemShape item);
 
-  /** How many numbers the network receives for an item. */
+  /** Returns the number of floats that the network receives for an item. */
   int size();
 
-  /** Equal for two steps only if they give the same numbers for the same chunk. */
+  /** Returns a key that two steps share only if they give the same results for the same chunk. */
   String id();
 
-  /** How many items make one job of a worker: a few seconds of work, and at most 1 MB. */
+  /** Returns how many items make one job of a worker: a few seconds of work, and at most 1 MB. */
   int itemsPerJob();
 
-  /** Roughly how many billion operations one item takes. */
+  /** Estimates how many billion operations one item takes. */
   double gigaflopsPerItem();
 
-  /** Roughly how long some threads need for some items. */
+  /** Estimates how long these threads need for these items. */
   default double seconds(long items, int threads) {
     double gigaflopsOfAThread = 50;
     return items * gigaflopsPerItem() / (gigaflopsOfAThread * Math.max(1, threads));
   }
 
-  /** Loads the encoder. Blocking. */
+  /** Loads the encoder, and blocks until it is ready. */
   Embedder open(WeightsSource weights) throws IOException;
 }

@@ -4,7 +4,7 @@ import io.trainyard.contract.encoder.Encoder;
 
 /** The graph and the cost of a pretrained encoder. */
 sealed interface EncoderArchitecture {
-  /** The engine's one list of the encoders. */
+  /** This is the only place where the engine lists all encoders. */
   private static EncoderArchitecture of(Encoder encoder) {
     return switch (encoder) {
       case DINOV2_SMALL -> Dinov2Graph.SMALL;
@@ -16,7 +16,7 @@ sealed interface EncoderArchitecture {
     };
   }
 
-  /** Throws an IllegalArgumentException if the encoder takes something else. */
+  /** Throws an IllegalArgumentException if the encoder takes another kind of data. */
   static <T extends EncoderArchitecture> T of(Encoder encoder, Class<T> wanted) {
     EncoderArchitecture architecture = of(encoder);
     if (!wanted.isInstance(architecture)) {
@@ -28,8 +28,8 @@ sealed interface EncoderArchitecture {
   /**
    * An encoder of pictures.
    *
-   * @param sideStep the sides of a picture are multiples of so many pixels
-   * @param gigaflops for a square picture
+   * @param sideStep the sides of a picture must be multiples of this many pixels
+   * @param gigaflops the cost of a square picture
    */
   record ForPictures(int sideStep, int itemsPerJob, double gigaflops, PictureGraph graph)
       implements EncoderArchitecture {}
@@ -37,14 +37,14 @@ sealed interface EncoderArchitecture {
   /**
    * A transformer of texts.
    *
-   * @param maxTokens how many tokens of a text it reads, as its publisher says
+   * @param maxTokens the maximum length of a text, as the publisher gives it
    */
   record ForTexts(int layers, int maxTokens, TokenGraph graph) implements EncoderArchitecture {}
 
   /**
    * An encoder of log-mel spectrograms.
    *
-   * @param gigaflops for a second of sound
+   * @param gigaflops the cost of a second of sound
    */
   record ForSounds(double gigaflops, TokenGraph graph) implements EncoderArchitecture {}
 
@@ -56,7 +56,10 @@ sealed interface EncoderArchitecture {
     String add(GraphWeights weights, String normalised, int rows, int columns);
   }
 
-  /** The same for the tokens of texts or series, or the frames of clips. */
+  /**
+   * Adds a model that reads the tokens of texts or series, or the frames of sounds, and returns its
+   * output.
+   */
   interface TokenGraph {
     String add(GraphWeights weights, String tokens);
   }

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the layers that encoders share to a graph. Layers are named as in the file of weights, and a
- * transformer's state has one row for each token of each item.
+ * Adds the layers that encoders share to an ONNX graph. Layers are named as in the file of weights.
+ * Hidden states have the shape (items * tokens, width).
  */
 final class EncoderLayers {
   private final OnnxGraph graph;
@@ -20,6 +20,7 @@ final class EncoderLayers {
     this.weights = weights;
   }
 
+  /** Adds {@code input weightᵀ + bias}. A LoRA adapter is merged into the weight. */
   String linear(String layer, String input) {
     List<String> inputs = new ArrayList<>(withWeights(layer, input));
     String down = weights.adapter(layer + LoraAdapters.DOWN);
@@ -39,6 +40,7 @@ final class EncoderLayers {
         "LayerNormalization", withWeights(layer, input), OnnxAttribute.ofFloat("epsilon", epsilon));
   }
 
+  /** Returns the operands of a layer: its input, its weight, and its bias if it has one. */
   List<String> withWeights(String layer, String input) {
     String weight = weights.tensor(layer + ".weight");
     return weights.has(layer + ".bias")
@@ -46,7 +48,7 @@ final class EncoderLayers {
         : List.of(input, weight);
   }
 
-  /** In the order of operations that ONNX Runtime fuses into one. */
+  /** Adds GELU, in the order of operations that ONNX Runtime fuses into one. */
   String gelu(String input) {
     String erf = graph.apply("Erf", graph.apply("Div", input, graph.scalar(Math.sqrt(2))));
     return graph.apply(
@@ -56,24 +58,26 @@ final class EncoderLayers {
   }
 
   /**
-   * Rows of tokens on one side of an attention layer.
+   * The hidden states that give the queries, or the keys and values, of attention.
    *
-   * @param shape a tensor with the numbers of items, tokens, heads, and numbers in a head
+   * @param shape a tensor that holds (items, tokens, heads, headSize)
    */
   record Tokens(String rows, String shape) {}
 
-  /**
-   * Returns a row for each of the asking tokens.
-   *
-   * @param bias added to the scores of each item's tokens
-   */
+  /** Adds attention whose projections are named query, key and value, as in BERT. */
   String attention(
       String layer, int headCount, Tokens queryTokens, Tokens keyTokens, @Nullable String bias) {
     List<String> projections = List.of(layer + ".query", layer + ".key", layer + ".value");
     return attention(projections, headCount, queryTokens, keyTokens, bias);
   }
 
-  /** The same with the names of the layers that give the queries, keys and values. */
+  /**
+   * Adds {@code softmax(query keyᵀ / sqrt(headSize) + bias) value} for each head, and returns a row
+   * for each query token.
+   *
+   * @param projections the names of the linear layers that give the query, the key and the value
+   * @param bias a mask that is added to the scores (items, heads, queries, keys), or null
+   */
   String attention(
       List<String> projections,
       int headCount,
@@ -96,7 +100,7 @@ final class EncoderLayers {
     return graph.apply("Reshape", linear(layer, tokens.rows()), tokens.shape());
   }
 
-  /** Gives each row this length; a row of zeros stays. */
+  /** Scales each row to this Euclidean norm. A row of zeros stays zero. */
   String l2Normalize(String input, double norm) {
     return graph.apply("Mul", graph.apply("LpNormalization", input), graph.scalar(norm));
   }

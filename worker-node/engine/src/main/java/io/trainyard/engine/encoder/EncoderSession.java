@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a graph with one input and one output on the calling thread. Several may call it. */
+/** Runs an ONNX graph with one input and one output on the calling thread. Thread-safe. */
 final class EncoderSession implements AutoCloseable {
   private static final String INPUT = "input";
 
@@ -38,13 +38,15 @@ final class EncoderSession implements AutoCloseable {
   /**
    * Loads the graph to which the weights were added.
    *
-   * @param embeddings its tensor with a row of {@code size} floats for each item
+   * @param embeddings the name of its output tensor, of shape (items, size)
    */
   static EncoderSession open(GraphWeights weights, String embeddings, int size) throws IOException {
     return open(weights.graph(), weights.folder(), embeddings, size);
   }
 
-  /** The folder has the weights; null for a graph that contains them. */
+  /**
+   * @param folder the folder with the file of weights, or null if the graph contains them
+   */
   static EncoderSession open(OnnxGraph graph, @Nullable Path folder, String embeddings, int size)
       throws IOException {
     graph.output("embeddings", embeddings, TensorType.FLOAT, List.of(size));
@@ -55,7 +57,7 @@ final class EncoderSession implements AutoCloseable {
       // Our threads take different items. With one thread, ONNX Runtime has no pool that spins.
       options.setIntraOpNumThreads(1);
       options.setInterOpNumThreads(1);
-      // A plan of the memory would be kept for each shape of the input.
+      // ONNX Runtime would keep a memory plan for each shape of the input.
       options.setMemoryPatternOptimization(false);
       if (folder != null) {
         options.addConfigEntry(

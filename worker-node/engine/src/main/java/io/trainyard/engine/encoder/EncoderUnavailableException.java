@@ -25,7 +25,7 @@ public final class EncoderUnavailableException extends TrainyardException {
         new LoadFailure(library + " does not load: " + failure.reason(), failure.remedy());
   }
 
-  /** Loads the libraries of the encoders; empty if that succeeds. */
+  /** Loads the native libraries of the encoders, and returns the failure if there is one. */
   public static Optional<LoadFailure> tryLibraries() {
     try {
       var unused = EncoderSession.runtime();

@@ -14,7 +14,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.nd4j.shade.protobuf.UnsafeByteOperations;
 
-/** Adds the tensors of a file in the safetensors format to a graph. They never enter the heap. */
+/** Adds the tensors of a {@link SafetensorsFile} to an ONNX graph. They never enter the heap. */
 final class GraphWeights {
   private final SafetensorsFile tensors;
   private final @Nullable ByteBuffer content;
@@ -35,19 +35,19 @@ final class GraphWeights {
     this.graph = graph;
   }
 
-  /** For a graph that refers to the file, which must stay in {@link #folder}. */
+  /** Lets the graph refer to the file, which must stay in {@link #folder}. */
   static GraphWeights referredToBy(OnnxGraph graph, WeightsSource source, Encoder encoder)
       throws IOException {
     return new GraphWeights(source, encoder, graph, false);
   }
 
-  /** For a graph that contains the tensors; they are read when it is written. */
+  /** Lets the graph contain the tensors. They are read when the graph is written. */
   static GraphWeights containedIn(OnnxGraph graph, WeightsSource source, Encoder encoder)
       throws IOException {
     return new GraphWeights(source, encoder, graph, true);
   }
 
-  /** The tensor of one of the {@link LoraAdapters}. */
+  /** Returns the tensor of a factor of the {@link LoraAdapters}, or null if there is none. */
   @Nullable String adapter(String name) {
     return adapters.get(name);
   }

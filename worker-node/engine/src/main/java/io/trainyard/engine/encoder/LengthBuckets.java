@@ -10,7 +10,9 @@ import java.util.stream.IntStream;
 final class LengthBuckets {
   private LengthBuckets() {}
 
-  /** The indices of each batch, which has at most so many tokens, or one input. */
+  /**
+   * Returns the indices of each batch. A batch has at most {@code maxTokens}, or only one input.
+   */
   static <T> List<List<Integer>> of(List<T> shapes, ToIntFunction<T> tokens, int maxTokens) {
     List<List<Integer>> batches = new ArrayList<>();
     IntStream.range(0, shapes.size())

@@ -13,13 +13,13 @@ record LogMelSpectrogram(OnnxGraph graph) {
   private static final int HOP_LENGTH = 160;
   private static final int BINS = WINDOW_LENGTH / 2 + 1;
 
-  /** Slaney's mel scale is linear up to this frequency, which is so many mels. */
+  /** Slaney's mel scale is linear up to this frequency, and logarithmic above it. */
   private static final double KNEE_HERTZ = 1000;
 
   private static final double KNEE_MELS = 15;
   private static final double LOG_STEP = StrictMath.log(6.4) / 27;
 
-  /** Takes a row of samples for each clip, and returns clips x bands x frames, about -1 to 1. */
+  /** Turns (clips, samples) into (clips, bands, frames), with values from about -1 to 1. */
   String of(String clips) {
     // Less padding at the end leaves out the last frame, as the publisher does.
     String padded =
@@ -29,7 +29,8 @@ record LogMelSpectrogram(OnnxGraph graph) {
                 graph.apply("Unsqueeze", clips, graph.integers(1)),
                 graph.integers(0, 0, WINDOW_LENGTH / 2, 0, 0, WINDOW_LENGTH / 2 - HOP_LENGTH)),
             OnnxAttribute.of("mode", "reflect"));
-    // A convolution, because not every runtime has the operator STFT.
+    // A convolution computes the Fourier transform, because not every runtime has the operator
+    // STFT.
     String parts =
         graph.add(
             "Conv",
@@ -39,7 +40,7 @@ record LogMelSpectrogram(OnnxGraph graph) {
     return toLogScale(graph.apply("MatMul", filters, graph.apply("Mul", parts, parts)));
   }
 
-  /** Keeps 80 dB below the loudest value of each clip. */
+  /** Takes the logarithm, and clamps it at 80 dB below the loudest value of each clip. */
   private String toLogScale(String power) {
     String log = graph.apply("Log", graph.apply("Max", power, graph.scalar(1e-10)));
     String bels = graph.apply("Div", log, graph.scalar(StrictMath.log(10)));
@@ -51,7 +52,7 @@ record LogMelSpectrogram(OnnxGraph graph) {
         graph.scalar(4));
   }
 
-  /** The cosines and then the sines, under a Hann window. */
+  /** Returns the cosines and then the sines under a Hann window, as (2 * BINS, WINDOW_LENGTH). */
   private static float[] fourierKernels() {
     float[] kernels = new float[2 * BINS * WINDOW_LENGTH];
     for (int bin = 0; bin < BINS; bin++) {
@@ -65,7 +66,10 @@ record LogMelSpectrogram(OnnxGraph graph) {
     return kernels;
   }
 
-  /** Triangles of equal area. Each weight stands twice, to add the squares of both parts. */
+  /**
+   * Returns triangular filters of equal area, as (BANDS, 2 * BINS). Each weight occurs twice, to
+   * add the squares of the real and the imaginary part.
+   */
   private static float[] melFilters() {
     float[] filters = new float[BANDS * 2 * BINS];
     for (int band = 0; band < BANDS; band++) {
@@ -81,7 +85,9 @@ record LogMelSpectrogram(OnnxGraph graph) {
     return filters;
   }
 
-  /** In hertz. The edges are evenly spaced in mels, from 0 to half the rate. */
+  /**
+   * Returns an edge of the filters in hertz. They are evenly spaced in mels up to half the rate.
+   */
   private static double edge(int index) {
     double top = KNEE_MELS + StrictMath.log(SoundPreparation.RATE / 2.0 / KNEE_HERTZ) / LOG_STEP;
     double mels = top * index / (BANDS + 1);

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * What fine-tuning has learned (LoRA; Hu et al., 2021). Each {@link LoraLinear} has the factors
- * down and up. Stored models rely on the layers, their order, the rank and the scale.
+ * The parameters that fine-tuning trains in an encoder (LoRA; Hu et al., 2021). Each {@link
+ * LoraLinear} has the factors down (RANK, inputSize) and up (RANK, outputSize). Stored models rely
+ * on the layers, their order, the rank and the scale.
  */
 public record LoraAdapters(Encoder encoder, FloatArray values) {
 
@@ -21,10 +22,10 @@ public record LoraAdapters(Encoder encoder, FloatArray values) {
   static final String UP = ".up";
   private static final int RANK = LoraLinear.RANK;
 
-  /** The hidden layer of a transformer's block is so many times as wide as a token. */
+  /** The hidden layer of a transformer block is this many times as wide as a token. */
   private static final int MLP_RATIO = 4;
 
-  /** Empty if the encoder cannot be fine-tuned. */
+  /** Returns the factors of all adapters, or nothing if the encoder cannot be fine-tuned. */
   public static List<Parameter> parametersOf(Encoder encoder) {
     return switch (encoder) {
       case DINOV2_SMALL ->
@@ -40,7 +41,7 @@ public record LoraAdapters(Encoder encoder, FloatArray values) {
     };
   }
 
-  /** The last two layers of a block lead to its hidden layer and back. */
+  /** The last two linear layers of a block are its MLP, so one of their sides is wider. */
   private static List<Parameter> ofBlocks(
       Encoder encoder, int first, int end, List<String> layers) {
     List<Parameter> parameters = new ArrayList<>();
@@ -58,7 +59,8 @@ public record LoraAdapters(Encoder encoder, FloatArray values) {
   }
 
   /**
-   * LoraAdapters that change nothing yet: each {@code down} is random, and each {@code up} zero.
+   * Returns adapters that change nothing yet: each {@code down} is random, and each {@code up}
+   * zero.
    */
   public static LoraAdapters initial(Encoder encoder, long seed) {
     List<Parameter> parameters = parametersOf(encoder);

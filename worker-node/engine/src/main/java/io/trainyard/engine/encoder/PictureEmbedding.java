@@ -13,19 +13,18 @@ import java.util.function.BiFunction;
 
 /**
  * The embedding of pictures of any size, grey or in colour. They keep their proportions, and their
- * longer side is scaled to {@value #SIDE} pixels. The numbers of an embedding have a mean square of
- * 1.
+ * longer side is scaled to {@value #SIDE} pixels. An embedding has a mean square of 1.
  */
 public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Embedding {
   private static final int SIDE = 224;
   private static final int MIN_SIDE = 2 * Dinov2Graph.PATCH;
 
-  /** The memory of encoding a picture: of the layers, and of its copies before it is scaled. */
+  // Encoding a picture takes memory for the activations, and for its copies before it is scaled.
   private static final long ACTIVATION_BYTES = 30_000_000;
 
   private static final long BYTES_PER_VALUE = 5L * Float.BYTES;
 
-  /** Of the colours in ImageNet, by which both encoders normalise. */
+  // Both encoders normalize with the statistics of ImageNet's colour channels.
   private static final float[] MEANS = {0.485f, 0.456f, 0.406f};
 
   private static final float[] DEVIATIONS = {0.229f, 0.224f, 0.225f};
@@ -64,7 +63,7 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
     return open(weights, size(), this::add);
   }
 
-  /** Opens layers that turn the pixels of a picture into so many numbers. */
+  /** Opens a graph that turns the pixels of a picture into {@code size} floats. */
   Embedder open(WeightsSource weights, int size, BiFunction<GraphWeights, String, String> layers)
       throws IOException {
     OnnxGraph graph = OnnxGraph.forEncoders();
@@ -102,8 +101,8 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
   }
 
   /**
-   * As the publishers do with Pillow: bicubic, first the columns and then the rows, each time
-   * rounded to bytes. DINOv2 notices even the rounding.
+   * Resizes as the publishers do with Pillow: bicubic, first the width and then the height, each
+   * time rounded to bytes. Even the rounding changes DINOv2's embeddings.
    */
   private String resized(OnnxGraph graph, String pictures) {
     String wide =
@@ -130,7 +129,7 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
     return graph.apply("Div", clipped, white);
   }
 
-  /** The length of a side as the encoder sees it. */
+  /** Returns the height (axis 0) or the width (axis 1) of a picture as the encoder sees it. */
   int scaled(int axis) {
     int step = architecture().sideStep();
     double fraction =

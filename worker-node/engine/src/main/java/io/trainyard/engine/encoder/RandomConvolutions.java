@@ -19,15 +19,19 @@ record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
   static final int LENGTH = 9;
   static final int FEATURES_OF_KERNEL = 4;
 
-  /** So many kernels compete for the largest output at each step. */
+  /**
+   * The kernels compete in groups of this size for the largest output at each step, as in Hydra.
+   */
   private static final int GROUP_SIZE = 8;
 
   private static final int MAX_CHANNELS_OF_KERNEL = 9;
 
-  /** In units of the mean size of a kernel's output. */
+  /**
+   * The standard deviation of the thresholds, in units of the mean magnitude of a kernel's output.
+   */
   private static final double THRESHOLD_DEVIATION = 0.8;
 
-  /** Where a recording is flat, these biases decide comparisons, and not the rounding. */
+  /** Where a recording is flat, tiny biases decide the comparisons, so that rounding does not. */
   private static final double BIAS_DEVIATION = 1e-5;
 
   /** Keeps the logarithm of a flat recording's output near that of a quiet one. */
@@ -36,9 +40,10 @@ record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
   /**
    * Adds {@value #KERNELS} new kernels.
    *
-   * @param series items x channels x steps
-   * @return tensors of items x kernels: the share of steps above a threshold, the share of steps at
-   *     which it beats its rivals, the mean size of its output, and its peak
+   * @param series a tensor of shape (items, channels, steps)
+   * @return four tensors of shape (items, kernels), from the fraction of steps above a threshold,
+   *     the fraction of steps at which a kernel wins in its group, the mean magnitude of its
+   *     output, and its maximum
    */
   List<String> features(String series, int dilation) {
     String outputs = convolved(series, dilation);
@@ -72,7 +77,7 @@ record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
         OnnxAttribute.of("pads", new long[] {padding, padding}));
   }
 
-  /** It looks at a few channels, most often at one, and has the mean 0 in each. */
+  /** Draws a kernel that reads a few channels, most often one, and has the mean 0 in each. */
   private float[] kernel() {
     int maxChannels = Math.min(channels, MAX_CHANNELS_OF_KERNEL);
     int used = (int) StrictMath.pow(maxChannels + 1, random.nextDouble());

@@ -11,8 +11,8 @@ import java.util.Random;
 
 /**
  * Describes a recording by its response to fixed {@link RandomConvolutions}, at dilations from one
- * step to the whole recording, for its values and for their differences. It takes nothing from the
- * training data (docs/decisions/0026-random-convolutions.md). Stored models depend on its numbers.
+ * step to the whole recording, for its values and for their differences. Nothing in it is trained
+ * (docs/decisions/0026-random-convolutions.md). Stored models depend on its exact results.
  */
 public record RecordingEmbedding(int channels, int steps) implements Embedding {
   private static final long SEED = 1;
@@ -21,10 +21,10 @@ public record RecordingEmbedding(int channels, int steps) implements Embedding {
   private static final int MAX_JOB_BYTES = 1_000_000;
   private static final double JOB_GIGAFLOPS = 100;
 
-  /** The time of pooling one output, as the work that a convolution does in it. */
+  /** Pooling one output takes as long as this many operations of a convolution. */
   private static final int FLOPS_OF_POOLING = 300;
 
-  /** The memory of encoding a recording: of the kernels' outputs, and of copies of its values. */
+  // Encoding a recording takes memory for the kernels' outputs, and for copies of its values.
   private static final long BYTES_PER_STEP = 4_000;
 
   private static final long BYTES_PER_VALUE = 60;
@@ -87,7 +87,7 @@ public record RecordingEmbedding(int channels, int steps) implements Embedding {
     return graph.concat(1, features);
   }
 
-  /** They grow exponentially, until a kernel spans the recording. */
+  /** The dilations grow exponentially, until a kernel spans the recording. */
   private int dilation(int index) {
     double largest = (steps - 1.0) / (RandomConvolutions.LENGTH - 1);
     return (int) StrictMath.pow(largest, index / (DILATIONS - 1.0));

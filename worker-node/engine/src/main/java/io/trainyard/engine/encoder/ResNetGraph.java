@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A residual network of basic blocks (He et al., 2016). Its embedding is the mean of each of its
- * last channels.
+ * A residual network of basic blocks (He et al., 2016). Its embedding is the global average pooling
+ * of the last feature map.
  */
 final class ResNetGraph {
   static final ForPictures RESNET18 =
@@ -25,7 +25,7 @@ final class ResNetGraph {
     this.layers = new EncoderLayers(weights);
   }
 
-  /** Takes normalised pictures, channels first. */
+  /** Turns normalized pictures (batch, 3, height, width) into embeddings (batch, channels). */
   String add(String pictures) {
     String features =
         graph.add(

@@ -11,10 +11,10 @@ import java.util.List;
 
 /** Computes the embeddings of texts with a pretrained encoder. Thread-safe. */
 final class SentenceEncoder implements AutoCloseable {
-  /** A text's padding depends on nothing but itself, so neither does its embedding. */
+  /** A text is padded to a multiple of this length, so other texts cannot affect its embedding. */
   private static final int LENGTH_STEP = 4;
 
-  /** Enough for matrix products to reach their speed. */
+  /** This many tokens are enough for matrix products to reach their full speed. */
   private static final int TOKENS_IN_BATCH = 384;
 
   private final Tokenizer tokenizer;

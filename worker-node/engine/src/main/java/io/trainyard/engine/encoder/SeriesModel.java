@@ -2,9 +2,9 @@ package io.trainyard.engine.encoder;
 
 import java.util.List;
 
-/** A pretrained forecaster in memory, outside the heap. */
+/** A pretrained forecaster that is loaded into native memory. */
 public interface SeriesModel extends AutoCloseable {
-  /** The median of each group's series. */
+  /** Returns the median forecast for the series of each group. */
   List<double[]> forecast(List<ChronosTokens> groups);
 
   @Override

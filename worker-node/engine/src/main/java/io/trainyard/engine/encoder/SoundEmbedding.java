@@ -12,20 +12,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The embedding of clips, from their log-mel spectrogram: by a pretrained encoder, or without one
- * the mean, deviation and change of each band. Stored models depend on its numbers.
+ * The embedding of sound clips, from their log-mel spectrogram. It comes from a pretrained encoder,
+ * or without one from {@link BandStatistics}. Stored models depend on its exact results.
  *
- * @param samples of an item
+ * @param samples the number of audio samples in an item
  */
 public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements Embedding {
   private static final double GIGAFLOPS_OF_SPECTRUM = 0.05;
   private static final int SECONDS_PER_JOB = 120;
   private static final int MAX_ITEMS_PER_JOB = 128;
 
-  /** Below -60 dB, a clip stays quieter than others. */
+  /** A clip whose peak is below -60 dB is not amplified to full scale. */
   private static final float MIN_PEAK = 1e-3f;
 
-  /** The memory of encoding a clip. */
+  /** Encoding a clip takes this much memory for each sample. */
   private static final long BYTES_PER_SAMPLE = 250;
 
   @Override
@@ -75,7 +75,7 @@ public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements 
   /**
    * Adds the embedding with its weights to a graph from {@link OnnxGraph#forEncoders}.
    *
-   * @param clips a row of samples for each, of any length
+   * @param clips a tensor of shape (clips, any number of samples)
    */
   public String addTo(OnnxGraph graph, String clips, WeightsSource weights) throws IOException {
     String bands = spectrogram(graph, clips);
@@ -90,21 +90,21 @@ public record SoundEmbedding(Optional<Encoder> encoder, int samples) implements 
     return new LogMelSpectrogram(graph).of(peakNormalize(graph, trim(graph, clips)));
   }
 
-  /** Another microphone or distance changes the level, but not the class. */
+  /** Scales each clip to a peak of 1, because microphone and distance must not affect the class. */
   private static String peakNormalize(OnnxGraph graph, String clips) {
     String peaks = graph.apply("ReduceMax", graph.apply("Abs", clips), graph.integers(1));
     String minimum = graph.scalar(MIN_PEAK);
     return graph.apply("Div", clips, graph.apply("Max", peaks, minimum));
   }
 
-  /** Cuts the clips to an item, and then to {@link SoundPreparation#length}. */
+  /** Cuts the clips to the size of an item, and then to {@link SoundPreparation#length}. */
   private String trim(OnnxGraph graph, String clips) {
     String minimum = graph.integers(SoundPreparation.MIN_SAMPLES);
     String filled =
         graph.apply("Pad", clips, graph.integers(0, 0, 0, SoundPreparation.MIN_SAMPLES));
     String items = first(graph, filled, graph.integers(samples));
     String loudest = graph.apply("ReduceMax", graph.apply("Abs", items), graph.integers(0));
-    // With a 1 in front, the position of the last 1 is the length, also of silence.
+    // With a 1 in front, the index of the last 1 is the length, even if all is silent.
     String sounding = graph.concat(1, graph.floats(List.of(1, 1), 1), graph.apply("Sign", loudest));
     String length =
         graph.add(

@@ -10,10 +10,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * An {@link Embedding} in two parts: a frozen trunk, and a tail whose {@link LoraAdapters} learn.
+ * An {@link Embedding} in two parts for fine-tuning: a frozen <em>trunk</em>, whose output can be
+ * cached, and a <em>tail</em> of transformer blocks whose {@link LoraAdapters} are trained.
  */
 public sealed interface SplitEncoder permits SplitPictureEncoder, SplitTextEncoder {
-  /** Empty if the embedding cannot be fine-tuned. */
+  /** Returns nothing if the embedding cannot be fine-tuned. */
   static Optional<SplitEncoder> of(Embedding embedding) {
     if (embedding instanceof TextEmbedding texts) {
       return texts
@@ -31,17 +32,18 @@ public sealed interface SplitEncoder permits SplitPictureEncoder, SplitTextEncod
 
   Embedding whole();
 
-  /** How many numbers the trunk gives for an item. */
+  /** Returns the number of floats in the trunk's output for an item. */
   int trunkSize();
 
-  /** How many tokens the tail finds in these numbers. */
+  /** Returns the number of tokens that the tail processes for an item. */
   int tokenCount(float[] trunkOutput);
 
-  /** The part of the encoder's operations that the tail has. */
+  /** Returns the fraction of the encoder's operations that are in the tail. */
   double tailFraction();
 
   /**
-   * Whether the tail gives zero for this input of the head, whose weights must then be zero, too.
+   * Returns whether fine-tuning leaves this input of the head at zero. Its weights must then be
+   * zero, too.
    */
   default boolean ignores(int input) {
     return false;
@@ -51,24 +53,27 @@ public sealed interface SplitEncoder permits SplitPictureEncoder, SplitTextEncod
     return IntStream.range(0, whole().size()).filter(input -> !ignores(input)).toArray();
   }
 
-  /** Blocking. */
+  /** Loads the trunk, and blocks until it is ready. */
   Embedder openTrunk(WeightsSource weights) throws IOException;
 
   Tail tail();
 
-  /** The tokens of each text or picture of an item, as they enter the tail. */
+  /** Returns the input of the tail for each text or picture of an item, as (tokens, width). */
   List<float[]> sequences(float[] trunkOutput, SafetensorsFile weights);
 
-  /** How many of the trunk's first numbers go straight to the head, before the embeddings. */
+  /**
+   * Returns how many floats at the start of the trunk's output bypass the tail. They are a table's
+   * other columns, and the head receives them before the embeddings.
+   */
   default int tabularSize() {
     return 0;
   }
 
   /**
-   * What a {@link Transformer} needs beside the linear layers that have {@link LoraAdapters}, by
-   * the names in the file of weights.
+   * What a {@link Transformer} needs besides its linear layers. Tensors are named as in the file of
+   * weights.
    *
-   * @param scales for some linear layers, the tensor that multiplies their outputs
+   * @param scales for some linear layers, the tensor that multiplies their outputs (LayerScale)
    */
   record Tail(
       Transformer.Style style,

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** DINOv2, whose trunk gives the tokens behind its frozen blocks. */
+/** Splits DINOv2. The trunk's output is the hidden states after the frozen blocks. */
 record SplitPictureEncoder(PictureEmbedding whole) implements SplitEncoder {
   @Override
   public Encoder encoder() {
@@ -27,7 +27,7 @@ record SplitPictureEncoder(PictureEmbedding whole) implements SplitEncoder {
     return trunkOutput.length / whole.size();
   }
 
-  /** The last block does little. */
+  /** The last block is not counted, because it computes only the class token. */
   @Override
   public double tailFraction() {
     return 1 - Dinov2Graph.FROZEN_BLOCKS / (Dinov2Graph.BLOCKS - 1.0);

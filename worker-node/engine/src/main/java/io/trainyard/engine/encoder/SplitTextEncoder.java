@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * MiniLM, all of whose blocks learn. The trunk gives the numbers of a row, and then the padded
- * token ids of each text.
+ * Splits MiniLM, all of whose blocks are in the tail. The trunk only tokenizes: its output is the
+ * tabular features of a row, followed by the padded token ids of each text.
  */
 record SplitTextEncoder(Encoder encoder, TextEmbedding whole) implements SplitEncoder {
   @Override
@@ -32,8 +32,8 @@ record SplitTextEncoder(Encoder encoder, TextEmbedding whole) implements SplitEn
   }
 
   /**
-   * With the words, the head knows its training items by heart and leaves the encoder nothing to
-   * learn.
+   * Leaves out the hashed words. With them, the head would overfit the training items and leave the
+   * encoder nothing to improve.
    */
   @Override
   public boolean ignores(int input) {
@@ -99,7 +99,9 @@ record SplitTextEncoder(Encoder encoder, TextEmbedding whole) implements SplitEn
         .toList();
   }
 
-  /** The vocabulary stays in its file, because it can take 400 MB. */
+  /**
+   * Sums the word, type and position embeddings. They stay in their file, as they can take 400 MB.
+   */
   private float[] embed(int[] ids, SafetensorsFile weights) {
     int width = encoder.embeddingSize();
     float[] tokens = weights.readRows(BertGraph.WORD_EMBEDDINGS, width, ids);

@@ -10,22 +10,28 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Each thread encodes one picture or recording at a time, which fills a core and its cache. */
+/**
+ * Embeds items that are tensors of a fixed size: pictures, sounds and recordings. Each thread
+ * encodes one item at a time, which is enough to fill a core and its cache.
+ */
 final class TensorEmbedder implements Embedder {
   private static final long BYTES_PER_THREAD = 100_000_000;
 
-  /** A quarter of the direct memory of a node. */
+  /** The buffers may take a quarter of a node's direct memory. */
   private static final int MAX_BUFFER_BYTES = 64_000_000;
 
   private final EncoderSession session;
   private final int itemSize;
   private final long workingBytes;
 
-  /** Direct, or ONNX Runtime would leave a copy of each item to the garbage collector. */
+  /**
+   * The buffers are direct, or ONNX Runtime would leave a copy of each item to the garbage
+   * collector.
+   */
   private final Queue<FloatBuffer> unusedBuffers = new ConcurrentLinkedQueue<>();
 
   /**
-   * @param workingBytes roughly the memory that encoding one item takes
+   * @param workingBytes the approximate memory that encoding one item takes
    */
   TensorEmbedder(EncoderSession session, int itemSize, long workingBytes) {
     this.session = session;

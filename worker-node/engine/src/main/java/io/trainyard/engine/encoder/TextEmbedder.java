@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the numbers of a {@link TextEmbedding}. */
+/** Computes a {@link TextEmbedding}. */
 record TextEmbedder(TextEmbedding embedding, @Nullable SentenceEncoder encoder)
     implements Embedder {
   /** Bounds the memory for tokens. */

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The numbers of a row, followed by the {@link HashedWords} of its texts and, with an encoder, by
- * the embedding of each text, whose numbers have a mean square of 1.
+ * The input of a network for a row with texts: its tabular features, the {@link HashedWords} of its
+ * texts and, with an encoder, the embedding of each text, which has a mean square of 1.
  */
 public record TextEmbedding(Optional<Encoder> encoder, TablePreparation table)
     implements Embedding {
@@ -23,22 +23,23 @@ public record TextEmbedding(Optional<Encoder> encoder, TablePreparation table)
   private static final double JOB_GIGAFLOPS = 140;
   private static final double BYTES_PER_TOKEN = 4;
 
-  /** The time of hashing, as the work that an encoder does in it. */
+  /** Hashing a text takes as long as this many operations of an encoder. */
   private static final double GIGAFLOPS_OF_WORDS = 0.01;
 
-  /** How many tokens of a text an encoder reads, as its publisher says. */
+  /** Returns how many tokens of a text an encoder reads, as its publisher gives it. */
   public static int maxTokens(Encoder encoder) {
     return EncoderArchitecture.of(encoder, ForTexts.class).maxTokens();
   }
 
   /**
-   * How many texts are longer than an encoder reads.
+   * Counts the texts that are longer than an encoder reads.
    *
-   * @param texts all that are not empty
-   * @param maxTokens the length to which they are cut
+   * @param cut the number of texts that are truncated
+   * @param texts the number of texts that are not empty
+   * @param maxTokens the length to which they are truncated
    */
   public record CutTexts(int cut, int texts, int maxTokens) {
-    /** Counts with the encoder's own tokenizer. Blocking. */
+    /** Counts with the encoder's own tokenizer, and blocks while that is loaded. */
     public static CutTexts count(Encoder encoder, WeightsSource weights, Iterator<String> all)
         throws IOException {
       int maxTokens = TextEmbedding.maxTokens(encoder);
@@ -75,7 +76,7 @@ public record TextEmbedding(Optional<Encoder> encoder, TablePreparation table)
     return table.itemSize() + HashedWords.SIZE + embeddings;
   }
 
-  /** Names the layout, too, because a chunk does not say where its numbers end. */
+  /** The id includes the layout, because a chunk does not say where its tabular features end. */
   @Override
   public String id() {
     return "%s/1/%s+%s"

@@ -33,7 +33,7 @@ final class Tokenizer implements AutoCloseable {
     System.setProperty("ai.djl.offline", "true");
     System.setProperty("TOKENIZERS_FLAVOR", "cpu");
     System.setProperty("OPT_OUT_TRACKING", "true");
-    // Beside the other native libraries, and not in ~/.djl.ai.
+    // The library is unpacked beside the other native libraries, and not in ~/.djl.ai.
     String natives = System.getProperty("org.bytedeco.javacpp.cachedir");
     Path javacpp = Path.of(System.getProperty("user.home"), ".javacpp", "cache");
     System.setProperty("ENGINE_CACHE_DIR", natives == null ? javacpp.toString() : natives);

@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 /** Provides the files of encoders on this computer. */
 @FunctionalInterface
 public interface WeightsSource {
-  /** Returns a verified copy of the file, which stays while this process runs. Blocking. */
+  /** Returns a verified copy of the file, which stays while this process runs. It may block. */
   Path path(WeightsFile file) throws IOException;
 
-  /** What is to be merged into the weights of the files. */
+  /** Returns the adapters that must be merged into the weights of the files. */
   default Optional<LoraAdapters> adapters() {
     return Optional.empty();
   }
 
-  /** The same files for a model that may be fine-tuned. */
+  /** Returns a source of the same files, with the adapters of a model if it is fine-tuned. */
   default WeightsSource with(@Nullable LoraAdapters trained) {
     WeightsSource files = this;
     return new WeightsSource() {

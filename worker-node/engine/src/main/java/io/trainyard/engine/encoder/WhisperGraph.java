@@ -9,8 +9,8 @@ import java.util.List;
 
 /**
  * The encoder of Whisper (Radford et al., 2022), on a clip of its own length instead of 30 s. Its
- * embedding has the mean token after each layer: the first layers tell noises apart, and the last
- * ones words.
+ * embedding concatenates the mean token after each layer, because the first layers tell noises
+ * apart, and the last ones words.
  */
 final class WhisperGraph {
   static final ForSounds TINY =
@@ -65,7 +65,7 @@ final class WhisperGraph {
     return graph.apply("Slice", table, graph.integers(0), graph.slice(shape, 0, 1, 2));
   }
 
-  /** The state as a layer reads it, or as the decoder does. */
+  /** Applies the layer normalization before a layer, or the final one after the last layer. */
   private String normalised(int layer, String hiddenStates) {
     String norm = layer == LAYERS ? "layer_norm" : "layers." + layer + ".self_attn_layer_norm";
     return layers.layerNorm(ENCODER + norm, hiddenStates, EPSILON);

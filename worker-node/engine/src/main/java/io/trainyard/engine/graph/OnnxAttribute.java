@@ -11,11 +11,11 @@ import onnx.Onnx.AttributeProto.AttributeType;
 import org.nd4j.shade.protobuf.ByteString;
 import org.nd4j.shade.protobuf.UnknownFieldSet;
 
-/** Creates the attributes of nodes. */
+/** Creates the attributes of ONNX nodes. */
 public final class OnnxAttribute {
   private OnnxAttribute() {}
 
-  /** Not {@code setI}, which omits a 0: readers could then use the attribute's default. */
+  /** Avoids {@code setI}, which omits a 0, so that readers would use the attribute's default. */
   public static AttributeProto of(String name, long value) {
     UnknownFieldSet.Field integer = UnknownFieldSet.Field.newBuilder().addVarint(value).build();
     UnknownFieldSet fields =
@@ -48,7 +48,7 @@ public final class OnnxAttribute {
     return attribute.build();
   }
 
-  /** Not for 0, which would be omitted. */
+  /** The value must not be 0, which protobuf would omit. */
   public static AttributeProto ofFloat(String name, float value) {
     return named(name, AttributeType.FLOAT).setF(value).build();
   }

@@ -21,7 +21,7 @@ import org.nd4j.shade.protobuf.ByteString;
  * to by name; each method returns the name of the tensor that it adds.
  */
 public final class OnnxGraph {
-  /** In the shape of an input: a length that the caller chooses. */
+  /** Stands in a shape for a dynamic dimension, whose length the caller of the model chooses. */
   public static final int ANY_LENGTH = -1;
 
   private static final int ML_OPSET = 2;
@@ -36,7 +36,7 @@ public final class OnnxGraph {
   private final int irVersion;
   private final int opset;
 
-  /** A graph in versions that ONNX Runtime 1.8 and later know. */
+  /** Creates a graph for ONNX Runtime 1.8 and later. */
   public OnnxGraph() {
     this(7, 13);
   }
@@ -46,7 +46,10 @@ public final class OnnxGraph {
     this.opset = opset;
   }
 
-  /** A graph with layer normalisation and smooth resizing, for ONNX Runtime 1.16 and later. */
+  /**
+   * Creates a graph with LayerNormalization and antialiased Resize, for ONNX Runtime 1.16 and
+   * later.
+   */
   public static OnnxGraph forEncoders() {
     return new OnnxGraph(8, 18);
   }
@@ -77,7 +80,7 @@ public final class OnnxGraph {
     return output;
   }
 
-  /** The same for an operator without attributes. */
+  /** Adds a node with one output and no attributes. */
   public String apply(String operator, String... inputs) {
     return add(operator, List.of(inputs));
   }
@@ -106,12 +109,12 @@ public final class OnnxGraph {
     return add("Concat", tensors, OnnxAttribute.of("axis", axis));
   }
 
-  /** Picks the values at these places of each row. */
+  /** Gathers these columns of a matrix. */
   public String columns(String rows, long... indices) {
     return add("Gather", List.of(rows, integers(indices)), OnnxAttribute.of("axis", 1));
   }
 
-  /** The sum of each row, without the dimension of its numbers. */
+  /** Sums each row of a matrix (items, columns), which gives the shape (items). */
   public String rowSums(String rows) {
     return add("ReduceSum", List.of(rows, integers(1)), OnnxAttribute.of("keepdims", 0));
   }
@@ -144,7 +147,6 @@ public final class OnnxGraph {
     return floats(shape, ByteString.copyFrom(bytes));
   }
 
-  /** Adds one float. */
   public String scalar(double value) {
     return floats(List.of(), (float) value);
   }
@@ -193,7 +195,7 @@ public final class OnnxGraph {
   private static ValueInfoProto value(String name, TensorType type, List<Integer> shape) {
     TensorShapeProto.Builder dimensions = TensorShapeProto.newBuilder();
     dimensions.addDimBuilder().setDimParam("items");
-    // Lengths of the same name would have to be equal.
+    // Dynamic dimensions with the same name would have to be equal.
     String free = name;
     for (int length : shape) {
       if (length == ANY_LENGTH) {
@@ -208,7 +210,7 @@ public final class OnnxGraph {
     return value.build();
   }
 
-  /** Columns may have any name, even that of an output. */
+  /** Adds a suffix if the name is taken. A table's columns may have any name, even an output's. */
   private String unique(String name) {
     String free = name;
     while (!names.add(free)) {

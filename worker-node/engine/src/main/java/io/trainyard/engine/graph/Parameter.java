@@ -4,7 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A matrix that learns. Such matrices lie one after the other in a flat array, row by row. */
+/**
+ * The name and shape of a trainable matrix. Such matrices follow each other in a flat array, each
+ * in row-major order.
+ */
 public record Parameter(String name, int rows, int columns) {
   public int size() {
     return rows * columns;
@@ -14,7 +17,7 @@ public record Parameter(String name, int rows, int columns) {
     return parameters.stream().mapToInt(Parameter::size).sum();
   }
 
-  /** Cuts a flat tensor into one for each parameter; by name, in their order. */
+  /** Splits a flat tensor, and returns the tensor of each parameter by its name, in their order. */
   public static Map<String, String> split(
       OnnxGraph graph, String flat, List<Parameter> parameters) {
     Map<String, String> tensors = new LinkedHashMap<>();

@@ -55,7 +55,7 @@ public final class SafetensorsFile {
     return shape;
   }
 
-  /** Where a tensor begins in the file. */
+  /** Returns the position of a tensor's first byte in the file. */
   public long offset(String name) {
     return start + entry(name).path("data_offsets").path(0).asLong();
   }
@@ -68,7 +68,7 @@ public final class SafetensorsFile {
     return readRows(name, Math.toIntExact(bytes(name) / Float.BYTES), 0);
   }
 
-  /** Returns these rows of a tensor one after the other, if each has so many numbers. */
+  /** Returns these rows of a tensor of shape (any, width), concatenated. */
   public float[] readRows(String name, int width, int... rows) {
     FloatBuffer values = FloatBuffer.allocate(rows.length * width);
     ByteBuffer bytes = ByteBuffer.allocate(width * Float.BYTES).order(ByteOrder.LITTLE_ENDIAN);

@@ -2,7 +2,7 @@ package io.trainyard.engine.graph;
 
 import onnx.Onnx.TensorProto.DataType;
 
-/** The types of numbers and texts in a tensor, with their numbers in ONNX. */
+/** The element types of tensors, with their codes in ONNX. */
 public enum TensorType {
   FLOAT(DataType.FLOAT_VALUE),
   UINT8(DataType.UINT8_VALUE),

@@ -15,11 +15,12 @@ import java.util.stream.IntStream;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 
 /**
- * Fine-tuning: the network is the head, and the adapters follow its parameters. The only number of
- * an item is its position.
+ * Trains and predicts during fine-tuning. The DL4J network is only the head, and the LoRA adapters
+ * follow its parameters. An item of a batch has one feature, which is its position for the {@link
+ * TunableEncoder}.
  */
 final class LoraComputation implements Computation {
-  /** Of the mean gradient; a longer one is scaled down. */
+  /** The mean gradient of a batch is clipped to this norm. */
   private static final double MAX_GRADIENT_NORM = 1;
 
   private final MultiLayerNetwork head;

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 import org.jspecify.annotations.Nullable;
 
-/** The fast path: the layers of module simd, on the numbers of a DL4J network. */
+/** The fast path: it computes with a {@link SimdNetwork} on the parameters of a DL4J network. */
 final class SimdComputation implements Computation {
   private final MultiLayerNetwork network;
   private final NetworkLayout layout;
@@ -28,7 +28,7 @@ final class SimdComputation implements Computation {
   /** The layers hold only working memory, which the many idle models of a master must give back. */
   private SoftReference<SimdNetwork> layers = new SoftReference<>(null);
 
-  /** The layers, for as long as they may have the numbers in another order. */
+  /** The layers that have trained, for as long as they may keep the parameters in another order. */
   private @Nullable SimdNetwork reorderedLayers;
 
   private @Nullable FloatBuffer gradient;
@@ -42,12 +42,16 @@ final class SimdComputation implements Computation {
     this.groups = new ParameterGroups(network, settings.learningRate());
     this.optimizer = Optimizer.of(settings, layout.model());
     this.weightDecay = settings.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model());
-    // In other data, one item can make the whole gradient of a weight, such as a rare word's.
+    // Only pictures are sampled. In other data, one item can make the whole gradient of a weight,
+    // such as that of a rare word.
     this.importanceSampling =
         layout.classifiesPictures() && Computation.allowsImportanceSampling(settings, layout);
   }
 
-  /** Empty if this JVM lacks fast vectors, a layer is unknown, or the layers need too much heap. */
+  /**
+   * Returns nothing if this JVM lacks fast vectors, a layer is unknown, or the layers need too much
+   * heap.
+   */
   static Optional<SimdComputation> of(
       MultiLayerNetwork network, NetworkLayout layout, Hyperparameters settings) {
     SimdComputation computation = new SimdComputation(network, layout, settings);
@@ -77,7 +81,7 @@ final class SimdComputation implements Computation {
   @Override
   public StepResult trainStep(Batch batch, StepSettings settings) {
     BatchLoss loss = new BatchLoss(target, batch, settings.classWeights());
-    // First, because it may move the parameters.
+    // This comes first, because it may move the parameters into the heap.
     TrainingBuffers buffers = trainingBuffers();
     reorderedLayers = layers();
     reorderedLayers.trainStep(

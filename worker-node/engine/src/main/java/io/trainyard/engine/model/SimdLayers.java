@@ -32,7 +32,7 @@ import org.nd4j.linalg.activations.impl.ActivationSELU;
 import org.nd4j.linalg.activations.impl.ActivationTanH;
 
 /**
- * Translates the layers of a DL4J network into those of module simd. It knows them with the options
+ * Translates the layers of a DL4J network into those of module simd. It supports only the options
  * that the model types use; {@code FastPathTest} compares the results for each type.
  */
 final class SimdLayers {
@@ -44,7 +44,7 @@ final class SimdLayers {
 
   private SimdLayers() {}
 
-  /** Empty if there is a layer that only DL4J has. */
+  /** Returns nothing if there is a layer that only DL4J has. */
   static Optional<SimdNetwork> of(
       MultiLayerConfiguration network,
       List<Integer> itemShape,
@@ -67,7 +67,7 @@ final class SimdLayers {
     return Optional.of(builder.build(SharedThreads.INSTANCE));
   }
 
-  /** The filters of the pairs of convolution and pooling at the start. */
+  /** Returns the output channels of each pair of convolution and pooling at the network's start. */
   private static List<Integer> conv2dOutChannels(List<Layer> layers) {
     List<Integer> outChannels = new ArrayList<>();
     while (layers.get(2 * outChannels.size()) instanceof ConvolutionLayer convolution
@@ -78,6 +78,7 @@ final class SimdLayers {
     return outChannels;
   }
 
+  /** Adds a layer with its dropout, and returns whether module simd supports it. */
   private static boolean add(Layer outer, SimdNetworkBuilder builder) {
     Layer layer = outer instanceof LastTimeStep last ? last.getUnderlying() : outer;
     if (layer.getIDropout() instanceof Dropout dropout) {

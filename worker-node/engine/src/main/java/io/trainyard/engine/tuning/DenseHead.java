@@ -9,16 +9,19 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The dense layers behind the encoder, for one item at a time. It skips the inputs that are always
- * zero. Thread-safe.
+ * The MLP behind the encoder, for one item at a time. All layers but the last have a ReLU. It skips
+ * the inputs that are always zero. Thread-safe.
  */
 final class DenseHead {
   private final List<Parameter> parameters = new ArrayList<>();
   private final List<Dense> layers = new ArrayList<>();
 
   /**
-   * @param offset the index of its first weight
-   * @param columns of the weights, for each input that it receives
+   * A layer that computes {@code output = max(floor, weight input + bias)}. Its parameters are the
+   * weight (outputSize, inputSize), followed by the bias.
+   *
+   * @param offset the index of its first parameter
+   * @param columns for each input that it receives, the column of the weight
    */
   @SuppressWarnings("ArrayRecordComponent")
   private record Dense(int offset, int outputSize, int inputSize, int[] columns) {
@@ -55,7 +58,9 @@ final class DenseHead {
     }
   }
 
-  /** Takes the units of each layer, the last one included. */
+  /**
+   * @param layerSizes the output size of each layer, including the last one
+   */
   DenseHead(SplitEncoder encoder, List<Integer> layerSizes) {
     for (int layer = 0; layer < layerSizes.size(); layer++) {
       int inputSize = layer == 0 ? encoder.whole().size() : layerSizes.get(layer - 1);
@@ -67,12 +72,12 @@ final class DenseHead {
     }
   }
 
-  /** In DL4J's order. */
+  /** Returns the parameters in DL4J's order. */
   List<Parameter> parameters() {
     return parameters;
   }
 
-  /** Returns the input of each layer, and then the sums of the last one. */
+  /** Returns the input of each layer, followed by the logits. */
   Deque<float[]> forward(float[] parameterValues, float[] features) {
     Deque<float[]> activations = new ArrayDeque<>(List.of(features));
     for (Dense layer : layers) {
@@ -83,14 +88,16 @@ final class DenseHead {
   }
 
   /**
-   * Takes the result of {@link #forward} with errors in place of the sums, adds to the gradient,
-   * and returns the errors of the features.
+   * Adds to the gradient of the parameters, and returns that of the features.
+   *
+   * @param activations the result of {@link #forward}, with the logits replaced by their gradient
    */
   float[] backward(float[] parameterValues, Deque<float[]> activations, float[] gradient) {
     float[] gradOutput = activations.removeLast();
     for (int layer = layers.size() - 1; layer >= 0; layer--) {
       float[] input = activations.removeLast();
       gradOutput = layers.get(layer).backward(parameterValues, input, gradOutput, gradient);
+      // This is the backward pass of the ReLU that produced the input.
       for (int i = 0; layer > 0 && i < input.length; i++) {
         gradOutput[i] = input[i] == 0 ? 0 : gradOutput[i];
       }

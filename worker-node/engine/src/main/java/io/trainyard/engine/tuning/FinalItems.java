@@ -9,14 +9,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The items that pass a fine-tuned encoder after the last epoch. All workers give them the same
- * indices: the test items, and then the first training items.
+ * The items on which a fine-tuned model is evaluated after the last epoch. All workers give them
+ * the same indices: the test items come first, and then the first training items.
  *
  * @param firstTested the position of the first test item on this worker; training items begin at 0
- * @param assessed how many training items the assessment sees
+ * @param tested the number of test items
+ * @param assessed the number of training items that the assessment sees
  */
 public record FinalItems(TunableEncoder encoder, int firstTested, int tested, int assessed) {
-  /** The assessment sees a tenth of the training items, but at least so many. */
+  /** The assessment sees a tenth of the training items, but at least this many. */
   private static final int MIN_ASSESSED_ITEMS = 200;
 
   private static final int MIN_ASSESSED_PER_CLASS = 15;
@@ -35,7 +36,7 @@ public record FinalItems(TunableEncoder encoder, int firstTested, int tested, in
     return tested + assessed;
   }
 
-  /** For a helper: the answers for consecutive indices, one after the other. */
+  /** Computes the output rows of consecutive indices on a helper, and returns them concatenated. */
   public float[] evaluate(float[] parameters, int first, int count) {
     encoder.setParameters(parameters);
     FloatBuffer all = FloatBuffer.allocate(count * encoder.outputRowSize());
@@ -47,7 +48,7 @@ public record FinalItems(TunableEncoder encoder, int firstTested, int tested, in
     return all.array();
   }
 
-  /** For the owner, whose encoder then computes only the indices that the helpers lack. */
+  /** Lets the owner use the helpers' output rows, so that it computes only those that they lack. */
   public void takeFrom(IntFunction<Optional<float[]>> helpers) {
     encoder.useRemoteOutputs(position -> indexOf(position).flatMap(helpers::apply));
   }

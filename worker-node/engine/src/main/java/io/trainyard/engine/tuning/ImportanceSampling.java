@@ -3,17 +3,20 @@ package io.trainyard.engine.tuning;
 import java.util.SplittableRandom;
 
 /**
- * Saves the backward pass of most items that the network has learned already. An item with a small
- * error takes part with a probability in proportion to it, and then counts so much more, so the
- * expected gradient stays the same.
+ * Skips the backward pass of most items that the network already gets right. An item takes part
+ * with the probability {@code p = min(1, norm(gradLogits) / NORM_THRESHOLD)}, and its gradient is
+ * then divided by p, so the expected gradient stays the same.
+ *
+ * <p>Unlike the fast path's {@code BatchImportanceSampling}, it has a fixed threshold, because
+ * fine-tuning starts the backward pass before it knows the gradients of the whole batch.
  */
 public final class ImportanceSampling {
-  /** An error of this length always takes part. With two classes, the right one then has 72 %. */
+  /** With two classes, this is the norm when the right class has a probability of 72 %. */
   private static final double NORM_THRESHOLD = 0.4;
 
   private ImportanceSampling() {}
 
-  /** Scales the errors of an item's outputs, or sets them to zero. */
+  /** Scales the gradient of an item's logits, or sets it to zero if the item is skipped. */
   public static void apply(float[] gradLogits, long seed) {
     double sumOfSquares = 0;
     for (float gradient : gradLogits) {

@@ -14,12 +14,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** The tail of an encoder in the fast path. Its frozen weights lie outside the heap. */
+/** The tail of an encoder as a {@link Transformer}, whose frozen weights are outside the heap. */
 final class LoadedTail implements AutoCloseable {
   private final List<FloatArray> memory = new ArrayList<>();
   private final Transformer transformer;
 
-  /** The adapters begin at this index of the parameters. */
+  /**
+   * @param adapterOffset the index of the first adapter among the parameters
+   */
   LoadedTail(SplitEncoder encoder, SafetensorsFile file, int adapterOffset) {
     SplitEncoder.Tail tail = encoder.tail();
     List<LayerNorm> norms =

@@ -12,15 +12,20 @@ import java.util.stream.Stream;
  * The items of a batch that pass the encoder together. The division depends only on the items, so
  * the bits do not depend on the threads.
  *
- * @param items their places in the batch
- * @param trunkOutputs the row of each
+ * @param items the positions of the items in the batch
+ * @param trunkOutputs the trunk's output for each item
  */
 @SuppressWarnings("ArrayRecordComponent")
 record MicroBatch(int[] items, float[][] trunkOutputs) {
-  /** With fewer, a product mostly waits for its weights to come from memory. */
+  /** With fewer tokens, a matrix product mostly waits for its weights to come from memory. */
   private static final int MIN_TOKENS = 176;
 
-  /** Divides consecutive items, from this place on, into parts with about equally many tokens. */
+  /**
+   * Divides items into micro-batches with about equally many tokens.
+   *
+   * @param rows the trunk's output for consecutive items of the batch
+   * @param first the position of the first of them in the batch
+   */
   static List<MicroBatch> of(float[][] rows, int first, ToIntFunction<float[]> tokenCounter) {
     int[] tokenCounts = Stream.of(rows).mapToInt(tokenCounter).toArray();
     int totalTokens = IntStream.of(tokenCounts).sum();

@@ -6,7 +6,8 @@ import java.io.RandomAccessFile;
 import java.util.Arrays;
 
 /**
- * Keeps the head's outputs for each item, followed by those of its inputs that are not always zero.
+ * Keeps an <em>output row</em> for each item: the logits, followed by those input features of the
+ * head that are not always zero.
  */
 final class OutputCache implements AutoCloseable {
   private final int logitCount;
@@ -33,6 +34,7 @@ final class OutputCache implements AutoCloseable {
     return Arrays.copyOf(row, logitCount);
   }
 
+  /** Returns all input features of the head for a cached item, including the zeros. */
   float[] features(int position) {
     float[] row = rows.get(position);
     float[] features = new float[featureCount];

@@ -24,6 +24,7 @@ final class RowCache implements AutoCloseable {
     this.row = ByteBuffer.allocate(size * Float.BYTES).order(ByteOrder.nativeOrder());
   }
 
+  /** Returns those of the positions that have no row yet. */
   int[] missing(int[] positions) {
     return IntStream.of(positions).filter(position -> !slots.containsKey(position)).toArray();
   }

@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Takes sequences to their embeddings, whose numbers have a mean square of 1, and back. Reusable,
- * and not thread-safe.
+ * The forward and backward pass from sequences of shape (tokens, width) to their embeddings. An
+ * embedding is the transformer's pooled vector, divided by its root mean square. A pass can be
+ * reused, and is not thread-safe.
  */
 final class TailPass {
   /**
-   * Limits the activations in the heap. Further tokens, as in a row with several long texts, pass
-   * forward twice.
+   * Limits the activations in the heap. Further tokens, as in a row with several long texts, form
+   * further groups, and the backward pass repeats the forward pass of all groups but the last.
    */
   static final int MAX_TOKENS = 416;
 
@@ -44,7 +45,7 @@ final class TailPass {
     return pooled.stream().map(pooledVector -> scaled(pooledVector, pooledVector, 0)).toList();
   }
 
-  /** Takes the error of each embedding. */
+  /** Adds to gradAdapters, for the gradient of each embedding of the last {@link #forward}. */
   void backward(List<float[]> gradEmbeddings, float[] gradAdapters) {
     int end = gradEmbeddings.size();
     for (int i = groups.size() - 1; i >= 0; i--) {
@@ -61,7 +62,10 @@ final class TailPass {
     }
   }
 
-  /** The length of a result does not matter, so its error has no part along it. */
+  /**
+   * Returns the gradient of a pooled vector. Its length does not affect the embedding, so the
+   * gradient has no component along it.
+   */
   private float[] normalizeBackward(float[] pooledVector, float[] gradEmbedding) {
     return scaled(
         gradEmbedding,
@@ -69,7 +73,7 @@ final class TailPass {
         dot(gradEmbedding, pooledVector) / dot(pooledVector, pooledVector));
   }
 
-  /** Subtracts a multiple of a result, and divides by its root mean square. */
+  /** Returns {@code (vector - multiple * pooledVector) / rootMeanSquare(pooledVector)}. */
   private float[] scaled(float[] vector, float[] pooledVector, double multiple) {
     double factor = Math.sqrt(width / dot(pooledVector, pooledVector));
     float[] scaled = new float[width];

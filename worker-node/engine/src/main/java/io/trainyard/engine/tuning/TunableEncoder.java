@@ -25,11 +25,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * An encoder and a head that learn the items of a file, which callers name by position. The trunk
- * sees each item once. For one thread, which spreads the work over the free ones.
+ * An encoder with LoRA adapters and a head, which computes logits and gradients for the items of a
+ * file. Callers name items by their position in that file. The trunk processes each item only once.
+ * One thread may call it, and it spreads the work over the free threads.
  */
 public final class TunableEncoder implements AutoCloseable {
-  /** Bounds the heap for the rows of the trunk, and the time for which a stop waits. */
+  /** Bounds the heap for the trunk's outputs, and the time for which a request to stop waits. */
   public static final int ITEMS_AT_ONCE = 32;
 
   private final SplitEncoder encoder;
@@ -41,7 +42,11 @@ public final class TunableEncoder implements AutoCloseable {
   private final TuningNetwork network;
   private IntFunction<Optional<float[]>> remoteOutputs = position -> Optional.empty();
 
-  /** Loads the encoder. Takes the units of each of the head's layers, the last one included. */
+  /**
+   * Loads the encoder.
+   *
+   * @param layerSizes the output size of each layer of the head, including the last one
+   */
   public TunableEncoder(
       SplitEncoder encoder,
       List<Integer> layerSizes,
@@ -71,24 +76,25 @@ public final class TunableEncoder implements AutoCloseable {
     }
   }
 
-  /** There are no slow layers to fall back on. */
+  /** Returns whether this JVM has the fast path. Fine-tuning has no slower fallback. */
   public static boolean isAvailable() {
     return SimdAvailability.isAvailable();
   }
 
-  /** What its files and that of the items take at most. */
+  /** Returns the most disk space that the caches and the file of the items take. */
   public static long diskBytes(SplitEncoder encoder, DatasetManifest dataset) {
     return dataset.items() * Float.BYTES * (encoder.trunkSize() + encoder.whole().size())
         + (long) dataset.chunks() * ChunkSize.MAX_BYTES;
   }
 
-  /** Those of the head in DL4J's order, and then the adapters. */
+  /** Returns the parameters of the head in DL4J's order, followed by those of the adapters. */
   public List<Parameter> parameters() {
     return network.parameters();
   }
 
   /**
-   * The parameters of a head that has learned behind the frozen encoder, followed by new adapters.
+   * Returns the parameters of a head that was trained on the frozen encoder, followed by new
+   * adapters. The weights of the inputs that fine-tuning ignores become zero.
    */
   public FloatArray initialParameters(float[] head, long seed) {
     float[] headParameters = head.clone();
@@ -107,14 +113,13 @@ public final class TunableEncoder implements AutoCloseable {
     }
   }
 
-  /** The sums of the head's last layer for each item. */
   public float[][] logits(int[] positions) {
     return Stream.of(evaluate(positions)).map(outputCache::logits).toArray(float[][]::new);
   }
 
   /**
-   * The outputs and the {@link #features} of each item in one row, computed once for these
-   * parameters.
+   * Returns an output row for each item, with its logits and its {@link #features}. The rows are
+   * cached until the parameters change.
    */
   public float[][] evaluate(int[] positions) {
     RowCache rows = outputCache.rows();
@@ -138,18 +143,18 @@ public final class TunableEncoder implements AutoCloseable {
   }
 
   /**
-   * Takes the {@link #evaluate} of other computers, by position. From now on, answer only with
-   * their parameters.
+   * Uses the output rows that other computers have computed, by position. From now on, call {@link
+   * #evaluate} only with the parameters that they used.
    */
   public void useRemoteOutputs(IntFunction<Optional<float[]>> outputs) {
     remoteOutputs = outputs;
   }
 
   /**
-   * The gradient of the parameters, summed over the items.
+   * Returns the gradient of the parameters, summed over the items.
    *
-   * @param loss turns the outputs of the item at a place of the batch into their gradient; on any
-   *     thread
+   * @param loss receives an item's logits and its index in {@code positions}, and replaces the
+   *     logits with their gradient. It may be called on any thread.
    */
   public float[] gradient(int[] positions, ObjIntConsumer<float[]> loss) {
     float[] sum = new float[Parameter.sizeOf(parameters())];
@@ -164,12 +169,12 @@ public final class TunableEncoder implements AutoCloseable {
     return sum;
   }
 
-  /** What the head receives for an item that has been answered. */
+  /** Returns the input of the head for an item that has been evaluated. */
   public float[] features(int position) {
     return outputCache.features(position);
   }
 
-  /** The receiver gets the results in a fixed order, on the calling thread. */
+  /** Runs micro-batches in parallel. The receiver gets them in a fixed order, on this thread. */
   private <T> void compute(
       int[] positions, Function<MicroBatch, T> pass, BiConsumer<MicroBatch, T> receiver) {
     int atOnce = network.maxConcurrentMicroBatches();

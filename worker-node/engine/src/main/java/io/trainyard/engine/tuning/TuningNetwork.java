@@ -19,9 +19,12 @@ import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 
-/** The tail of an encoder and the head. Several threads may compute, with the same parameters. */
+/**
+ * The trained parts of fine-tuning: the tail of an encoder, and the head. Several threads may
+ * compute at a time, with the same parameters.
+ */
 final class TuningNetwork implements AutoCloseable {
-  /** The part of the heap for the passes that run at a time. */
+  /** The fraction of the heap for the passes that run at a time. */
   private static final double HEAP_FRACTION = 1 / 3.0;
 
   private final SplitEncoder encoder;
@@ -32,7 +35,7 @@ final class TuningNetwork implements AutoCloseable {
 
   private float[] parameterValues = {};
 
-  /** Soft, because the frozen model may need their heap for its folds. */
+  /** The references are soft, because the folds of the frozen model may need this heap. */
   private final Deque<SoftReference<TailPass>> idlePasses = new ConcurrentLinkedDeque<>();
 
   TuningNetwork(SplitEncoder encoder, List<Integer> layerSizes, WeightsSource source)
@@ -53,8 +56,8 @@ final class TuningNetwork implements AutoCloseable {
   }
 
   /**
-   * How many micro-batches fit into the heap, each with its gradient. Further threads help with
-   * their rows.
+   * Returns how many micro-batches fit into the heap, each with its gradient. Further threads help
+   * with their rows.
    */
   int maxConcurrentMicroBatches() {
     long bytesPerPass =
@@ -64,7 +67,7 @@ final class TuningNetwork implements AutoCloseable {
         (int) Math.max(1, Runtime.getRuntime().maxMemory() * HEAP_FRACTION / bytesPerPass));
   }
 
-  /** Returns whether they differ from the last ones. No pass may run meanwhile. */
+  /** Returns whether the parameters differ from the last ones. No pass may run meanwhile. */
   boolean setParameters(float[] next) {
     if (Arrays.equals(parameterValues, next)) {
       return false;
@@ -74,7 +77,7 @@ final class TuningNetwork implements AutoCloseable {
     return true;
   }
 
-  /** For each item, a row of the {@link OutputCache}. */
+  /** Returns a row of the {@link OutputCache} for each item. */
   List<float[]> evaluate(MicroBatch microBatch) {
     return withPass(
         pass ->
@@ -83,7 +86,7 @@ final class TuningNetwork implements AutoCloseable {
                 .toList());
   }
 
-  /** See {@link TunableEncoder#gradient}. */
+  /** Computes {@link TunableEncoder#gradient} for one micro-batch. */
   float[] gradient(MicroBatch microBatch, ObjIntConsumer<float[]> loss) {
     return withPass(pass -> backward(pass, microBatch, forward(pass, microBatch), loss));
   }

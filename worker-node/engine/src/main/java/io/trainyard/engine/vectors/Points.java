@@ -2,14 +2,17 @@ package io.trainyard.engine.vectors;
 
 import java.util.List;
 
-/** Points of equal size, whose distances from many other points are needed. Thread-safe. */
+/** Computes the distances from a query to a fixed set of points of equal size. Thread-safe. */
 public final class Points {
   /** The JVM uses vector instructions only in longer loops. */
   private static final int MIN_POINTS_TO_TRANSPOSE = 64;
 
   private final List<float[]> points;
 
-  /** Empty for few points. With these, a loop adds to independent sums, as vectors need it. */
+  /**
+   * The points as (dimensions, points), or nothing if there are few. In this order, a loop adds to
+   * independent sums, so the JVM can vectorize it.
+   */
   private final float[][] byDimension;
 
   public Points(List<float[]> points) {
@@ -28,7 +31,7 @@ public final class Points {
     }
   }
 
-  /** Has the bits of {@link Vectors#squaredDistance}, so that equal points are equally far. */
+  /** Gives the same bits as {@link Vectors#squaredDistance}, so that ties stay ties. */
   public float[] squaredDistances(float[] from) {
     float[] even = new float[points.size()];
     if (byDimension.length == 0) {

@@ -2,17 +2,17 @@ package io.trainyard.engine.vectors;
 
 import java.util.List;
 
-/** Arithmetic on arrays of floats. Pure. */
+/** Arithmetic on arrays of floats. No method changes its arguments. */
 public final class Vectors {
 
   private Vectors() {}
 
-  /** The index of the largest number; the first of equal ones. */
+  /** Returns the index of the largest value, or of the first of several equal ones. */
   public static int argMax(float[] values) {
     return argMax(values, 0, values.length);
   }
 
-  /** The same within a part of the array, counted from its start. */
+  /** Returns the argmax within a part of the array, counted from the start of that part. */
   public static int argMax(float[] values, int from, int length) {
     int best = 0;
     for (int i = 1; i < length; i++) {
@@ -23,7 +23,7 @@ public final class Vectors {
     return best;
   }
 
-  /** Takes at least one vector. */
+  /** Returns the elementwise mean of at least one vector. */
   public static float[] mean(List<float[]> vectors) {
     float[] mean = new float[vectors.get(0).length];
     for (float[] vector : vectors) {
@@ -34,9 +34,9 @@ public final class Vectors {
     return mean;
   }
 
-  /** The distance of a point from the one that starts at an index of another array. */
+  /** Returns the squared Euclidean distance to the point at index {@code from} of another array. */
   public static float squaredDistance(float[] point, float[] others, int from) {
-    // Two sums, because each addition waits for the one before.
+    // Two sums are faster than one, because each addition waits for the one before.
     float even = 0;
     float odd = 0;
     for (int i = 0; i + 1 < point.length; i += 2) {

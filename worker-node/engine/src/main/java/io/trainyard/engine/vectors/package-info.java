@@ -1,4 +1,4 @@
-/** Arithmetic on single answers and items, and the threads of the fast path. */
+/** Arithmetic on single vectors, such as argmax and distances, and the threads of the fast path. */
 @NullMarked
 package io.trainyard.engine.vectors;
 

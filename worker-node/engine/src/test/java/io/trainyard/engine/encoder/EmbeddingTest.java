@@ -135,7 +135,7 @@ class EmbeddingTest {
     }
   }
 
-  /** Also with control characters and halves of surrogate pairs. */
+  /** The texts include control characters and halves of surrogate pairs. */
   private static String randomText(SplittableRandom random) {
     StringBuilder text = new StringBuilder();
     for (int i = random.nextInt(12); i > 0; i--) {
@@ -165,7 +165,7 @@ class EmbeddingTest {
     }
   }
 
-  /** Stored models rely on these places; zlib's crc32 gives them, too. */
+  /** Stored models rely on these indices; zlib's crc32 gives them, too. */
   @Test
   void wordsKeepTheirPlaces() {
     float[] expected = new float[HashedWords.SIZE];

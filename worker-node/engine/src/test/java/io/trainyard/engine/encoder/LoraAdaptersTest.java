@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class LoraAdaptersTest {
-  /** Stored models have exactly so many. */
+  /** Stored models have exactly this many parameters. */
   @ParameterizedTest
   @EnumSource
   void eachTunableEncoderHasItsAdapters(Encoder encoder) {

@@ -30,7 +30,7 @@ final class SampleGroups {
     return new ChronosTokens(members, past, horizon);
   }
 
-  /** Single ones, the last value, and whole patches: of one member, and of all at once. */
+  /** The gaps are single values, the last value, and whole patches of one member or of all. */
   static ChronosTokens withGaps(ChronosTokens group) {
     for (float[] member : group.members()) {
       Arrays.fill(member, 10, 45, Float.NaN);

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /** Pictures and texts for tests of encoders. */
 public final class SampleItems {
-  /** With the cases in which tokenizers and programs tend to differ. */
+  /** The texts include the cases in which tokenizers and programs tend to differ. */
   public static final List<String> TEXTS =
       List.of(
           "The delivery was late, and nobody answered my e-mails.",

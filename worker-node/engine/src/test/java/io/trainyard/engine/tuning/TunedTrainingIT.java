@@ -117,7 +117,7 @@ class TunedTrainingIT {
         .isNotEqualTo(trainOneBatch("auto", 1));
   }
 
-  /** The same batch from the same start, until its errors are small. */
+  /** Trains on the same batch from the same start, until its gradients are small. */
   private FloatArray trainOneBatch(String gradient, long seed) throws IOException {
     Hyperparameters settings =
         new Hyperparameters(1, 4, 0.01, seed, SETTINGS.additional())

@@ -10,9 +10,17 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * A strided convolution over time without padding, followed by ReLU: a dense layer whose items are
- * the patches under the kernel. Sequences are ordered by channel, then by step. The parameters are
- * the biases, then the weights by place in the kernel, channel and filter.
+ * A strided convolution over time without padding, followed by ReLU. {@link Im2Col} turns it into a
+ * {@link DenseLayer} whose items are the patches under the kernel.
+ *
+ * <pre>
+ * input (batch, inChannels, length)   output (batch, outChannels, outputLength)
+ *
+ * output[o, t] = relu(bias[o] + the sum over c, k of weight[k, c, o] * input[c, t * stride + k])
+ * </pre>
+ *
+ * <p>The parameters are the bias (outChannels), followed by the weight (kernelSize, inChannels,
+ * outChannels).
  */
 public final class Conv1dLayer implements Layer {
   private final Shape shape;
@@ -21,10 +29,10 @@ public final class Conv1dLayer implements Layer {
   private final LayerParameters parameters;
   private final int denseOffset;
 
-  /** The parameters, or their gradient. */
+  /** Holds the parameters in the forward pass, and their gradient in the backward pass. */
   private final float[] values;
 
-  /** For each parameter of the dense layer, its index in the values. */
+  /** For each parameter of the dense layer, its index in {@link #values}. */
   private final int[] parameterIndices;
 
   private final FloatBuffer denseParameters;
@@ -43,7 +51,10 @@ public final class Conv1dLayer implements Layer {
       return inChannels * kernelSize;
     }
 
-    /** A dense layer has its weights by filter, channel and place, and then its biases. */
+    /**
+     * Maps from the dense layer's order: the weight (outChannels, inChannels, kernelSize), and then
+     * the bias.
+     */
     int parameterIndex(int denseIndex) {
       int weights = patchSize() * outChannels;
       int inPatch = denseIndex % patchSize();
@@ -60,7 +71,7 @@ public final class Conv1dLayer implements Layer {
     this.parameters = parameters;
     this.values = new float[(shape.patchSize() + 1) * shape.outChannels];
     this.parameterIndices = IntStream.range(0, values.length).map(shape::parameterIndex).toArray();
-    // A dense layer passes on its error only if its parameters are not the first.
+    // A dense layer computes gradInput only if its parameters do not start at offset 0.
     this.denseOffset = needsGradInput ? 1 : 0;
     this.denseParameters = FloatBuffer.allocate(denseOffset + values.length);
     this.dense =
@@ -165,6 +176,7 @@ public final class Conv1dLayer implements Layer {
     }
   }
 
+  /** Returns the pass of the dense layer, which has an item for each patch. */
   private Pass patchPass(Pass pass) {
     int outputLength = shape.outputLength();
     Pass all =

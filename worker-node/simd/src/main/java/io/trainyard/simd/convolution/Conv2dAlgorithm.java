@@ -3,9 +3,12 @@ package io.trainyard.simd.convolution;
 import io.trainyard.simd.Matrix;
 import io.trainyard.simd.tile.GemmTile;
 
-/** Computes a convolution with its biases, for the four patches of each window. Not thread-safe. */
+/**
+ * Computes a 3x3 convolution with its bias, for the four patches of each pooling window. Not
+ * thread-safe.
+ */
 sealed interface Conv2dAlgorithm permits DirectConv2d, WinogradConv2d {
-  /** They fill whole tiles, and their sums stay in the processor's cache. */
+  /** This many windows fill whole tiles, and their outputs stay in the processor's cache. */
   int WINDOWS_AT_ONCE = 7 * GemmTile.HEIGHT;
 
   /** Up to this number of channels, Winograd's transforms take longer than they save. */
@@ -18,19 +21,19 @@ sealed interface Conv2dAlgorithm permits DirectConv2d, WinogradConv2d {
   }
 
   /**
-   * Takes the parameters.
+   * Loads the parameters.
    *
-   * @param weights a row for each number of a patch, with a column for each filter
-   * @param biases padded like a row
+   * @param weights a matrix of shape (patchSize, outChannels)
+   * @param biases an array that is padded like a row of the weights
    */
   void load(Matrix weights, float[] biases);
 
   /**
    * Computes up to {@link #WINDOWS_AT_ONCE} windows of an item.
    *
-   * @param input needs room for a vector more than the shape has inputs
-   * @param output one array for each patch, which receives its sums by window and filter. What a
-   *     window writes beyond its last filter, at most two vectors, is overwritten by the next one
+   * @param input has the shape (height, width, inChannels), and one vector of padding
+   * @param output receives the shape (4 patches, windows, outChannels). A window may write two
+   *     vectors beyond its last channel, which the next window overwrites.
    */
   void compute(float[] input, int firstWindow, int windows, float[][] output);
 }

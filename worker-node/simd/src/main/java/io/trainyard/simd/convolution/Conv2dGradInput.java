@@ -6,8 +6,9 @@ import io.trainyard.simd.AlignedFloats;
 import java.util.Arrays;
 
 /**
- * Computes the error of a convolution's input. Each patch gets the weights of the filters for which
- * it won, multiplied by their errors. Not thread-safe.
+ * Computes gradInput of a {@link Conv2dMaxPoolRelu} for one item. For each window and filter, the
+ * patch that had the maximum gets {@code gradOutput[window, filter] * weight[filter]}. Not
+ * thread-safe.
  */
 final class Conv2dGradInput {
   private final int outChannels;
@@ -16,7 +17,10 @@ final class Conv2dGradInput {
   private final PaddedFilterWeights weights;
   private final AlignedFloats sums = new AlignedFloats();
 
-  /** One list for each winner. The last takes the filters without one, which saves a condition. */
+  /**
+   * For each patch of a window, the filters whose maximum it had. A fifth list takes the filters
+   * with {@code NO_ARGMAX}, which saves a branch.
+   */
   private final WeightedPatches[] filtersByArgmax = new WeightedPatches[NO_ARGMAX + 1];
 
   private final int[] counts = new int[NO_ARGMAX + 1];
@@ -37,9 +41,10 @@ final class Conv2dGradInput {
   }
 
   /**
-   * Computes the error of one item.
+   * Overwrites gradInput, of shape (height, width, inChannels).
    *
-   * @param argmax from {@link Conv2dMaxPoolRelu#forward}
+   * @param argmax comes from {@link Conv2dMaxPoolRelu#forward}
+   * @param gradOutput has the shape (windowCount, outChannels)
    */
   void backward(float[] argmax, float[] gradOutput, float[] gradInput) {
     sums.clear(gradInput.length);

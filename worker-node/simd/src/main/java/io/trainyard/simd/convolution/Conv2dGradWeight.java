@@ -1,8 +1,16 @@
 package io.trainyard.simd.convolution;
 
-/** Sums up the gradient of a convolution's parameters over the items of a batch. */
+/**
+ * Sums the gradient of the parameters of a {@link Conv2dMaxPoolRelu} over some items. Each window
+ * and filter whose output was positive adds:
+ *
+ * <pre>
+ * gradWeight[filter] += gradOutput[window, filter] * the patch that had the maximum
+ * gradBias[filter]   += gradOutput[window, filter]
+ * </pre>
+ */
 sealed interface Conv2dGradWeight permits DenseConv2dGradWeight, SparseConv2dGradWeight {
-  /** Up to this number of channels, finding the patches that have an error takes too long. */
+  /** Up to this number of channels, listing the patches that have a gradient saves no time. */
   int MAX_DENSE_CHANNELS = 4;
 
   static Conv2dGradWeight of(Conv2dShape shape) {
@@ -11,13 +19,14 @@ sealed interface Conv2dGradWeight permits DenseConv2dGradWeight, SparseConv2dGra
         : new SparseConv2dGradWeight(shape);
   }
 
-  /** Starts a batch. */
   void clear();
 
   /**
    * Adds the gradient of one item.
    *
-   * @param argmax from {@link Conv2dMaxPoolRelu#forward}
+   * @param input has the shape (height, width, inChannels)
+   * @param argmax comes from {@link Conv2dMaxPoolRelu#forward}
+   * @param gradOutput has the shape (windowCount, outChannels)
    */
   void add(float[] input, float[] argmax, float[] gradOutput);
 

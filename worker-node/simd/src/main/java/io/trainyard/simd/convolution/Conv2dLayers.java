@@ -14,23 +14,26 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
- * The convolutions of 3x3 pixels with which a network starts, each followed by 2x2 max pooling and
- * ReLU. Threads take shares of the batch. The shares depend only on the layers and the number of
- * items, and their gradients are added in order.
+ * The blocks with which a CNN starts. Each is a 3x3 convolution without padding, followed by 2x2
+ * max pooling and ReLU. They must come first in the network, because they return no gradInput.
  *
- * <p>Inputs, outputs and errors are ordered by channel, row, column. The parameters of each
- * convolution are its biases, then its weights by filter, channel, row, column.
+ * <p>The input and the output have the shape (batch, channels, height, width). The parameters of
+ * each block are the bias (outChannels), followed by the weight (outChannels, inChannels, 3, 3).
+ *
+ * <p>Threads take <em>pieces</em> of the batch through a {@link Conv2dStack}. The pieces depend
+ * only on the layers and the batch size, and their gradients are added in order, so the number of
+ * threads changes no bit.
  */
 public final class Conv2dLayers implements Layer {
   private static final int MAX_PIECES = 16;
 
-  /** A share is worth the copy of its gradient if it uses each parameter about so often. */
+  /** A piece is worth its own copy of the gradient if it uses each parameter about this often. */
   private static final int MIN_USES_PER_PARAMETER = 200;
 
-  /** Enough for a share, however small the pictures are. */
+  /** This many items are enough for a piece, however small the pictures are. */
   private static final int ITEMS_PER_PIECE = 4;
 
-  /** 128 MB for the gradients of all shares, and the stacks of as many threads. */
+  /** The gradients of all pieces, and the stacks of as many threads, may take 128 MB. */
   private static final long MAX_FLOATS_OF_PIECES = 32 << 20;
 
   /** A stack keeps the parameters in several orders, with indexes between them. */
@@ -42,9 +45,11 @@ public final class Conv2dLayers implements Layer {
   // The first pass that needs them creates these: layers that are never used take no memory.
   private final Deque<Conv2dStack> freeStacks = new ConcurrentLinkedDeque<>();
   private float[] parameterCopy = {};
+
+  /** Counts the forward passes, so that a stack loads the parameters only once for each. */
   private long version;
 
-  /** What the backward pass needs of each item. */
+  /** The activations of each item, for the backward pass. */
   private final List<Conv2dStack.Activations> saved = new ArrayList<>();
 
   private final Matrix output = new Matrix();
@@ -56,9 +61,9 @@ public final class Conv2dLayers implements Layer {
   }
 
   /**
-   * @param inputShape its channels, rows and columns
-   * @param outChannels of each convolution; at least one
-   * @throws IllegalArgumentException if the items are too small for so many convolutions
+   * @param inputShape the channels, height and width of an item
+   * @param outChannels the number of filters in each block; there must be at least one block
+   * @throws IllegalArgumentException if the items are too small for so many blocks
    */
   public Conv2dLayers(
       LayerParameters parameters, List<Integer> inputShape, List<Integer> outChannels) {
@@ -82,7 +87,7 @@ public final class Conv2dLayers implements Layer {
   @Override
   public long heapFloats(int batchSize) {
     long results = shapes.stream().mapToLong(shape -> 2L * shape.outputSize()).sum();
-    // One more item, for the errors and the indexes of the transpositions.
+    // The extra item stands for the gradients and the indexes of the transpositions.
     return (batchSize + 1) * (shapes.get(0).inputSize() + results + outputSize())
         + (long) COPIES_OF_PARAMETERS * parameterCount();
   }
@@ -140,7 +145,7 @@ public final class Conv2dLayers implements Layer {
     return gradOutput;
   }
 
-  /** Passes on the gradient of some parameters. */
+  /** Sums the gradients of all pieces for a range of parameters, and hands them to the receiver. */
   private void sumAndEmit(int pieces, int from, int to, GradientReceiver receiver) {
     float[] sum = pieceGradients.row(0);
     for (int piece = 1; piece < pieces; piece++) {
@@ -183,7 +188,7 @@ public final class Conv2dLayers implements Layer {
     return (int) Math.max(1, Math.min(fitting, wanted));
   }
 
-  /** Four digits make a share, but one photo does. */
+  /** Returns, for example, 4 for MNIST digits and 1 for photos. */
   private int minItemsPerPiece() {
     long uses =
         shapes.stream()

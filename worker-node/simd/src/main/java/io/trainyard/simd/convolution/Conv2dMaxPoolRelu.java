@@ -11,12 +11,17 @@ import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.VectorMask;
 
 /**
- * Computes convolution, pooling and ReLU of one item, a few windows at a time. So the output of the
- * convolution, which is four times as large as the result, never leaves the processor's cache. Not
- * thread-safe.
+ * Computes {@code relu(maxPool2x2(conv3x3(input) + bias))} for one item.
+ *
+ * <pre>
+ * input (height, width, inChannels)   output and argmax (outHeight, outWidth, outChannels)
+ * </pre>
+ *
+ * <p>It works on a few windows at a time. So the output of the convolution, which is four times as
+ * large as the result, never leaves the processor's cache. Not thread-safe.
  */
 final class Conv2dMaxPoolRelu {
-  /** The winner of an output that the ReLU has set to zero. */
+  /** The argmax of an output that the ReLU has set to zero, so that no patch gets a gradient. */
   static final int NO_ARGMAX = PATCHES_IN_WINDOW;
 
   private final Conv2dShape shape;
@@ -50,7 +55,7 @@ final class Conv2dMaxPoolRelu {
   }
 
   /**
-   * All arrays need room for a vector more than the shape has inputs or outputs.
+   * Computes the output. All arrays need one vector of padding.
    *
    * @param argmax receives for each output which patch of its window had the maximum, 0 to 3, or
    *     {@link #NO_ARGMAX}
@@ -65,7 +70,7 @@ final class Conv2dMaxPoolRelu {
     }
   }
 
-  /** Of equal sums, the first wins. If all are NaN, so is the result: the training has diverged. */
+  /** The first of equal values wins. If all are NaN, so is the result, which shows divergence. */
   private void maxPoolRelu(int length, float[] output, float[] argmax, int to) {
     float[] firsts = convOutput[0];
     float[] seconds = convOutput[1];

@@ -1,11 +1,12 @@
 package io.trainyard.simd.convolution;
 
 /**
- * The sizes of a convolution of 3x3 pixels without padding, followed by a pooling of 2x2 pixels.
- * Input and output are ordered by row, column, channel.
+ * The shapes of a 3x3 convolution without padding, followed by 2x2 max pooling. The input is
+ * (height, width, inChannels), and the output is (outHeight, outWidth, outChannels).
  *
- * <p>A <em>patch</em> is the input under a filter: three rows of three pixels. A <em>window</em> is
- * one pixel of the output: the maximum of the convolutions of four patches.
+ * <p>A <em>filter</em> is the weights of one output channel. A <em>patch</em> is the input under a
+ * filter, of shape (3, 3, inChannels). A <em>window</em> is a pooling window: four patches that
+ * give one pixel of the output.
  */
 record Conv2dShape(int height, int width, int inChannels, int outChannels) {
   static final int KERNEL_SIZE = 3;
@@ -18,7 +19,7 @@ record Conv2dShape(int height, int width, int inChannels, int outChannels) {
     }
   }
 
-  /** The shape of the convolution that takes the output of this one. */
+  /** Returns the shape of the block that takes the output of this one. */
   Conv2dShape next(int nextOutChannels) {
     return new Conv2dShape(outHeight(), outWidth(), outChannels, nextOutChannels);
   }
@@ -43,17 +44,16 @@ record Conv2dShape(int height, int width, int inChannels, int outChannels) {
     return windowCount() * outChannels;
   }
 
-  /** The numbers in a row of the input. */
   int inputRowSize() {
     return width * inChannels;
   }
 
-  /** The numbers in a row of a patch, which are adjacent in the input. */
+  /** Returns the number of floats in a row of a patch, which are adjacent in the input. */
   int patchRowSize() {
     return KERNEL_SIZE * inChannels;
   }
 
-  /** The number of weights of one filter. */
+  /** Returns the number of floats in a patch, which is the number of weights in a filter. */
   int patchSize() {
     return KERNEL_SIZE * patchRowSize();
   }
@@ -62,12 +62,12 @@ record Conv2dShape(int height, int width, int inChannels, int outChannels) {
     return outChannels * (1 + patchSize());
   }
 
-  /** For each patch of a window, how far its first input is from that of the window. */
+  /** Returns the offset of each patch in the input, counted from the start of its window. */
   int[] patchStarts() {
     return new int[] {0, inChannels, inputRowSize(), inputRowSize() + inChannels};
   }
 
-  /** For each window, the index of its first input. */
+  /** Returns the offset of each window in the input. */
   int[] windowStarts() {
     int[] starts = new int[windowCount()];
     for (int i = 0; i < starts.length; i++) {
@@ -76,10 +76,7 @@ record Conv2dShape(int height, int width, int inChannels, int outChannels) {
     return starts;
   }
 
-  /**
-   * For each number of a patch, the index of its weight among those of a filter, which are ordered
-   * by channel, row, column.
-   */
+  /** Maps each index of a patch (3, 3, inChannels) to that of a filter (inChannels, 3, 3). */
   int[] weightOrder() {
     int[] order = new int[patchSize()];
     for (int i = 0; i < order.length; i++) {
@@ -88,7 +85,9 @@ record Conv2dShape(int height, int width, int inChannels, int outChannels) {
     return order;
   }
 
-  /** The index of a filter's first weight among the parameters, which begin with the biases. */
+  /**
+   * Returns the index of a filter's first weight among the parameters, which begin with the bias.
+   */
   int firstWeight(int filter) {
     return outChannels + filter * patchSize();
   }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Takes one item at a time through all convolutions, so that its numbers stay in the processor's
- * cache. Each thread needs a stack of its own.
+ * Takes one item at a time through all blocks of {@link Conv2dLayers}, so that its activations stay
+ * in the processor's cache. Each thread needs a stack of its own.
  */
 final class Conv2dStack {
   /** Vectors are read and written whole, even at the end of an array. */
@@ -15,21 +15,27 @@ final class Conv2dStack {
   private final List<Conv2dShape> shapes;
   private final List<Conv2dMaxPoolRelu> forwards;
 
-  /** The first backward pass creates them: a network that only predicts has none. */
+  /** The first backward pass creates these, so a network that only predicts has none. */
   private final List<Backward> backwards = new ArrayList<>();
 
-  // For gather: between the order of other layers and that inside, in which the channel is last.
+  // These permutations convert between channels first, as other layers have it, and channels last,
+  // as the kernels need it.
   private final int[] inputOrder;
   private final int[] outputOrder;
   private final int[] gradOutputOrder;
 
-  /** For items that no backward pass follows. */
+  /** The activations of an item for which no backward pass follows. */
   final Activations scratch;
 
   private long forwardVersion;
   private long backwardVersion;
 
-  /** The input of each convolution and the output of the last one, and the winners of each. */
+  /**
+   * What the backward pass needs of one item.
+   *
+   * @param featureMaps the input of each block, and the output of the last one
+   * @param argmax the argmax of each block's pooling
+   */
   record Activations(List<float[]> featureMaps, List<float[]> argmax) {
     static Activations of(List<Conv2dShape> shapes) {
       Activations activations = new Activations(new ArrayList<>(), new ArrayList<>());
@@ -57,7 +63,7 @@ final class Conv2dStack {
     this.scratch = Activations.of(shapes);
   }
 
-  /** Takes the parameters, unless it has this version of them. Versions start at 1. */
+  /** Loads the parameters, unless it has this version of them already. Versions start at 1. */
   void startForward(float[] parameters, long version) {
     for (int i = 0, at = 0; version != forwardVersion && i < shapes.size(); i++) {
       forwards.get(i).load(parameters, at);
@@ -79,7 +85,7 @@ final class Conv2dStack {
     gather(activations.featureMaps.get(shapes.size()), outputOrder, output);
   }
 
-  /** Like {@link #startForward}, and starts a new sum of gradients. */
+  /** Loads the parameters like {@link #startForward}, and sets the sum of the gradients to zero. */
   void startBackward(float[] parameters, long version) {
     for (Conv2dShape shape : shapes.subList(backwards.size(), shapes.size())) {
       backwards.add(
@@ -96,7 +102,7 @@ final class Conv2dStack {
     backwardVersion = version;
   }
 
-  /** Adds the gradient of an item. */
+  /** Adds the gradient of one item to the sum. */
   void backward(float[] gradOutput, Activations activations) {
     gather(gradOutput, gradOutputOrder, backwards.get(shapes.size() - 1).gradOutput);
     for (int i = shapes.size() - 1; i >= 0; i--) {
@@ -118,7 +124,7 @@ final class Conv2dStack {
     }
   }
 
-  /** For each number of a matrix's transpose, its index in the matrix. */
+  /** Returns for each element of a matrix's transpose its index in the matrix. */
   private static int[] transposeOrder(int rows, int columns) {
     return IntStream.range(0, rows * columns).map(i -> i % rows * columns + i / rows).toArray();
   }

@@ -9,23 +9,23 @@ import java.util.Arrays;
 import jdk.incubator.vector.FloatVector;
 
 /**
- * The gradient of a convolution with few channels. Each lane is a filter, and all patches are
- * multiplied, those that lost with zero. Not thread-safe.
+ * Computes gradWeight for few input channels. Each lane is a filter. All four patches of a window
+ * are multiplied, with a gradient of zero for those that did not have the maximum. Not thread-safe.
  */
 final class DenseConv2dGradWeight implements Conv2dGradWeight {
-  /** The pixels along the side of a window's four patches. */
+  /** The four patches of a window cover a square with this side. */
   private static final int SPAN = KERNEL_SIZE + 1;
 
   private final Conv2dShape shape;
   private final int[] windowStarts;
 
-  /** For each group of filters, the gradient of each weight, and then that of the biases. */
+  /** The gradient as (filter groups, patchSize + 1, LANES). A group's last row is gradBias. */
   private final float[][] groups;
 
-  /** One channel of the input. */
+  /** One channel of the input, of shape (height, width). */
   private final float[] plane;
 
-  /** Its 4x4 pixels under each window. At constant distances, they need no bounds checks. */
+  /** The pixels of that channel as (windowCount, 4, 4). Constant offsets need no bounds checks. */
   private final float[] pixels;
 
   DenseConv2dGradWeight(Conv2dShape shape) {
@@ -88,6 +88,7 @@ final class DenseConv2dGradWeight implements Conv2dGradWeight {
     FloatVector.fromArray(FLOATS, groups[group], to).add(sum).intoArray(groups[group], to);
   }
 
+  /** Adds to the 3x3 weights of one channel, in columns a to c and rows 0 to 2. */
   private void addGradWeight(
       float[] argmax, float[] gradOutput, int filter, int channel, float[] group) {
     int outChannels = shape.outChannels();

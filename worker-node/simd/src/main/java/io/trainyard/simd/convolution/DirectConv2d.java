@@ -8,7 +8,10 @@ import io.trainyard.simd.tile.GemmTile;
 import java.util.stream.IntStream;
 import jdk.incubator.vector.FloatVector;
 
-/** A convolution with few channels. It reads the patches where they are; each lane is a filter. */
+/**
+ * The convolution for few input channels. It reads the patches in place, without im2col, and each
+ * lane is a filter: {@code output[patch, filter] = bias[filter] + dot(patch, weight[filter])}.
+ */
 final class DirectConv2d implements Conv2dAlgorithm {
   private static final int GROUP = GemmTile.NARROW;
 
@@ -17,10 +20,10 @@ final class DirectConv2d implements Conv2dAlgorithm {
   private final int rowStride;
   private final int[] windowStarts;
 
-  /** For each number of a patch, how far it is from the first one in the input. */
+  /** The offset of each element of a patch in the input, counted from the start of the patch. */
   private final int[] patchOffsets;
 
-  /** For each group of filters, its weights by number of a patch, and then its biases. */
+  /** The parameters as (filter groups, patchSize + 1, GROUP). A group's last row is the bias. */
   private final float[][] groups;
 
   DirectConv2d(Conv2dShape shape) {
@@ -55,6 +58,7 @@ final class DirectConv2d implements Conv2dAlgorithm {
     }
   }
 
+  /** Computes the patches 0 to 3 of a window, for two vectors a and b of filters. */
   private void computeGroup(float[] input, int start, float[] group, float[][] output, int to) {
     int biases = patchOffsets.length * GROUP;
     FloatVector a0 = FloatVector.fromArray(FLOATS, group, biases);

@@ -4,7 +4,10 @@ import io.trainyard.simd.GradientReceiver;
 import io.trainyard.simd.Layer;
 import io.trainyard.simd.Matrix;
 
-/** The largest value of each feature of a sequence that is ordered by feature, then by step. */
+/**
+ * Max pooling over all time steps: (batch, channels, length) becomes (batch, channels). The
+ * backward pass gives each gradient to the first step that has the maximum.
+ */
 public final class GlobalMaxPool1dLayer implements Layer {
   private final int channels;
   private final int length;

@@ -6,8 +6,8 @@ import static io.trainyard.simd.convolution.WeightedPatches.STRIP;
 import io.trainyard.simd.AlignedFloats;
 
 /**
- * A number for each weight of a convolution, with those of each filter ordered like a patch of the
- * input. Rows are filled up to whole strips of {@link WeightedPatches}. Not thread-safe.
+ * The weight of a convolution, or its gradient, in the order of the input's patches: (outChannels,
+ * 3, 3 * inChannels). Rows are padded to whole strips of {@link WeightedPatches}. Not thread-safe.
  */
 final class PaddedFilterWeights {
   private final int rowStride;
@@ -33,7 +33,6 @@ final class PaddedFilterWeights {
     }
   }
 
-  /** The distance between two rows. */
   int rowStride() {
     return rowStride;
   }
@@ -50,7 +49,7 @@ final class PaddedFilterWeights {
     return filter * KERNEL_SIZE * rowStride;
   }
 
-  /** Takes the weights from the convolution's parameters, which start at an index. */
+  /** Reads the weight from a convolution's parameters, which start at index {@code from}. */
   void copyFrom(float[] parameters, int from) {
     clear();
     for (int i = 0; i < indexes.length; i++) {
@@ -58,7 +57,7 @@ final class PaddedFilterWeights {
     }
   }
 
-  /** The opposite of {@link #copyFrom}. */
+  /** Writes the weight to a convolution's parameters, which start at index {@code to}. */
   void copyTo(float[] parameters, int to) {
     for (int i = 0; i < indexes.length; i++) {
       parameters[to + firstWeight + i] = values.array[values.origin + indexes[i]];

@@ -6,9 +6,9 @@ import io.trainyard.simd.AlignedFloats;
 import java.util.Arrays;
 
 /**
- * The gradient of a convolution with many channels. Only the winner of each window has an error,
- * and only if the ReLU let it pass. That is about one patch in ten, and this class skips the
- * others. Not thread-safe.
+ * Computes gradWeight for many input channels. Only the patch with the maximum of its window has a
+ * gradient, and only if the ReLU let it pass. That is about one patch in ten, and this class skips
+ * the others. Not thread-safe.
  */
 final class SparseConv2dGradWeight implements Conv2dGradWeight {
   private final Conv2dShape shape;
@@ -54,7 +54,7 @@ final class SparseConv2dGradWeight implements Conv2dGradWeight {
       int maxPatch = (int) argmax[i];
       maxPatches.starts[count] = windowStarts[window] + patchStarts[maxPatch];
       maxPatches.factors[count] = gradOutput[i];
-      // Counts it unless it is NO_ARGMAX. The processor could not predict a condition.
+      // This counts the patch unless it is NO_ARGMAX. The processor could not predict a branch.
       count += (maxPatch - NO_ARGMAX) >>> 31;
     }
     return count;

@@ -8,11 +8,11 @@ import io.trainyard.simd.AlignedFloats;
 import jdk.incubator.vector.FloatVector;
 
 /**
- * A list of patches, each with a factor, whose weighted sum can be added to another patch. A patch
- * is three rows of an array. Not thread-safe.
+ * The kernel of both sparse backward passes: {@code destination += the sum of factors[i] *
+ * patch[i]}. A patch is three rows of an array, and begins at {@code starts[i]}. Not thread-safe.
  */
 final class WeightedPatches {
-  /** Columns summed at once. Rows are read and written in whole strips. */
+  /** This many columns are summed at once. Rows are read and written in whole strips. */
   static final int STRIP = 3 * LANES;
 
   private final int columns;
@@ -26,7 +26,7 @@ final class WeightedPatches {
 
   /**
    * @param sourceStride the distance between two rows of a patch in the source
-   * @param destinationStride the same in the destination
+   * @param destinationStride the distance between two rows of the patch in the destination
    */
   WeightedPatches(int capacity, int columns, int sourceStride, int destinationStride) {
     this.columns = columns;
@@ -44,7 +44,7 @@ final class WeightedPatches {
     return sum;
   }
 
-  /** Adds the weighted sum of the first patches of the list to the patch at an index. */
+  /** Adds the weighted sum of the first {@code count} patches to the patch at index {@code at}. */
   void addTo(float[] destination, int at, AlignedFloats source, int count) {
     for (int column = 0; count > 0 && column < columns; column += STRIP) {
       addStrip(destination, at + column, source.array, source.origin + column, count);

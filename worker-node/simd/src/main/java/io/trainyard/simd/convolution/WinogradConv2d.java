@@ -14,21 +14,27 @@ import java.util.Arrays;
 import jdk.incubator.vector.FloatVector;
 
 /**
- * A convolution with many channels, by Winograd's algorithm F(2x2, 3x3) (Lavin and Gray 2016). The
- * 4x4 pixels under a window and the filters are transformed, so that its four patches take 16
- * multiplications for each channel and filter instead of 36.
+ * The convolution for many input channels, by Winograd's algorithm F(2x2, 3x3) (Lavin and Gray,
+ * 2016). For the 4x4 pixels d under a window and a 3x3 filter g, the window's 2x2 outputs are:
+ *
+ * <pre>
+ * Aᵀ [the sum over the channels of (G g Gᵀ) * (Bᵀ d B)] A + bias
+ * </pre>
+ *
+ * <p>This takes 16 multiplications for each channel and filter instead of 36. Each of the 16
+ * <em>points</em> of the bracket is a matrix product of (windows, inChannels) and (inChannels,
+ * outChannels).
  */
 final class WinogradConv2d implements Conv2dAlgorithm {
   private static final int POINTS = 4;
 
-  /** Transforms the three weights of a row, or of a column, into four. */
+  /** The matrix G, which turns the three weights of a row or a column into four. */
   private static final float[][] WEIGHT_TRANSFORM = {
     {1, 0, 0}, {0.5f, 0.5f, 0.5f}, {0.5f, -0.5f, 0.5f}, {0, 0, 1}
   };
 
-  /** Each of four points is one pixel of a row or column, plus or minus another. */
+  // These describe Bᵀ: point i of a row or a column is FIRST_PIXEL[i] + SIGN[i] * SECOND_PIXEL[i].
   private static final int[] FIRST_PIXEL = {0, 1, 2, 1};
-
   private static final int[] SECOND_PIXEL = {2, 2, 1, 3};
   private static final float[] SIGN = {-1, 1, -1, -1};
 
@@ -38,10 +44,8 @@ final class WinogradConv2d implements Conv2dAlgorithm {
   private final int[] windowStarts;
   private final MatMul[] matMuls = new MatMul[POINTS * POINTS];
 
-  // A row for each window, in which the 16 points follow each other at this distance.
-
+  // The bracket has the shape (windows, 16 points, productStride).
   private final Matrix products = new Matrix();
-
   private final int productStride;
 
   private float[] biases = {};
@@ -93,9 +97,7 @@ final class WinogradConv2d implements Conv2dAlgorithm {
     }
   }
 
-  /**
-   * One point of the transformed pixels, with a row for each window and a column for each channel.
-   */
+  /** Returns one point of Bᵀ d B for all windows and channels, as (windows, inChannels). */
   private LeftOperand transformedInput(float[] input, int firstWindow, int point) {
     return (firstRow, rows, firstColumn, columns, packed) -> {
       for (int i = 0; i < columns; i += LANES) {
@@ -124,7 +126,10 @@ final class WinogradConv2d implements Conv2dAlgorithm {
     }
   }
 
-  /** Makes two patches from a row of four points plus or minus the next two rows. */
+  /**
+   * Applies Aᵀ and A, and adds the bias, for the left and the right output in one row of a window.
+   * The rows of points combine as first + sign * (second + third).
+   */
   private void transformOutput(
       float[] row, int from, float sign, float[] left, float[] right, int to) {
     FloatVector factor = FloatVector.broadcast(FLOATS, sign);

@@ -3,12 +3,13 @@ package io.trainyard.simd.optimizer;
 import java.util.List;
 
 /**
- * How one batch changes the parameters, in the formulas of DL4J.
+ * The settings of one optimizer step.
  *
  * @param iteration the number of steps before this one
- * @param l2 the share of each weight that is added to its gradient
- * @param decoupledDecay the share of each weight that is subtracted from it, multiplied by the rate
- * @param groups all parameters, in their order
+ * @param l2 the coefficient of L2 regularization: {@code gradient += l2 * weight}
+ * @param decoupledDecay the weight decay of AdamW: {@code weight -= learningRate * decoupledDecay *
+ *     weight}
+ * @param groups cover all parameters, in their order
  * @param batchWeight multiplies the mean gradient of the batch
  */
 public record OptimizerStep(
@@ -20,7 +21,7 @@ public record OptimizerStep(
     List<Group> groups,
     double batchWeight) {
 
-  /** A step whose batch counts in full. */
+  /** Creates a step with a batch weight of 1. */
   public OptimizerStep(
       UpdateRule rule,
       double learningRate,
@@ -32,8 +33,9 @@ public record OptimizerStep(
   }
 
   /**
-   * Consecutive parameters with the same rate. Each group has a state of its own, behind that of
-   * the group before it. The weights of a layer are in one group, and so are its biases.
+   * A parameter group: consecutive parameters with the same learning rate. Its optimizer state
+   * follows that of the group before it. The weights of a layer are in one group, and so are its
+   * biases.
    *
    * @param end the index after its last parameter
    * @param rateFactor multiplies the learning rate

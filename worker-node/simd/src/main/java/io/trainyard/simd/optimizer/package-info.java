@@ -1,4 +1,7 @@
-/** The formulas of the optimizers. */
+/**
+ * The optimizers {@code Adam} and {@code Sgd}. Their kernels change each parameter in one pass, in
+ * which the processor computes while it waits for the memory.
+ */
 @NullMarked
 package io.trainyard.simd.optimizer;
 

@@ -5,36 +5,37 @@ import static io.trainyard.simd.VectorWidth.LANES;
 import io.trainyard.simd.VectorWidth;
 
 /**
- * The part of a matrix product whose sums stay in registers. Each sum is one chain of fused
+ * Multiplies a packed left operand (rows, depth) with one panel (depth, WIDTH), in <em>tiles</em>
+ * of the result that are small enough to stay in registers. Each element is one chain of fused
  * multiply-adds, so its bits do not depend on how the product is divided. Not thread-safe.
  */
 public final class GemmTile {
-  /** The fewest rows that a tile writes. */
+  /** The number of rows of a narrow or wide tile, which is the fewest that a kernel writes. */
   public static final int HEIGHT = 4;
 
-  /** Two tall tiles take the place of three others. */
+  /** The number of rows of a tall tile. Two of them replace three others. */
   private static final int TALL = 6;
 
-  /** The most rows of a left factor: whole tiles of both heights. */
+  /** The maximum number of rows of a packed left operand. It suits tiles of both heights. */
   public static final int ROWS = 14 * 2 * TALL;
 
-  /** Its most columns. */
+  /** The maximum number of columns of a packed left operand, and the stride of its rows. */
   public static final int DEPTH = 160;
 
-  /** Like {@link VectorWidth#INDEX}, for a depth. */
+  /** Bounds a depth for the compiler, as {@link VectorWidth#INDEX} bounds an index. */
   static final int DEPTH_MASK = 255;
 
-  /** The fewest columns that a tile writes. */
+  /** The number of columns of a narrow tile, which is the fewest that a kernel writes. */
   public static final int NARROW = 2 * LANES;
 
-  /** NEON, with 4 lanes, AVX-512, with 16, and SVE have 32 registers; AVX2 has 16. */
+  /** NEON (4 lanes), AVX-512 (16 lanes) and SVE have 32 vector registers; AVX2 has 16. */
   private static final boolean MANY_REGISTERS =
       LANES == 4 || LANES == 16 || (LANES == 8 && System.getProperty("os.arch").equals("aarch64"));
 
-  /** The most columns. */
+  /** The number of columns of a panel, and of this processor's widest tile. */
   public static final int WIDTH = MANY_REGISTERS ? 2 * NARROW : NARROW;
 
-  /** From which sums start that replace the result. */
+  /** The accumulators start from these values when the product replaces the result. */
   private static final float[][] ZEROS = new float[TALL][WIDTH];
 
   // The innermost loops read these directly, because a call would cost them their registers.
@@ -43,7 +44,7 @@ public final class GemmTile {
   final float[][] result;
   float[][] addends = ZEROS;
 
-  /** All bits if the sums start from the result, else none: it masks the indexes of the addends. */
+  /** Masks the indices into {@link #addends}: all bits when accumulating, and otherwise none. */
   int accumulateMask;
 
   int resultRow;
@@ -52,8 +53,8 @@ public final class GemmTile {
   int depth;
 
   /**
-   * @param left working memory of {@link #ROWS} times {@link #DEPTH} numbers
-   * @param packedRight parts of the right factor, whose rows have {@link #WIDTH} numbers
+   * @param left working memory of shape ({@link #ROWS}, {@link #DEPTH})
+   * @param packedRight the panels of the right operand, whose rows have {@link #WIDTH} floats
    */
   public GemmTile(float[] left, float[] packedRight, float[][] result) {
     this.left = left;
@@ -61,7 +62,9 @@ public final class GemmTile {
     this.result = result;
   }
 
-  /** Takes a part of the left factor. An odd last column is followed by zeros, as in the panels. */
+  /**
+   * Packs a block of the left operand. An odd last column is followed by zeros, as in the panels.
+   */
   public void packLeft(LeftOperand operand, int firstRow, int rows, int firstColumn, int columns) {
     operand.pack(firstRow, rows, firstColumn, columns, left);
     for (int row = 0; columns % 2 == 1 && row < rows; row++) {
@@ -70,21 +73,23 @@ public final class GemmTile {
     depth = columns;
   }
 
-  /** Takes a left factor that is in the working memory already, with an even number of columns. */
+  /** Uses a left operand that the caller has packed. Its number of columns must be even. */
   public void usePackedLeft(int columns) {
     depth = columns;
   }
 
   /**
-   * Sets whether products add to the result. With a condition instead of these fields, the JVM
-   * would compile the innermost loops again when it first changes.
+   * Sets whether products add to the result. The kernels use a mask instead of a branch, because
+   * the JVM would compile them again when the branch first changes.
    */
   public void setAccumulate(boolean accumulate) {
     addends = accumulate ? result : ZEROS;
     accumulateMask = accumulate ? -1 : 0;
   }
 
-  /** Multiplies the left factor with the panel at an index, into a part of the result. */
+  /**
+   * Multiplies the left operand with the panel at index {@code panel}, into a block of the result.
+   */
   public void multiply(int panel, int firstRow, int rows, int firstColumn, int columns) {
     panelStart = panel;
     resultRow = firstRow;

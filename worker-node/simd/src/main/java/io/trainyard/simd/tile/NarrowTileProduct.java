@@ -9,7 +9,7 @@ import static io.trainyard.simd.tile.GemmTile.WIDTH;
 import jdk.incubator.vector.FloatVector;
 
 /**
- * The innermost loop for a {@link GemmTile} that is two vectors wide. Its sums and factors fill 14
+ * The kernel for a {@link GemmTile} of 4 rows and 2 vectors. Its accumulators and operands fill 14
  * of the 16 registers of AVX2.
  */
 final class NarrowTileProduct {
@@ -40,7 +40,7 @@ final class NarrowTileProduct {
     sums = tile.addends[startRow + 3];
     FloatVector a3 = FloatVector.fromArray(FLOATS, sums, start);
     FloatVector b3 = FloatVector.fromArray(FLOATS, sums, start + LANES);
-    // Two steps at a time, because counting them takes as many instructions as the products of one.
+    // The loop is unrolled twice, because its counting takes as many instructions as one step.
     for (int i = 0; i < depth; i += 2, at = (at + 2 * WIDTH) & INDEX) {
       FloatVector a = FloatVector.fromArray(FLOATS, panel, at);
       FloatVector b = FloatVector.fromArray(FLOATS, panel, at + LANES);

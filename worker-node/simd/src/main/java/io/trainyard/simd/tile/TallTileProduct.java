@@ -9,8 +9,8 @@ import static io.trainyard.simd.tile.GemmTile.WIDTH;
 import jdk.incubator.vector.FloatVector;
 
 /**
- * The innermost loop for six rows of four vectors. It fits into 32 registers only where the
- * compiler loads the factor of each row just in time, as it does for x86.
+ * The kernel for a {@link GemmTile} of 6 rows and 4 vectors. It fits into 32 registers only where
+ * the compiler loads the left value of each row just in time, as it does for x86.
  */
 final class TallTileProduct {
   private TallTileProduct() {}

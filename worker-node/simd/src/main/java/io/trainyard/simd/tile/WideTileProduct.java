@@ -9,7 +9,7 @@ import static io.trainyard.simd.tile.GemmTile.WIDTH;
 import jdk.incubator.vector.FloatVector;
 
 /**
- * The innermost loop for a {@link GemmTile} that is four vectors wide. Its sums and factors fill 24
+ * The kernel for a {@link GemmTile} of 4 rows and 4 vectors. Its accumulators and operands fill 24
  * of the 32 registers of AVX-512 or NEON.
  */
 final class WideTileProduct {

@@ -6,18 +6,18 @@ import java.util.IdentityHashMap;
 import java.util.function.IntConsumer;
 
 /**
- * What a forward pass keeps for its backward pass, and the working memory of both. For one thread,
- * which may hand rows to others.
+ * The activations that a forward pass saves for its backward pass, and the working memory of both.
+ * Each matrix has a row for each token. One thread uses it, and may hand rows to other threads.
  */
 final class Activations {
-  /** Matrices grow by so many rows, so that they seldom do. */
+  /** Matrices grow in steps of this many rows, so that they seldom do. */
   private static final int ROW_STEP = 32;
 
   final Splitter splitter;
   private final IdentityHashMap<Object, Matrix> matrices = new IdentityHashMap<>();
   private int tokenCount;
 
-  /** Matrices that all blocks share. */
+  /** The keys of the matrices that all blocks share. */
   enum Shared {
     RESIDUAL,
     GRAD_INPUT,
@@ -34,12 +34,12 @@ final class Activations {
     this.tokenCount = Matrix.roundUp(tokenCount, ROW_STEP);
   }
 
-  /** The matrix of a layer, or a {@link Shared} one. */
+  /** Returns the matrix (tokens, width) whose key is a layer or a {@link Shared} constant. */
   Matrix matrix(Object owner, int width) {
     return matrices.computeIfAbsent(owner, key -> new Matrix()).reserve(tokenCount, width);
   }
 
-  /** For work that reads and writes a row of this width a few times. */
+  /** Spreads work over the threads that reads and writes the row of each token a few times. */
   void forEachRow(Tokens tokens, int width, IntConsumer work) {
     int[] rows = tokens.rows();
     splitter.forEachRow(rows.length, 8L * width, i -> work.accept(rows[i]));

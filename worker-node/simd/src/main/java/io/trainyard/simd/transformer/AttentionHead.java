@@ -7,11 +7,18 @@ import io.trainyard.simd.Splitter;
 import io.trainyard.simd.Transposed;
 
 /**
- * One head of attention on one sequence. Its shares have a row for each key, and a column for each
- * query. The backward pass computes them again, because they grow with the square of the tokens.
+ * Scaled dot-product attention, for one head and one sequence.
  *
- * @param queryCount how many queries there are
- * @param keyCount how many keys and values
+ * <pre>
+ * query, output (queryCount, headSize)   key, value (keyCount, headSize)
+ * scores, weights (keyCount, queryCount)
+ *
+ * scores  = key queryᵀ
+ * weights = softmax(scores / sqrt(headSize)), over the keys
+ * output  = weightsᵀ value
+ * </pre>
+ *
+ * <p>The scores are the transpose of the usual ones, because {@link Softmax} works on columns.
  */
 record AttentionHead(
     Block query, Block key, Block value, int queryCount, int keyCount, int headSize) {
@@ -20,8 +27,21 @@ record AttentionHead(
     times(value, keyCount).multiply(new Transposed(weights.whole()), queryCount, output, false);
   }
 
+  /**
+   * Overwrites the query, the key and the value with their gradients. It computes the attention
+   * weights again, because saving them would take memory that grows with the square of the tokens.
+   *
+   * <pre>
+   * gradWeights = value gradOutputᵀ
+   * gradScores  = softmaxBackward(weights, gradWeights)
+   * gradValue   = weights gradOutput
+   * gradKey     = gradScores query
+   * gradQuery   = gradScoresᵀ key
+   * </pre>
+   */
   void backward(Block gradOutput) {
     Matrix weights = attentionWeights();
+    // This matrix holds gradWeights until the next line turns it into gradScores.
     Matrix gradScores = timesTransposed(value, gradOutput, Scratch.current().gradScores);
     Softmax.backward(weights, gradScores, keyCount, queryCount, scale());
 
@@ -48,6 +68,7 @@ record AttentionHead(
     return (float) (1 / Math.sqrt(headSize));
   }
 
+  /** Returns {@code left rightᵀ}, of shape (keyCount, queryCount). */
   private Matrix timesTransposed(Block left, Block right, Matrix result) {
     MatMul matMul = Scratch.current().matMul;
     matMul.packTransposed(right, queryCount, headSize, Splitter.NONE);
@@ -55,7 +76,7 @@ record AttentionHead(
     return result;
   }
 
-  /** Valid until the next product is packed. */
+  /** Packs a right operand of shape (rows, headSize). It is valid until the next one is packed. */
   private MatMul times(Block right, int rows) {
     MatMul matMul = Scratch.current().matMul;
     matMul.pack(right, rows, headSize, Splitter.NONE);

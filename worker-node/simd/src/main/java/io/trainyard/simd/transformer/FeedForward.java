@@ -5,8 +5,9 @@ import io.trainyard.simd.Matrix;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two linear layers around a GELU. The backward pass computes that again, which saves a quarter of
- * the memory.
+ * The MLP of a transformer block: {@code residual += fc2(gelu(fc1(input)))}. The input and the
+ * residual have the shape (tokens, width), and the hidden layer (tokens, hiddenSize). The backward
+ * pass computes the GELU again, which saves a quarter of the memory.
  */
 record FeedForward(LoraLinear fc1, LoraLinear fc2) implements Sublayer {
   @Override
@@ -37,7 +38,10 @@ record FeedForward(LoraLinear fc1, LoraLinear fc2) implements Sublayer {
     fc1.addAdapterGradient(activations, outputTokens, input, gradHidden, gradAdapters);
   }
 
-  /** Returns the activations, and turns their errors into those of the sums. */
+  /**
+   * Returns the GELU of the output of fc1. If gradHidden is given, it also turns that into the
+   * gradient of fc1's output, in place.
+   */
   private Matrix gelu(Activations activations, Tokens tokens, @Nullable Matrix gradHidden) {
     int hiddenSize = fc1.outputSize;
     Matrix preActivation = fc1.output(activations);

@@ -6,8 +6,10 @@ import static io.trainyard.simd.VectorWidth.LANES;
 import jdk.incubator.vector.FloatVector;
 
 /**
- * GELU is x Φ(x). The tail 1 - Φ(|x|) is 1 / (2 p¹⁶) for a polynomial p (Abramowitz and Stegun,
- * 26.2.19), so neither it nor its slope needs an exponential function.
+ * The activation {@code gelu(x) = x Φ(x)}, where Φ is the distribution function of the standard
+ * normal distribution. Its derivative is {@code Φ(x) + x Φ'(x)}. The tail 1 - Φ(|x|) is
+ * approximated as 1 / (2 p¹⁶) for a polynomial p of |x| (Abramowitz and Stegun, 26.2.19), so
+ * neither needs an exponential function.
  */
 final class Gelu {
   private static final float D1 = 0.049867347f;
@@ -17,12 +19,12 @@ final class Gelu {
   private static final float D5 = 4.88906e-5f;
   private static final float D6 = 5.383e-6f;
 
-  /** Beyond it, the tail is negligible, and would lead to slow subnormal numbers. */
+  /** Beyond this magnitude, the tail is negligible, and would lead to slow subnormal numbers. */
   private static final float LIMIT = 6;
 
   private Gelu() {}
 
-  /** Writes the activations, and the slope of each. */
+  /** Writes the activations, and the derivative of each. */
   static void forward(float[] input, float[] output, float[] derivatives, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector x = FloatVector.fromArray(FLOATS, input, i);
@@ -46,7 +48,7 @@ final class Gelu {
     finish(input, output, derivatives, length);
   }
 
-  /** The output arrives as Φ(x), and the slopes as the tail divided by p. */
+  /** Expects Φ(x) in {@code output} and tail / p in {@code derivatives}. Φ' is 16 p' tail / p. */
   private static void finish(float[] input, float[] output, float[] derivatives, int length) {
     for (int i = 0; i < length; i += LANES) {
       FloatVector x = FloatVector.fromArray(FLOATS, input, i);

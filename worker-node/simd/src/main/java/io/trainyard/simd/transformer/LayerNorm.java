@@ -8,9 +8,23 @@ import io.trainyard.simd.Matrix;
 import java.util.Arrays;
 import jdk.incubator.vector.FloatVector;
 
-/** Layer normalisation with frozen weights. */
+/**
+ * Layer normalization of each row of a matrix (tokens, width). The weight and the bias are frozen,
+ * so only the input gets a gradient.
+ *
+ * <pre>
+ * rstd       = 1 / sqrt(variance(input) + epsilon)
+ * normalized = (input - mean(input)) * rstd
+ * output     = normalized * weight + bias
+ *
+ * g          = gradOutput * weight
+ * gradInput  = (g - mean(g) - normalized * mean(g * normalized)) * rstd
+ * </pre>
+ */
 public final class LayerNorm {
-  /** The lanes of the widest vectors. A sum has as many parts everywhere, and so the same bits. */
+  /**
+   * A sum has this many partial sums with vectors of any width, so its bits are always the same.
+   */
   private static final int PARTS = 16;
 
   final int width;
@@ -18,6 +32,8 @@ public final class LayerNorm {
   private final float[] bias;
   private final float[] ones;
   private final float epsilon;
+
+  /** The key of the saved matrix (tokens, width + 1), whose rows are normalized and then rstd. */
   private final Object normalizedKey = new Object();
 
   public LayerNorm(float[] weight, float[] bias, float epsilon) {
@@ -44,7 +60,6 @@ public final class LayerNorm {
     return output;
   }
 
-  /** Keeps the standardised numbers, and behind them the factor that made them so. */
   private void forwardRow(float[] input, float[] normalized, float[] output) {
     float mean = meanProduct(input, ones);
     addScaled(input, ones, -mean, 1, normalized);
@@ -55,7 +70,7 @@ public final class LayerNorm {
     Elementwise.multiplyAdd(normalized, weight, bias, output, width);
   }
 
-  /** Turns the error of the output into that of the input. */
+  /** Turns gradOutput into gradInput, in place. */
   void backward(Activations activations, Tokens tokens, Matrix gradient) {
     Matrix normalized = activations.matrix(normalizedKey, width + 1);
     activations.forEachRow(
@@ -69,7 +84,7 @@ public final class LayerNorm {
     addScaled(gradient, normalized, -meanProduct(gradient, normalized), rstd, gradient);
   }
 
-  /** Writes (x + weight y) scale. */
+  /** Computes {@code result = (x + alpha * y) * scale}. */
   private void addScaled(float[] x, float[] y, float alpha, float scale, float[] result) {
     for (int i = 0; i < width; i += LANES) {
       FloatVector term = FloatVector.fromArray(FLOATS, y, i).mul(alpha);

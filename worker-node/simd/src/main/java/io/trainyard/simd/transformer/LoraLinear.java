@@ -7,12 +7,31 @@ import java.util.Arrays;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A frozen linear layer with an adapter (LoRA): x Wᵀ + bias + {@value #SCALE} x downᵀ up. */
+/**
+ * A frozen linear layer with a trainable low-rank adapter (LoRA; Hu et al., 2021). The adapter's
+ * factors {@code down} and {@code up} are the paper's A and Bᵀ.
+ *
+ * <pre>
+ * input (tokens, inputSize)   weight (outputSize, inputSize)   output (tokens, outputSize)
+ * down (RANK, inputSize)      up (RANK, outputSize)
+ *
+ * lowRank     = input downᵀ
+ * output      = (input weightᵀ + bias + SCALE * lowRank up) * scales
+ *
+ * g           = gradOutput * scales
+ * gradLowRank = SCALE * g upᵀ
+ * gradInput   = g weight + gradLowRank down
+ * gradDown    = gradLowRankᵀ input
+ * gradUp      = SCALE * lowRankᵀ g
+ * </pre>
+ */
 public final class LoraLinear {
   public static final int RANK = 8;
   public static final float SCALE = 2;
 
-  /** The fewest rows for a thread. With fewer, it would mostly wait for the weights. */
+  /**
+   * Threads get multiples of this many rows. With fewer, they would mostly wait for the weights.
+   */
   private static final int ROW_STEP = 24;
 
   final int inputSize;
@@ -23,10 +42,9 @@ public final class LoraLinear {
   private final LoraMatMul backwardMatMul;
 
   /**
-   * @param weight a row for each output
-   * @param scales multiply the outputs
-   * @param offset where down lies among the parameters; up follows it
-   * @param allocator gives room for so many floats
+   * @param scales a frozen factor for each output, such as DINOv2's LayerScale
+   * @param offset the index of {@code down} among the parameters; {@code up} follows it
+   * @param allocator provides memory for the given number of floats
    */
   public LoraLinear(
       float[] weight,
@@ -55,7 +73,7 @@ public final class LoraLinear {
             allocator.apply(weight.length));
   }
 
-  /** No pass may run meanwhile. */
+  /** Reads the adapter from the flat array of all parameters. No pass may run meanwhile. */
   public void setAdapter(float[] adapters) {
     float[] down = Arrays.copyOfRange(adapters, offset, offset + RANK * inputSize);
     float[] up = scaled(adapters, offset + down.length, RANK, SCALE);
@@ -63,6 +81,7 @@ public final class LoraLinear {
     backwardMatMul.setAdapter(up, down);
   }
 
+  /** Returns a copy of a matrix (rows, outputSize), multiplied with the scales and a factor. */
   private float[] scaled(float[] values, int from, int rows, float factor) {
     float[] scaled = new float[rows * outputSize];
     for (int at = 0; at < scaled.length; at += outputSize) {
@@ -73,7 +92,7 @@ public final class LoraLinear {
     return scaled;
   }
 
-  /** Where {@link #forwardMatMul} writes. */
+  /** Returns the matrix to which {@link #forward} writes. */
   Matrix output(Activations activations) {
     return activations.matrix(this, outputSize);
   }
@@ -82,11 +101,12 @@ public final class LoraLinear {
     multiply(forwardMatMul, activations, tokens, input, output(activations), false);
   }
 
+  /** Adds the output to {@code sum}, as a residual connection does. */
   void forwardAdding(Matrix sum, Activations activations, Tokens tokens, Matrix input) {
     multiply(forwardMatMul, activations, tokens, input, sum, true);
   }
 
-  /** Writes or adds the error of the input, if that is wanted. */
+  /** Computes gradLowRank, and writes or adds to gradInput unless that is null. */
   void backward(
       Activations activations,
       Tokens tokens,
@@ -96,6 +116,7 @@ public final class LoraLinear {
     multiply(backwardMatMul, activations, tokens, gradOutput, gradInput, accumulate);
   }
 
+  /** Adds gradDown and gradUp to gradAdapters. It must follow {@link #backward}. */
   void addAdapterGradient(
       Activations activations,
       Tokens tokens,

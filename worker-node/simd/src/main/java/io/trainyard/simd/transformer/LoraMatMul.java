@@ -10,19 +10,26 @@ import java.nio.FloatBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes x W + (x downᵀ) up + bias for a frozen W. The last two terms become further rows of W,
- * so they need no pass of their own through the result. Several threads may multiply.
+ * Computes {@code result = x W + (x downᵀ) up + bias} for a frozen W, which is packed once. Both
+ * directions of a {@link LoraLinear} have this form.
+ *
+ * <pre>
+ * x (rows, inputSize)   W (inputSize, outputSize)   down (RANK, inputSize)   up (RANK, outputSize)
+ * </pre>
+ *
+ * <p>It is one product of {@code [x, x downᵀ, 1]} with W, up and the bias stacked, so the last two
+ * terms need no pass of their own through the result. Several threads may multiply at a time.
  */
 final class LoraMatMul {
-  /** The rows of W in a panel. */
+  /** A slice is this many columns of x, and a panel is as many rows of W. */
   static final int SLICE = 128;
 
-  /** So much of x stays in the second cache while W passes by. */
+  /** This many slices of x stay in the L2 cache while all of their panels are multiplied. */
   static final int SLICES_AT_ONCE = 3;
 
   static final int ROWS_AT_ONCE = 360;
 
-  /** The rows of up, the bias, and a row of zeros, because a tile needs an even depth. */
+  /** W is followed by up, the bias, and a row of zeros, because a tile needs an even depth. */
   private static final int EXTRA_ROWS = RANK + 2;
 
   private final int inputSize;
@@ -31,7 +38,7 @@ final class LoraMatMul {
   private final AlignedFloats down = new AlignedFloats();
   private final float[] extraRows;
 
-  /** The frozen weight between an input and an output. */
+  /** Provides the elements of W. */
   interface Weights {
     float at(int input, int output);
   }
@@ -53,7 +60,6 @@ final class LoraMatMul {
     }
   }
 
-  /** Each factor has {@link LoraLinear#RANK} rows. */
   void setAdapter(float[] newDown, float[] up) {
     down.reserve(inputSize * RANK + WIDTH);
     for (int rank = 0; rank < RANK; rank++) {
@@ -74,7 +80,7 @@ final class LoraMatMul {
    * Computes up to {@link #ROWS_AT_ONCE} rows.
    *
    * @param lowRank receives x downᵀ
-   * @param result null if only that is wanted
+   * @param result null if only {@code lowRank} is wanted
    */
   void multiply(
       int[] rows, Matrix input, Matrix lowRank, @Nullable Matrix result, boolean accumulate) {
@@ -117,7 +123,7 @@ final class LoraMatMul {
     }
   }
 
-  /** Returns the panel's rows. */
+  /** Copies a panel of W, with the extra rows after the last slice, and returns its depth. */
   private int loadPanel(int from, int column, AlignedFloats panel) {
     frozenWeight.get(column * inputSize + from * WIDTH, panel.array, panel.origin, SLICE * WIDTH);
     if (from + SLICE < inputSize) {

@@ -13,18 +13,19 @@ import io.trainyard.simd.Transposed;
 import java.util.Arrays;
 import jdk.incubator.vector.FloatVector;
 
-/** The products of an adapter, which are too thin for a {@link GemmTile}. */
+/** The matrix products of a LoRA adapter, which are too thin for a {@link GemmTile}. */
 final class LowRankMatMul {
-  /** Their packed copy stays in the second cache. */
+  /** A packed copy of this many rows stays in the L2 cache. */
   private static final int ROWS_AT_ONCE = 34;
 
   private LowRankMatMul() {}
 
   /**
-   * Adds the product of a packed slice, which begins at this input, to the result. The first slice
-   * replaces it.
+   * Computes one slice's part of {@code result = x downᵀ}, of shape (rows, RANK). The first slice
+   * replaces the result, and the others add to it.
    *
-   * @param down {@link LoraLinear#RANK} numbers for each input; further lanes fill the padding
+   * @param slice the packed columns of x from column {@code input} on
+   * @param down holds downᵀ (inputSize, RANK). Lanes beyond RANK only reach the result's padding.
    */
   static void project(float[] slice, AlignedFloats down, int input, float[][] result) {
     for (int row = 0; input == 0 && row < result.length; row++) {
@@ -57,7 +58,7 @@ final class LowRankMatMul {
     sum3.intoArray(result[row + 3], lane);
   }
 
-  /** Returns narrowᵀ wide over these rows, in the thread's working memory. */
+  /** Returns {@code lowRankᵀ wide} over these rows, as (RANK, width) in the thread's memory. */
   static Matrix factorGradient(Matrix lowRank, Matrix wide, int[] rows, int width) {
     Scratch scratch = Scratch.current();
     Matrix sum = scratch.gradFactor.reserve(RANK, width);

@@ -6,7 +6,17 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Multi-head self-attention. */
+/**
+ * Multi-head self-attention without a mask. All matrices have the shape (tokens, width), and each
+ * {@link AttentionHead} has headSize = width / headCount of their columns.
+ *
+ * <pre>
+ * context   = concat over the heads of attention(query(input), key(input), value(input))
+ * residual += output(context)
+ * </pre>
+ *
+ * <p>A token attends to all tokens of its own sequence. Only the output tokens have queries.
+ */
 record MultiHeadAttention(
     int headCount, LoraLinear query, LoraLinear key, LoraLinear value, LoraLinear output)
     implements Sublayer {
@@ -45,6 +55,7 @@ record MultiHeadAttention(
     output.backward(activations, outputTokens, gradOutput, gradContext, false);
     output.addAdapterGradient(activations, outputTokens, context, gradOutput, gradAdapters);
     forEachHead(activations, allTokens, outputTokens, gradContext, AttentionHead::backward);
+    // The heads have overwritten the outputs of the three projections with their gradients.
     for (LoraLinear projection : List.of(query, key, value)) {
       Tokens tokens = projection.equals(query) ? outputTokens : allTokens;
       Matrix gradProjection = projection.output(activations);
@@ -53,7 +64,11 @@ record MultiHeadAttention(
     }
   }
 
-  /** The work also gets the head's part of a matrix with a row for each query. */
+  /**
+   * Calls the work for each head of each sequence, with that head's block of {@code perQuery}.
+   *
+   * @param perQuery the context or its gradient, which has a row for each query
+   */
   private void forEachHead(
       Activations activations,
       Tokens allTokens,

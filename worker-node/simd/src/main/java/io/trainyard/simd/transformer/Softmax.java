@@ -8,17 +8,25 @@ import io.trainyard.simd.Matrix;
 import java.util.Arrays;
 import jdk.incubator.vector.FloatVector;
 
-/** The softmax of each column, so that each lane of a vector holds a sum of its own. */
+/**
+ * The softmax of each column of a matrix. In this direction, each lane of a vector holds a sum of
+ * its own. For a column x and its probabilities p:
+ *
+ * <pre>
+ * p     = exp(scale * (x - max(x))) / the sum of these exponentials
+ * gradX = scale * p * (gradP - sum(p * gradP))
+ * </pre>
+ */
 final class Softmax {
   /** Smaller exponents change no sum, and would lead to slow subnormal numbers. */
   private static final float MIN_EXPONENT = -24;
 
-  /** exp(x) is this power of a short series for exp(x / 32). */
+  /** exp(x) is computed as exp(x / 32)³², because a short Taylor series suffices for x / 32. */
   private static final float POWER = 32;
 
   private Softmax() {}
 
-  /** Replaces scores by the softmax of their multiples. */
+  /** Replaces the scores with their probabilities. */
   static void forward(Matrix scores, int rows, int columns, float scale) {
     float[] max = Arrays.copyOf(scores.row(0), Matrix.roundUp(columns, LANES));
     float[] sums = new float[max.length];
@@ -36,7 +44,7 @@ final class Softmax {
     }
   }
 
-  /** Turns the errors of the shares into those of the scores. */
+  /** Turns the gradient of the probabilities into that of the scores, in place. */
   static void backward(Matrix probabilities, Matrix gradient, int rows, int columns, float scale) {
     float[] weightedSums = new float[Matrix.roundUp(columns, LANES)];
     for (int row = 0; row < rows; row++) {

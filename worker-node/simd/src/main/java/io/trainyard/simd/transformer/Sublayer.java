@@ -4,10 +4,17 @@ import io.trainyard.simd.Matrix;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Half of a transformer's block. It reads the normalised state of all tokens, and adds to the state
- * of the wanted ones.
+ * Half of a transformer block, without its layer normalization: {@code residual += f(input)}. All
+ * matrices have the shape (tokens, width).
  */
 sealed interface Sublayer permits MultiHeadAttention, FeedForward {
+  /**
+   * Adds the sublayer's output to the residual stream.
+   *
+   * @param allTokens the tokens to which attention looks
+   * @param outputTokens the tokens whose output is needed
+   * @param input the normalized residual stream
+   */
   void forward(
       Activations activations,
       Tokens allTokens,
@@ -16,8 +23,8 @@ sealed interface Sublayer permits MultiHeadAttention, FeedForward {
       Matrix residual);
 
   /**
-   * Adds to the gradient of the adapters, and to the error of the input if that is given. That may
-   * be the same matrix as the error of the state.
+   * Adds to gradAdapters, and to gradInput unless that is null. The matrices gradInput and
+   * gradOutput may be the same, which also carries the gradient along the residual connection.
    */
   void backward(
       Activations activations,

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The tokens that a layer computes, as rows of its matrices.
+ * A selection of tokens, as indices of rows in the {@link Activations}.
  *
  * @param sequences the rows of each text or picture
- * @param rows those of all sequences
+ * @param rows the rows of all sequences together
  */
 @SuppressWarnings("ArrayRecordComponent")
 record Tokens(List<int[]> sequences, int[] rows) {
@@ -15,7 +15,7 @@ record Tokens(List<int[]> sequences, int[] rows) {
     return new Tokens(sequences, sequences.stream().flatMapToInt(IntStream::of).toArray());
   }
 
-  /** The first token of each sequence. */
+  /** Returns the first token of each sequence. */
   Tokens classTokens() {
     return of(sequences.stream().map(sequence -> new int[] {sequence[0]}).toList());
   }

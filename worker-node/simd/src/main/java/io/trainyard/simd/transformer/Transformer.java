@@ -4,7 +4,9 @@ import io.trainyard.simd.Threads;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The layers of a transformer, which several {@link TransformerPass}es may use at a time. */
+/**
+ * The layers of a transformer encoder. Several {@link TransformerPass}es may use them at a time.
+ */
 public final class Transformer {
   private static final int LINEARS_PER_BLOCK = 6;
 
@@ -15,16 +17,15 @@ public final class Transformer {
   private final List<LoraLinear> linears;
 
   public enum Style {
-    /** A sublayer adds to the normalised state (post-norm). The result is the sum of all tokens. */
+    /** Post-norm: a sublayer adds to its normalized input. The result is the sum of all tokens. */
     BERT,
-    /** A sublayer adds to the state as it was (pre-norm). The result is the first token. */
+    /** Pre-norm: a sublayer adds to the stream before the norm. The result is the class token. */
     VIT
   }
 
   /**
-   * @param linears for each block: query, key, value, output, and the two of the feed-forward
-   *     network
-   * @param norms one before each half of a block, and one at the end
+   * @param linears six for each block: query, key, value, output, fc1 and fc2
+   * @param norms one before each sublayer, and one at the end
    */
   public Transformer(Style style, int headCount, List<LoraLinear> linears, List<LayerNorm> norms) {
     this.style = style;
@@ -44,7 +45,7 @@ public final class Transformer {
     }
   }
 
-  /** Nodes do not check the bounds of vectors. */
+  /** Refuses shapes that do not fit, because nodes do not check the bounds of vectors. */
   private void checkWidths(List<LoraLinear> block) {
     int hiddenSize = block.get(4).outputSize;
     for (int i = 0; i < block.size(); i++) {
@@ -56,14 +57,14 @@ public final class Transformer {
     }
   }
 
-  /** No pass may run meanwhile. */
+  /** Reads all adapters from the flat array of parameters. No pass may run meanwhile. */
   public void setAdapters(float[] adapters, Threads threads) {
     threads.forEach(linears.size(), i -> linears.get(i).setAdapter(adapters));
   }
 
   /**
-   * The heap of a pass: about seven times the width for each sublayer, and as much as two more to
-   * work in.
+   * Estimates the heap of a pass: seven times the width for each sublayer, and as much as two more
+   * sublayers for working memory.
    */
   public long bytesPerToken() {
     return 7L * width * Float.BYTES * (sublayers.size() + 2);

@@ -10,8 +10,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Takes some sequences through a {@link Transformer} and back. The result for a sequence depends
- * neither on the others nor on the threads. Reusable, and not thread-safe.
+ * Runs the forward and the backward pass of a {@link Transformer} for some sequences. The residual
+ * stream has the shape (tokens, width), and passes each sublayer like this:
+ *
+ * <pre>
+ * input    = layerNorm(residual)
+ * residual = residual + sublayer(input)   with pre-norm (ViT)
+ * residual = input + sublayer(input)      with post-norm (BERT)
+ * </pre>
+ *
+ * <p>A last layer normalization and the pooling follow. The result for a sequence depends neither
+ * on the other sequences nor on the threads. A pass can be reused, and is not thread-safe.
  */
 public final class TransformerPass {
   private final Transformer transformer;
@@ -29,9 +38,7 @@ public final class TransformerPass {
     this.postNorm = transformer.style == Transformer.Style.BERT;
   }
 
-  /**
-   * Takes the tokens of each sequence one after the other, and returns a vector for each sequence.
-   */
+  /** Returns a pooled vector (width) for each sequence of shape (tokens, width). */
   public List<float[]> forward(List<float[]> sequences) {
     Matrix residual = load(sequences);
     Tokens allTokens = Tokens.of(sequenceRows);
@@ -53,9 +60,10 @@ public final class TransformerPass {
   }
 
   /**
-   * Adds to the gradient of the adapters, once after each {@link #forward}.
+   * Adds to the gradient of the adapters. Call it at most once after each {@link #forward}.
    *
-   * @param gradOutputs of the results. A sequence whose errors are all zero takes no time
+   * @param gradOutputs the gradient of each pooled vector. Sequences whose gradient is zero are
+   *     skipped.
    */
   public void backward(List<float[]> gradOutputs, float[] gradAdapters) {
     List<Integer> active =
@@ -78,6 +86,7 @@ public final class TransformerPass {
     for (int i = sublayerCount - 1; i > 0; i--) {
       sublayerBackward(i, allTokens, gradResidual, gradAdapters);
     }
+    // Nothing before the first sublayer is trained, so it needs no gradInput.
     Sublayer first = transformer.sublayers.get(0);
     Matrix input = transformer.norms.get(0).output(activations);
     first.backward(
@@ -104,8 +113,8 @@ public final class TransformerPass {
   }
 
   /**
-   * The tokens whose state before a sublayer matters. After a ViT's last attention, that is only
-   * the first.
+   * Returns the tokens whose residual before this sublayer affects the result. After the last
+   * attention of a ViT, those are only the class tokens.
    */
   private Tokens liveTokens(int sublayer, Tokens allTokens) {
     return transformer.style == Transformer.Style.VIT && sublayer >= sublayerCount - 1

@@ -1,8 +1,8 @@
 package io.trainyard.simd.convolution;
 
 /**
- * Convolution, pooling and ReLU of one item as their definitions say, in double precision. Numbers
- * are in the order that {@link Conv2dLayers} uses outside.
+ * Computes convolution, pooling and ReLU of one item by their definitions, in double precision. The
+ * input and the output have the shape (channels, height, width).
  *
  * @param first the index of its first parameter
  */
@@ -17,7 +17,7 @@ record ReferenceConv2d(Conv2dShape shape, int first) {
     return output;
   }
 
-  /** Adds to the gradient, and returns the error of the input. */
+  /** Adds to the gradient of the parameters, and returns gradInput. */
   double[] backward(float[] parameters, double[] input, double[] gradOutput, double[] gradient) {
     double[] gradInput = new double[input.length];
     for (int i = 0; i < gradOutput.length; i++) {
@@ -36,7 +36,7 @@ record ReferenceConv2d(Conv2dShape shape, int first) {
     return gradInput;
   }
 
-  /** The first pixel of the first patch with the largest sum. */
+  /** Returns the first pixel of the first patch with the largest sum. */
   private int argmax(float[] parameters, double[] input, int output) {
     int filter = output / shape.windowCount();
     int window = output % shape.windowCount();

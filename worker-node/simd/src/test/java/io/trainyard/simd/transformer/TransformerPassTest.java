@@ -19,9 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * With bounds checks, for each vector width. PublishersCodeIT compares real encoders with PyTorch.
- */
+/** Runs with bounds checks for each vector width. PublishersCodeIT compares with PyTorch. */
 class TransformerPassTest {
   private static final int WIDTH = 128;
   private static final int HIDDEN = 4 * WIDTH;
@@ -66,7 +64,7 @@ class TransformerPassTest {
       Arrays.fill(all.get(0), Float.NaN);
       List<float[]> gradOutputs =
           List.of(new float[WIDTH], randomFloats(WIDTH, 1), randomFloats(WIDTH, 1));
-      // On a new thread, because larger working memory would hide a wrong index.
+      // A new thread is used, because larger working memory would hide a wrong index.
       float[] alone =
           CompletableFuture.supplyAsync(
                   () -> gradient(pass(layers, 1), all.subList(1, 3), gradOutputs.subList(1, 3)),
