@@ -43,7 +43,7 @@ class FindingTextsTest {
       case NO_BETTER_THAN_GUESSING -> of("ob die Labels stimmen", 400);
       case PRETRAINED_WOULD_HELP ->
           of(
-              "noch 42 % des Fehlers beim Raten. Der vortrainierte Encoder resnet18",
+              "noch 42 % des Fehlers der Baseline. Der vortrainierte Encoder resnet18",
               42, "resnet18");
       case TOO_FEW_EPOCHS ->
           of("letzten 5 von 20 Epochen sank sein Validierungsverlust um 12 %", 20, 5, 12);
@@ -61,15 +61,15 @@ class FindingTextsTest {
       case SUMS_FALL_SHORT -> of("um 50 % zu niedrig", 50);
       case THRESHOLD_WOULD_HELP ->
           of("nur 9 der 128 Elemente der seltenen Klasse „1“", "1", 128, 9, 0.045);
-      case OVERFITTING -> of("erkennt 99 % davon, aber nur 74 % der anderen", 99, 74);
-      case OVERFITTING_NUMBERS -> of("um 0,42 daneben, bei anderen aber um 1.200.", 0.42, 1200.0);
+      case OVERFITTING -> of("ist 99 % bei den Trainingsdaten, aber nur 74 %", 99, 74);
+      case OVERFITTING_NUMBERS -> of("0,42 bei den Trainingsdaten, aber 1.200 bei", 0.42, 1200.0);
       case CLASSES_CONFUSED -> of("„cat“ und „dog“ werden in 9 der 14 Fehler", "cat", "dog", 9, 14);
       case MORE_DATA_WOULD_HELP ->
           of(
-              "diese 200 Elemente würden wohl helfen: Mit allen statt der Hälfte sinkt der Fehler eines Nächste-Nachbarn-Modells um 17 %",
+              "Mit allen 200 Elementen ist der Fehler eines Nächste-Nachbarn-Modells um 17 % kleiner",
               200, 17);
       case LABEL_GIVEN_AWAY -> of("folgt aus a, b.", "a, b", "--column a=left-out");
-      case OVERFITTING_TAGS -> of("im Mittel 99 %, das der anderen aber nur 74 %", 99, 74);
+      case OVERFITTING_TAGS -> of("im Mittel 99 % bei den Trainingsdaten, aber nur 74 %", 99, 74);
       case TAG_MISSED -> of("„red“ bei keinem seiner 25 Elemente", "red", 25);
       case WITHOUT_TREES -> of("weil der Worker keine Bäume erzeugen konnte");
       case FORECAST_NO_BETTER -> of("Die Prognose ist nicht besser");

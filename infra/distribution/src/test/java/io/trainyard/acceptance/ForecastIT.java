@@ -66,7 +66,7 @@ class ForecastIT {
 
     assertThat(trained)
         .contains("over the next 7 days. Repeating last week is off by", "backtests")
-        .contains("examples for the network", "note Forecasts sales", "Chose a mean")
+        .contains("examples for the network", "note Forecasts sales", "Trainyard chose a mean")
         .doesNotContain("a number from");
     assertThat(assessment.at("/estimate/high").asDouble())
         .isLessThan(assessment.at("/estimate/baseline").asDouble() / 2);
@@ -135,7 +135,7 @@ class ForecastIT {
         .isEqualTo("s1 " + START.plusDays(DAYS + 1));
     assertThat(answer.required("notes").toString()).contains("promotion");
     assertThat(CLUSTER.post("/api/v1/models/" + MODEL + "/predict", Map.of("row", row)).body())
-        .contains("INVALID_ITEM", "answers no single item");
+        .contains("INVALID_ITEM", "cannot predict a single item");
   }
 
   @Test

@@ -29,10 +29,11 @@ class PretrainedIT {
 
     assertThat(first)
         .contains(
-            "Chose the pretrained encoder dinov2-small",
+            "Trainyard chose the pretrained encoder dinov2-small",
             "Encoding 40 items takes about",
             "MLP+dinov2-small on shapes");
-    assertThat(succeed("show", "shapes-first").out()).contains("Chose the pretrained encoder");
+    assertThat(succeed("show", "shapes-first").out())
+        .contains("Trainyard chose the pretrained encoder");
     assertThat(predicted("shapes-first", drawn.draw(folder.resolve("a.png"), true).toString()))
         .isEqualTo("disc");
     assertThat(predicted("shapes-first", drawn.draw(folder.resolve("b.png"), false).toString()))

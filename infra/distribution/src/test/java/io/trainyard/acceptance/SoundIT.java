@@ -55,7 +55,8 @@ class SoundIT {
     succeed("predict", "noises-whisper", longer.toString(), "-o", answers.toString());
 
     assertThat(trained)
-        .contains("up to 1 s of sound", "Chose the pretrained encoder whisper-tiny", "Expect");
+        .contains(
+            "up to 1 s of sound", "Trainyard chose the pretrained encoder whisper-tiny", "Expect");
     assertThat(Files.readAllLines(answers).stream().skip(1))
         .satisfiesExactly(
             row -> assertThat(row).startsWith("long.wav,0,1,hiss,"),
@@ -76,7 +77,7 @@ class SoundIT {
     succeed("import", export);
     String answers = succeed("predict", "spectrum", whistle, hiss).out();
 
-    assertThat(trained.replaceAll("\\s+", " ")).contains("spectrum stand in for the encoder");
+    assertThat(trained.replaceAll("\\s+", " ")).contains("spectrum instead of an encoder");
     assertThat(cluster.trainyard("train", "cnn", "--dataset", dataset).err())
         .contains("only an MLP learns");
     assertThat(answers).containsPattern("a.wav +whistle").containsPattern("b.wav +hiss");

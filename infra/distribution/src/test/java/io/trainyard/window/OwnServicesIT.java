@@ -112,7 +112,7 @@ class OwnServicesIT {
       window.click(".card.pickable");
       window.awaitTexts(List.of("Training loss"));
       window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
-      await().until(() -> window.page().matches("(?s).*Each takes [\\d,]+ ms.*"));
+      await().until(() -> window.page().matches("(?s).*Each metric takes [\\d,]+ ms.*"));
       window.awaitTexts(List.of("SQLite and files", "metrics through the master."));
       assertThat(window.page()).doesNotContain("Topic", "Chunks", "kafka-1", "redis");
 

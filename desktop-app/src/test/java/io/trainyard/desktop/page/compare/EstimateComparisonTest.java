@@ -21,7 +21,7 @@ class EstimateComparisonTest {
 
     assertThat(comparison.scores(ranking, COLUMNS).get(1)).isEqualTo("90 % (85 to 94)");
     assertThat(comparison.differences(ranking, COLUMNS))
-        .containsExactly("within the noise", "best, within the noise", "clearly worse", "–");
+        .containsExactly("not significant", "best, not significant", "clearly worse", "–");
   }
 
   @Test

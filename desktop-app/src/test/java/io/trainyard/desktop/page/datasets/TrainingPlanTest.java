@@ -25,9 +25,10 @@ import org.junit.jupiter.api.Test;
 class TrainingPlanTest {
   @Test
   void saysThatAllItemsTestOnlyIfThereAreFoldsThatLearnAll() throws IOException {
-    assertThat(plan(5, true)).contains("split into 5 parts").endsWith("Nothing is downloaded.");
-    assertThat(plan(1, true)).startsWith("The model is tested on items that it does not learn.");
-    assertThat(plan(5, false)).startsWith("The model is tested on items that it does not learn.");
+    assertThat(plan(5, true)).contains("each of 5 parts").endsWith("Nothing is downloaded.");
+    assertThat(plan(1, true)).startsWith("The model is tested on items that it is not trained on.");
+    assertThat(plan(5, false))
+        .startsWith("The model is tested on items that it is not trained on.");
   }
 
   @Test

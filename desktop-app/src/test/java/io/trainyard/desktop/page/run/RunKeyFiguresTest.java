@@ -99,7 +99,7 @@ class RunKeyFiguresTest {
     RunView run = SampleRuns.estimated("a", 0.612, 0.65);
 
     assertThat(new RunKeyFigures(translations, run, telemetry, Instant.EPOCH, List.of()).all())
-        .contains(new RunKeyFigures.KeyFigure("Expected accuracy", "61 %", "guessing: 50 %"));
+        .contains(new RunKeyFigures.KeyFigure("Expected accuracy", "61 %", "baseline: 50 %"));
   }
 
   @Test

@@ -42,7 +42,7 @@ class ComputersCardTest {
   @CsvSource({
     "IDLE, NO_RUN, Waits for a run.",
     "IDLE, NO_GAIN, It would make no active run faster just now.",
-    "LOST, , Does not answer. It helps again when it is back."
+    "LOST, , Does not answer. It helps again when it reconnects."
   })
   void saysWhyAComputerIsIdleAndWhatItHasContributed(
       String state, @Nullable String reason, String sentence) throws Exception {

@@ -128,7 +128,7 @@ class DatasetChangesTest {
     assertThat(own.save("#resolve-conflict", new VersionAnswer(own.addVersion(), List.of())))
         .contains("\"index\":8")
         .doesNotContain("\"index\":7");
-    assertThat(own.texts()).contains("No model has learned version 3 yet: 1 label corrected");
+    assertThat(own.texts()).contains("No model was trained on version 3 yet: 1 label corrected");
   }
 
   @Test

@@ -51,7 +51,7 @@ class ImprovementLineTest {
     assertThat(
             shownFor(
                 new Improvement("better", "b", 200, before, after, 0.0, 0.2, 24, 1, caveats, "")))
-        .contains("Es hat geholfen:")
+        .contains("Die Änderung hat geholfen:")
         .anyMatch(text -> text.startsWith("24 jetzt richtig und 1 jetzt falsch (+11,5 %)"));
     assertThat(
             shownFor(

@@ -157,7 +157,7 @@ class TryPaneTest {
 
     assertThat(after(pane, () -> pane.open(List.of(picture))))
         .contains(
-            "This model cannot answer that. Fill in the form, or drop one table with its columns.");
+            "This model cannot predict this kind of data. Fill in the form, or drop one table with its columns.");
   }
 
   @Test

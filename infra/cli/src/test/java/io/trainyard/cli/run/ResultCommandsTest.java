@@ -66,7 +66,7 @@ class ResultCommandsTest {
         .startsWith(
             "Expect about 92 % right (89 to 95). Always guessing gives 88 %.",
             "",
-            "- The model finds only 48 of the 120 items of the rare class \"left\". Give rare classes more weight; that costs some false alarms.",
+            "- The model finds only 48 of the 120 items of the rare class \"left\". Give rare classes more weight. This will cause more false positives.",
             "    trainyard clone r-1 --set classWeights=balanced",
             "",
             "On 1,000 held-out items:",
@@ -163,7 +163,8 @@ class ResultCommandsTest {
 
     show(List.of(List.of(90, 10), List.of(10, 90)), List.of("healthy", "ill"));
 
-    assertThat(cluster.out()).contains("answers \"ill\" from its stored threshold of 0.3 on");
+    assertThat(cluster.out())
+        .contains("answers \"ill\" if the probability is at least its stored threshold of 0.3;");
   }
 
   private void showNumber(double baseline) {

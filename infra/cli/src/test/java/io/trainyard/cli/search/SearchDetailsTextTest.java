@@ -35,7 +35,7 @@ class SearchDetailsTextTest {
 
     assertThat(SearchDetailsText.outcome(Json.read(Json.bytes(json), SearchView.class)))
         .endsWith(
-            "The search beats the default: 90 % right against 60 % right on the same 200 items.",
-            "Use its winner, run w.");
+            "The winner of the search is better than the default run: 90 % right against 60 % right on the same 200 items.",
+            "Use the winner, run w.");
   }
 }

@@ -8,6 +8,6 @@ class FindingCodeTest {
   @Test
   void errorsOfAnySizeKeepTheirDigits() {
     assertThat(FindingCode.OVERFITTING_NUMBERS.with(Remedy.addData(), 0.00042, 12_000.0).text())
-        .contains("off by 0.00042 on them, but by 12,000 on others");
+        .contains("error is 0.00042 on the training items, but 12,000 on held-out items");
   }
 }

@@ -61,7 +61,8 @@ class FindingsTest {
             rate ->
                 assertThat(rate).contains("rate of 0.2 may be too high. Start again with 0.001."),
             guessing ->
-                assertThat(guessing).startsWith("On " + estimate(noise).items() + " items"));
+                assertThat(guessing)
+                    .startsWith("On " + estimate(noise).items() + " held-out items"));
     assertThat(codes(SampleTraining.table(6, 4, SampleTraining.clusters(4, 4)).learning(5, 0.05)))
         .isEmpty();
   }
@@ -76,7 +77,7 @@ class FindingsTest {
     assertThat(finding.remedy()).isEqualTo(Remedy.moreEpochs(Math.max(10, epochs)));
     assertThat(finding.text())
         .containsPattern(
-            "the last %s of %d cut its validation loss by [1-9]\\d? %%"
+            "the last %s of %d reduced its validation loss by [1-9]\\d? %%"
                 .formatted(epochs == 20 ? "5 epochs" : "epoch", epochs));
     assertThat(codes(training.learning(20, 0.01))).doesNotContain("TOO_FEW_EPOCHS");
   }
@@ -112,7 +113,7 @@ class FindingsTest {
 
     assertThat(finding.text())
         .containsPattern(
-            "gets (9.|100) %% of them right, but only %d %% of others"
+            "is (9.|100) %% on the training items, but only %d %% on held-out items"
                 .formatted(Math.round(100 * estimate(training).value())));
     assertThat(codes(training.with(finding.remedy().request()))).doesNotContain("OVERFITTING");
   }
@@ -126,7 +127,7 @@ class FindingsTest {
         find(training.sizes(150, 400).learning(100, 0.01), FindingCode.OVERFITTING_NUMBERS);
 
     long error = Math.round(estimate(training).value());
-    assertThat(finding.text()).contains("but by " + error + " on others");
+    assertThat(finding.text()).contains("but " + error + " on held-out items");
     assertThat((Double) finding.values().get(0)).isLessThan(error / 2.0);
   }
 
@@ -187,7 +188,7 @@ class FindingsTest {
     assertThat((long) between).isCloseTo(wrong.get(2) + wrong.get(3), within(2L));
     assertThat(finding.text())
         .startsWith(
-            "\"class 2\" and \"class 3\" are taken for each other in %d of the %d mistakes"
+            "\"class 2\" and \"class 3\" are confused with each other in %d of the %d mistakes"
                 .formatted(between, all));
     assertThat(codes(SampleTraining.table(5, 4, SampleTraining.clusters(4, 1.5f))))
         .doesNotContain("CLASSES_CONFUSED");
@@ -203,7 +204,7 @@ class FindingsTest {
     assertThat(
             find(intricate.sizes(200, 400).learning(150, 0.01), FindingCode.MORE_DATA_WOULD_HELP)
                 .text())
-        .containsPattern("^More than these 200 items .* by [1-4]\\d %");
+        .containsPattern("^More data .* a [1-4]\\d % smaller error with all 200 items");
     assertThat(
             codes(
                 SampleTraining.table(2, 2, SampleTraining.clusters(2, 1))
@@ -220,7 +221,8 @@ class FindingsTest {
 
     Estimate estimate = estimate(photos);
     long errorLeft = Math.round(100 * (1 - estimate.value()) / (1 - estimate.baseline()));
-    assertThat(finding.text()).contains("still has " + errorLeft + " % of the error of guessing");
+    assertThat(finding.text())
+        .contains("is still " + errorLeft + " % of the error of the baseline");
     assertThat(finding.remedy().command("run"))
         .contains("trainyard train --dataset dddddddddddd --encoder dinov2-small");
     assertThat(codes(pictures(PicturePreparation.Fit.PAD, 100))).isEmpty();

@@ -31,7 +31,7 @@ class PairedComparisonTest {
 
     assertThat(found.sentence())
         .isEqualTo(
-            "It helped: 13 answers became right and 1 became wrong (+12 %), of the 100 items that both were tested on, by the newest labels.");
+            "The change helped: 13 answers became right and 1 became wrong (+12 %). Both models were tested on the same 100 items, with the newest labels.");
     assertThat(found.low()).isCloseTo(0.12 - 1.96 * Math.sqrt(1.5 * 14) / 100, within(1e-9));
     assertThat(compare(classes(100, at -> at < 2), classes(100, at -> at < 14)).outcome())
         .isEqualTo(Improvement.WORSE);
@@ -60,9 +60,10 @@ class PairedComparisonTest {
             all(ScoreMetric.ERROR, List.of(10.0), List.of(12.0)),
             all(ScoreMetric.ERROR, List.of(10.0), List.of(7.0)));
 
-    assertThat(tags.sentence()).startsWith("It helped: the F1 changes by +13 %");
+    assertThat(tags.sentence()).startsWith("The change helped: the F1 changes by +13 %");
     assertThat(none.outcome()).isEqualTo(Improvement.WITHIN_NOISE);
-    assertThat(numbers.sentence()).startsWith("It got worse: the error changes by +1 on");
+    assertThat(numbers.sentence())
+        .startsWith("The change made the model worse: the error changes by +1 (");
   }
 
   @ParameterizedTest

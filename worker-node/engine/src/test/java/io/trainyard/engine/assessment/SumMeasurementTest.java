@@ -8,9 +8,9 @@ import io.trainyard.contract.score.Sums;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.HeldOutPrediction;
-import io.trainyard.engine.targets.ScoredPrediction.NumberPrediction;
-import io.trainyard.engine.targets.RegressionTarget;
 import io.trainyard.engine.targets.ItemPosition;
+import io.trainyard.engine.targets.RegressionTarget;
+import io.trainyard.engine.targets.ScoredPrediction.NumberPrediction;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.DoubleStream;
@@ -50,7 +50,10 @@ class SumMeasurementTest {
             .mapToObj(
                 row ->
                     new NumberPrediction(
-                        new ItemPosition(Split.TEST, row), amounts.applyAsDouble(row), predicted, 0))
+                        new ItemPosition(Split.TEST, row),
+                        amounts.applyAsDouble(row),
+                        predicted,
+                        0))
             .toList();
     return ERRORS.withSums(measurement.sums(answers, false, leftOut)).sentence();
   }
@@ -74,7 +77,7 @@ class SumMeasurementTest {
     assertThat(expected(CLAIMS, with(86_000, 1, SumMeasurementTest::cost), 203))
         .contains("guessing the mean")
         .endsWith(
-            "but their sum is 29 % too low. That is because the most extreme amount was learned as a usual one.");
+            "but their sum is 29 % too low. The reason is that the most extreme amount was clipped to the usual range for training.");
   }
 
   @Test
@@ -102,7 +105,7 @@ class SumMeasurementTest {
     assertThat(verdict(CLAIMS, Sums.EXPECTED, SumMeasurementTest::cost, 240, 50, 0))
         .contains("20 % too high", "may be chance");
     assertThat(expected(CLAIMS, SumMeasurementTest::cost, 240))
-        .contains("20 % too high", "leans that way");
+        .contains("20 % too high", "has this bias");
   }
 
   @Test
@@ -129,7 +132,8 @@ class SumMeasurementTest {
         DoubleStream.of(0, 0, 0, -400, 900)
             .mapToObj(
                 amount ->
-                    new HeldOutPrediction(Split.TEST, 0, new double[] {amount}, new float[] {-0.4f}))
+                    new HeldOutPrediction(
+                        Split.TEST, 0, new double[] {amount}, new float[] {-0.4f}))
             .toList();
     Calibration balanced = RegressionTarget.of(SIGNED, Sums.EXPECTED).calibrate(low);
 

@@ -97,7 +97,7 @@ class MultiLabelTargetTest {
     Estimate estimate = JUDGE.estimate(missed, 5);
 
     assertThat(JUDGE.rareLabelMissed(missed, estimate).orElseThrow().text())
-        .contains("\"big\" on none of its 5");
+        .contains("\"big\" on any of the 5");
     assertThat(JUDGE.rareLabelMissed(missed.subList(0, 1), estimate)).isEmpty();
   }
 

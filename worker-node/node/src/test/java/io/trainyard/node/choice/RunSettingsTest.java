@@ -74,7 +74,7 @@ class RunSettingsTest {
   void drawingsGetTheCnnAndPlainTablesTheMlp() {
     assertThat(kind(chosen(ExampleData.drawings(100)))).isEqualTo("CNN");
     assertThat(reason(chosen(ExampleData.table(100))))
-        .startsWith("Chose the MLP, because the dataset is a table.");
+        .startsWith("Trainyard chose the MLP, because the dataset is a table.");
   }
 
   @Test
@@ -102,7 +102,8 @@ class RunSettingsTest {
   @Test
   void smallTablesAndEncodedItemsGetFiveFolds() {
     assertThat(reason(chosen(ExampleData.table(100))))
-        .endsWith("It trains 5 folds and averages them, because the dataset is small.");
+        .endsWith(
+            "The run uses cross-validation with 5 folds and averages their networks, because the dataset is small.");
     assertThat(chosen(ExampleData.table(100)).hyperparameters().folds()).isEqualTo(5);
     assertThat(chosen(PHOTOS).hyperparameters().folds()).isEqualTo(5);
     assertThat(chosen(ExampleData.table(20_000)).hyperparameters().folds()).isOne();
@@ -116,7 +117,7 @@ class RunSettingsTest {
   void recordingsGetRandomConvolutionsOrTheLstmWithFolds(long items, int steps) {
     TrainingData data = ExampleData.recordings(items, steps);
 
-    assertThat(reason(chosen(data))).startsWith("Chose fixed random convolutions");
+    assertThat(reason(chosen(data))).startsWith("Trainyard chose fixed random convolutions");
     assertThat(chosen(data).hyperparameters().folds()).isEqualTo(5);
     assertThat(run(ModelType.MLP, data, Map.of()).hyperparameters())
         .isEqualTo(chosen(data).hyperparameters());
@@ -161,7 +162,7 @@ class RunSettingsTest {
     assertThatThrownBy(() -> run(null, table, Map.of("units", large, "folds", 3)))
         .hasMessageContaining("folds can be at most 2 for this network");
     assertThatThrownBy(() -> run(null, ExampleData.table(8), Map.of("folds", 20)))
-        .hasMessageContaining("for this dataset: each needs items of its own");
+        .hasMessageContaining("for this dataset: each fold needs items of its own");
   }
 
   @Test
@@ -258,7 +259,7 @@ class RunSettingsTest {
     cluster.offline = true;
 
     assertThat(reason(chosen(PHOTOS)))
-        .startsWith("Chose the CNN from scratch")
+        .startsWith("Trainyard chose the CNN from scratch")
         .endsWith("No dinov2-small.");
     assertThat(kind(chosen(ExampleData.table(100, true)))).isEqualTo("MLP");
   }

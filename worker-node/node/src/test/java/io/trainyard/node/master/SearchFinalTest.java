@@ -102,7 +102,8 @@ class SearchFinalTest {
 
     assertThat(conclusion().changedData()).isTrue();
     assertThat(conclusion().sentence())
-        .contains("80 % right on the same 1,300 items. These figures are on the changed data");
+        .contains(
+            "80 % right on the same 1,300 items. These figures were measured on the changed data");
   }
 
   @Test

@@ -204,7 +204,10 @@ class ResultViewTest {
 
     act(() -> ((Slider) view.lookup("#threshold")).setValue(0));
     assertThat(texts())
-        .anyMatch(text -> text.startsWith("Finds 54 of “yes” (90 %), with 25 false alarms"));
+        .anyMatch(
+            text ->
+                text.startsWith(
+                    "The model finds 54 items of “yes” (recall 90 %), with 25 false positives"));
     assertThat(content().dots()).containsExactly(new Point2D(0.25, 0.9));
     assertThat(view.lookup("#store-threshold").isDisabled()).isFalse();
     press("Use the threshold");
@@ -212,7 +215,8 @@ class ResultViewTest {
     assertThat(master.requests()).contains("PUT " + MODEL + "/threshold");
     assertThat(texts()).contains("stored: 30 %").doesNotContain("Use the threshold");
     assertThat(texts())
-        .anyMatch(text -> text.endsWith("threshold of 0.3 on; the figures are those with it."))
+        .anyMatch(
+            text -> text.endsWith("threshold of 0.3; the figures are those with this threshold."))
         .anyMatch(text -> text.startsWith("Finds about 9 of 10 cases"));
   }
 

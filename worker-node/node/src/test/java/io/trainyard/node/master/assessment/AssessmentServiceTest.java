@@ -96,7 +96,7 @@ class AssessmentServiceTest {
     Assessment assessment = assessed(folder, AssessmentServiceTest::named).assessment("run", 0, 0);
 
     assertThat(assessment.verdict())
-        .startsWith("The label follows from bill, a, b. Is that known")
+        .startsWith("The label follows from bill, a, b. Will you have this information")
         .contains("--column bill=left-out --column a=left-out --column b=left-out. Expect about");
     assertThat(assessment.findings()).endsWith(FINDING);
   }
