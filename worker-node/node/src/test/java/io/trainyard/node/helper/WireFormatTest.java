@@ -92,7 +92,7 @@ class WireFormatTest {
 
     assertKeysOfState(FOLD_JOB + ":start:");
     assertJson(
-        exchange.values.get(FOLD_JOB + ":start:"),
+        exchange.get(FOLD_JOB + ":start:").orElseThrow(),
         "{'fold':1,'stretch':{'from':4,'to':8,'epochs':3,'learningRate':0.5},'start':"
             + STATE_JSON
             + "}");
@@ -111,7 +111,7 @@ class WireFormatTest {
 
     assertKeysOfState(FOLD_JOB + ":end:");
     assertJson(
-        exchange.values.get(FOLD_JOB + ":end:"),
+        exchange.get(FOLD_JOB + ":end:").orElseThrow(),
         "{'report':" + report + ",'end':" + STATE_JSON + "}");
     assertThat(store.result(FOLD_JOB)).contains(result);
   }
