@@ -5,11 +5,19 @@ import io.trainyard.contract.cluster.ClusterEvent;
 import io.trainyard.contract.cluster.ComputerView;
 import io.trainyard.contract.cluster.LoadHistory;
 import io.trainyard.contract.cluster.StorageReport;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunTimeline;
+import java.net.HttpURLConnection;
 import java.util.List;
 
 /** The calls that ask the master about the cluster's computers and services. They block. */
 public record ClusterApi(ClusterConnection connection) {
+  /** Whether the master lacks what was asked for, or is too old to have the route. */
+  public static boolean isNotFound(Exception failure) {
+    return failure instanceof TrainyardException known
+        && known.problem().status() == HttpURLConnection.HTTP_NOT_FOUND;
+  }
+
   public List<ComputerView> computers() {
     return client().computers().computers();
   }

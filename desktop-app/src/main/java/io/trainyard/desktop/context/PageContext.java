@@ -16,6 +16,7 @@ import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
 import java.time.Clock;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The services that every page gets in its constructor.
@@ -87,6 +88,11 @@ public record PageContext(
             .onFailure(failure -> notifications.failed(title, failure)));
   }
 
+  /** Like {@link #run}, for work without a result. */
+  public void perform(String title, BlockingWork.Command command, Runnable onSuccess) {
+    run(title, BlockingWork.of(command), done -> onSuccess.run());
+  }
+
   /** Whether no saved cluster is selected. */
   public boolean usesLocalCluster() {
     return preferences.get().cluster() == null;
@@ -94,5 +100,10 @@ public record PageContext(
 
   public ClusterApi clusterApi() {
     return new ClusterApi(connection);
+  }
+
+  /** Selects a saved cluster by its name, or this computer with null. */
+  public void useCluster(@Nullable String name) {
+    preferences.change(now -> now.withCluster(name));
   }
 }

@@ -1,7 +1,11 @@
 package io.trainyard.desktop.control;
 
+import java.util.List;
+import java.util.function.Supplier;
 import javafx.scene.control.Button;
+import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -25,7 +29,13 @@ public final class Buttons {
     return button;
   }
 
-  /** The main action of a page. */
+  public static Button withId(String id, String text, Runnable action) {
+    Button button = of(text, action);
+    button.setId(id);
+    return button;
+  }
+
+  /** Returns the button for the main action of a page. */
   public static Button primary(Ikon icon, String text, Runnable action) {
     Button button = of(icon, text, action);
     button.getStyleClass().add("primary");
@@ -46,6 +56,28 @@ public final class Buttons {
     Button button = of(text, action);
     button.getStyleClass().add("small");
     return button;
+  }
+
+  /** Returns a button that stays pressed while its choice applies. */
+  public static ToggleButton toggle(String id, String text) {
+    ToggleButton button = new ToggleButton(text);
+    button.setId(id);
+    button.getStyleClass().add("choice");
+    return button;
+  }
+
+  /** Creates the items of a menu each time that it opens. */
+  public static void fillOnShowing(MenuButton menu, Supplier<List<MenuItem>> items) {
+    // An empty menu would not open.
+    menu.getItems().add(new MenuItem(""));
+    menu.setOnShowing(event -> menu.getItems().setAll(items.get()));
+  }
+
+  /** Returns a disabled item that says why a menu is empty. */
+  public static MenuItem menuHint(String text) {
+    MenuItem item = new MenuItem(text);
+    item.setDisable(true);
+    return item;
   }
 
   public static MenuItem menuItem(String text, Runnable action) {

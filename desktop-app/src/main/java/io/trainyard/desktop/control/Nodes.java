@@ -1,6 +1,8 @@
 package io.trainyard.desktop.control;
 
+import java.util.List;
 import javafx.beans.value.ObservableValue;
+import javafx.collections.ObservableList;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
@@ -54,5 +56,12 @@ public final class Nodes {
     ScrollPane pane = new ScrollPane(content);
     pane.setFitToWidth(true);
     return pane;
+  }
+
+  /** Leaves a list with equal content alone, so that its nodes keep the focus and the selection. */
+  public static <T> void setIfChanged(ObservableList<T> list, List<? extends T> next) {
+    if (!list.equals(next)) {
+      list.setAll(next);
+    }
   }
 }

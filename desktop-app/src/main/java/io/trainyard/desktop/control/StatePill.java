@@ -13,7 +13,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Region;
 
 /** A coloured dot and the name of a state; a tooltip can explain it. */
-public class StatePill extends Label {
+public final class StatePill extends Label {
   private static final Map<StatusTone, PseudoClass> TONES =
       Stream.of(StatusTone.values())
           .collect(

@@ -2,6 +2,7 @@ package io.trainyard.desktop.log;
 
 import io.trainyard.contract.telemetry.LogLine;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -35,9 +36,8 @@ public record LogSearch(@Nullable Pattern pattern) {
   public List<Shown> find(List<LogLine> lines) throws InterruptedException {
     List<Shown> shown = new ArrayList<>();
     if (pattern == null) {
-      for (int i = lines.size() - 1; i >= 0; i--) {
-        shown.add(new Shown(lines.get(i), true));
-      }
+      lines.forEach(line -> shown.add(new Shown(line, true)));
+      Collections.reverse(shown);
       return shown;
     }
     boolean[] found = new boolean[lines.size()];

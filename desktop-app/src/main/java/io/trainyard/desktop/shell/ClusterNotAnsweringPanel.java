@@ -40,13 +40,12 @@ final class ClusterNotAnsweringPanel {
     waiting.setMaxSize(28, 28);
     waiting.setAccessibleText(texts.get("shell.connecting"));
     here =
-        Buttons.of(
+        Buttons.withId(
+            "use-this-computer",
             texts.get("shell.unanswered.here"),
-            () -> context.preferences().change(now -> now.withCluster(null)));
-    here.setId("use-this-computer");
+            () -> context.useCluster(null));
     here.managedProperty().bind(here.visibleProperty());
-    docker = Buttons.of(texts.get("welcome.docker"), startContainers);
-    docker.setId("start-docker-again");
+    docker = Buttons.withId("start-docker-again", texts.get("welcome.docker"), startContainers);
     docker.managedProperty().bind(docker.visibleProperty());
     HBox buttons = new HBox(8, docker, here, button(PageName.SERVICES), button(PageName.SETTINGS));
     buttons.setAlignment(Pos.CENTER);

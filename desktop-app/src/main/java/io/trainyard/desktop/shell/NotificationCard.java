@@ -85,14 +85,12 @@ final class NotificationCard extends VBox {
   private static FlowPane buttons(Notification notification, Runnable close) {
     FlowPane buttons = new FlowPane(6, 6);
     for (Action action : notification.actions()) {
-      Button button =
-          Buttons.small(
-              action.label(),
-              () -> {
-                close.run();
-                action.run().run();
-              });
-      buttons.getChildren().add(button);
+      Runnable closeAndAct =
+          () -> {
+            close.run();
+            action.run().run();
+          };
+      buttons.getChildren().add(Buttons.small(action.label(), closeAndAct));
     }
     return buttons;
   }

@@ -3,6 +3,7 @@ package io.trainyard.desktop.shell;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.context.PageName;
+import io.trainyard.desktop.task.UiTimers;
 import io.trainyard.desktop.theme.Theme;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.stream.Stream;
-import javafx.animation.PauseTransition;
 import javafx.application.Platform;
 import javafx.embed.swing.SwingFXUtils;
 import javafx.scene.image.WritableImage;
@@ -75,7 +75,7 @@ public final class Screenshots {
         shots.add(new Shot(theme, size[0], size[1], Optional.empty()));
       }
     }
-    after(FIRST, this::next);
+    UiTimers.after(FIRST, this::next);
   }
 
   private void next() {
@@ -88,7 +88,7 @@ public final class Screenshots {
     stage.setWidth(shot.width());
     stage.setHeight(shot.height());
     shot.page().ifPresentOrElse(this::open, this::openRun);
-    after(SETTLE, () -> take(shot));
+    UiTimers.after(SETTLE, () -> take(shot));
   }
 
   /** Compares some runs first, because an empty comparison shows little. */
@@ -130,11 +130,5 @@ public final class Screenshots {
           .log("A screenshot could not be saved");
     }
     next();
-  }
-
-  private static void after(Duration wait, Runnable then) {
-    PauseTransition pause = new PauseTransition(wait);
-    pause.setOnFinished(event -> then.run());
-    pause.play();
   }
 }

@@ -7,6 +7,7 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.ProgressMeter;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
+import io.trainyard.desktop.task.UiTimers;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.mode.MoveProgress;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
@@ -45,8 +45,7 @@ final class StartProgress {
   private final Label note = LabelFactory.optional("muted");
   private final Label clock = LabelFactory.muted("");
   private final Map<String, Instant> upSince = new HashMap<>();
-  private final Timeline clockTimer =
-      new Timeline(new KeyFrame(javafx.util.Duration.millis(200), e -> tick()));
+  private final Timeline clockTimer = UiTimers.every(javafx.util.Duration.millis(200), this::tick);
   private Instant began = Instant.EPOCH;
   private Instant slowFrom = Instant.MAX;
 
@@ -55,7 +54,6 @@ final class StartProgress {
     this.texts = context.texts();
     note.setId("start-note");
     services.managedProperty().bind(services.visibleProperty());
-    clockTimer.setCycleCount(Timeline.INDEFINITE);
   }
 
   /** Starts the clock, and returns what to show. */

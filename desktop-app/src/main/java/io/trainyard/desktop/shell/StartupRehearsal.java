@@ -1,10 +1,10 @@
 package io.trainyard.desktop.shell;
 
 import io.trainyard.desktop.context.PageName;
+import io.trainyard.desktop.task.UiTimers;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
-import javafx.animation.PauseTransition;
 import javafx.application.Platform;
 import javafx.util.Duration;
 
@@ -47,8 +47,6 @@ public final class StartupRehearsal {
       return;
     }
     window.layout().open(page);
-    PauseTransition pause = new PauseTransition(PAGE_TIME);
-    pause.setOnFinished(event -> next());
-    pause.play();
+    UiTimers.after(PAGE_TIME, this::next);
   }
 }

@@ -152,14 +152,13 @@ final class WelcomePanel extends ScrollPane {
     failed = true;
     progress.end();
     FailureMessage message = FailureMessage.of(texts, failure);
-    Button retry = Buttons.of(texts.get("models.retry"), again);
-    retry.setId("start-again");
+    Button retry = Buttons.withId("start-again", texts.get("models.retry"), again);
     Button copy =
         Buttons.of(texts.get("failure.copy"), () -> ClipboardText.copy(message.details()));
     HBox buttons = LabelFactory.line(8, retry, copy);
     if (switchFailed) {
-      Button back = Buttons.of(texts.get("welcome.back"), this::leaveFailedSwitch);
-      back.setId("start-back");
+      Button back =
+          Buttons.withId("start-back", texts.get("welcome.back"), this::leaveFailedSwitch);
       buttons.getChildren().add(back);
     }
     card.getChildren()

@@ -2,8 +2,8 @@ package io.trainyard.desktop.shell;
 
 import io.trainyard.desktop.preferences.WindowBounds;
 import io.trainyard.desktop.task.UiThread;
+import io.trainyard.desktop.task.UiTimers;
 import java.util.List;
-import javafx.animation.PauseTransition;
 import javafx.geometry.Rectangle2D;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
@@ -84,13 +84,12 @@ final class WindowBoundsMemory {
   /** Sets the size, and again if the window manager changes it while the window opens. */
   private void open(double width, double height) {
     setSize(width, height);
-    PauseTransition framed = new PauseTransition(FRAME_TIME);
-    framed.setOnFinished(event -> setSize(width, height));
+
     stage.addEventHandler(
         WindowEvent.WINDOW_SHOWN,
         event -> {
           UiThread.later(() -> setSize(width, height));
-          framed.play();
+          UiTimers.after(FRAME_TIME, () -> setSize(width, height));
         });
   }
 

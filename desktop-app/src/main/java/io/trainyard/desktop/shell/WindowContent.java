@@ -15,12 +15,12 @@ import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.Page;
+import io.trainyard.desktop.task.UiTimers;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -60,8 +60,7 @@ final class WindowContent implements Navigation, AutoCloseable {
   private final StackPane root = new StackPane();
   private final QuickSearch search;
   private final ConnectionLostBanner lostBanner;
-  private final Timeline refreshTimer =
-      new Timeline(new KeyFrame(Duration.seconds(1), e -> refresh()));
+  private final Timeline refreshTimer = UiTimers.every(Duration.seconds(1), this::refresh);
   private final RunEndNotifier notifier;
   private final ContentFocus contentFocus;
   private final WaitingAction waitingAction;
@@ -131,7 +130,6 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   private void bind() {
     session.connection().state().addListener((o, before, now) -> stateChanged(now));
-    refreshTimer.setCycleCount(Timeline.INDEFINITE);
     refreshTimer.play();
     stateChanged(session.connection().state().get());
   }
@@ -185,7 +183,7 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   @Override
   public void openRun(String runId) {
-    pages.run().showRuns(List.of(runId));
+    pages.run().showRun(runId);
     show(pages.run());
   }
 

@@ -9,4 +9,17 @@ public interface BlockingWork<T> {
    * @param progress reports progress; cancelling interrupts the thread
    */
   T run(TaskProgressReporter progress) throws Exception;
+
+  /** Blocking work without a result and without progress. */
+  @FunctionalInterface
+  interface Command {
+    void run() throws Exception;
+  }
+
+  static BlockingWork<Boolean> of(Command command) {
+    return progress -> {
+      command.run();
+      return true;
+    };
+  }
 }

@@ -7,7 +7,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import javafx.application.Application;
+import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.text.Font;
 
@@ -65,6 +67,10 @@ public final class StyleSheets {
    */
   public static String sheet(String path) {
     return url("/io/trainyard/desktop/" + path);
+  }
+
+  public static void addTo(Parent node, String... paths) {
+    Stream.of(paths).map(StyleSheets::sheet).forEach(node.getStylesheets()::add);
   }
 
   private static String url(String resource) {

@@ -5,6 +5,7 @@ import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks hyperparameters that users type, with the same limits and warnings on every page. */
 public final class SettingCheck {
@@ -76,6 +77,14 @@ public final class SettingCheck {
   /** A fault that prevents the use of the value. */
   public static Fault blocking(String key, Object... arguments) {
     return new Fault(key, List.of(arguments), true);
+  }
+
+  /** Splits tags at commas, and drops empty ones. */
+  public static List<String> tags(String typed) {
+    return Stream.of(typed.split(",", -1))
+        .map(String::strip)
+        .filter(tag -> !tag.isEmpty())
+        .toList();
   }
 
   private static Optional<Fault> range(String typed, long min, long max, Fault fault) {

@@ -78,8 +78,9 @@ public record ForecastItems(ForecastPreparation forecast) implements ModelItems 
             Material2MZ.SHOW_CHART,
             texts.get("models.forecast.drop"),
             texts.get("models.forecast.hint", columns));
-    Button own = Buttons.of(texts.get("models.forecast.own"), () -> files.open().accept(List.of()));
-    own.setId("own-history");
+    Button own =
+        Buttons.withId(
+            "own-history", texts.get("models.forecast.own"), () -> files.open().accept(List.of()));
     Node card =
         new TitledCard(
             texts.get("models.forecast.title"), hint, new FlowPane(8, 8, own, files.file()));

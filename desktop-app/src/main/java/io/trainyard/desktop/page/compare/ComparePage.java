@@ -79,7 +79,7 @@ public final class ComparePage extends Page {
     this.tableScroll = new ScrollPane(table);
     this.changes = new DatasetChanges(context);
     this.tryPane = new TryPane(changes);
-    this.trying = new ToggleButton(texts.get("compare.try"));
+    this.trying = Buttons.toggle("compare-try", texts.get("compare.try"));
     build();
     bind();
     refresh();
@@ -115,8 +115,7 @@ public final class ComparePage extends Page {
             texts.get("compare.hint"),
             Buttons.of(
                 texts.get("models.title"), () -> context.navigation().open(PageName.MODELS)));
-    trying.setId("compare-try");
-    trying.getStyleClass().add("choice");
+
     trying.setOnAction(event -> refresh());
     VBox.setVgrow(tryPane, Priority.ALWAYS);
     tryPane.visibleProperty().bind(nothing.visibleProperty().not().and(trying.selectedProperty()));
@@ -125,9 +124,7 @@ public final class ComparePage extends Page {
     charts.visibleProperty().bind(nothing.visibleProperty().or(trying.selectedProperty()).not());
     figures.visibleProperty().bind(charts.visibleProperty());
     page.getChildren().addAll(nothing, runChips, charts, figures, tryPane);
-    Stream.of("chart/chart.css", "page/run/run.css", "page/compare/compare.css")
-        .map(StyleSheets::sheet)
-        .forEach(page.getStylesheets()::add);
+    StyleSheets.addTo(page, "chart/chart.css", "page/run/run.css", "page/compare/compare.css");
   }
 
   private PanelCard card(LiveChart chart) {
@@ -206,9 +203,7 @@ public final class ComparePage extends Page {
       menu.getItems().add(item);
     }
     if (menu.getItems().isEmpty()) {
-      MenuItem none = new MenuItem(texts.get("compare.none"));
-      none.setDisable(true);
-      menu.getItems().add(none);
+      menu.getItems().add(Buttons.menuHint(texts.get("compare.none")));
     }
     menu.show(add, Side.BOTTOM, 0, 4);
   }

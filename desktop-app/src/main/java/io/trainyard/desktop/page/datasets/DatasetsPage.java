@@ -10,6 +10,7 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.page.Page;
@@ -26,6 +27,7 @@ import io.trainyard.desktop.shared.dataset.DatasetEntry;
 import io.trainyard.desktop.shared.dataset.DatasetTexts;
 import io.trainyard.desktop.shared.dataset.DropInvitation;
 import io.trainyard.desktop.shared.dataset.ItemsCards;
+import io.trainyard.desktop.task.UiTimers;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.nio.file.Path;
@@ -35,7 +37,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.animation.Animation;
-import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
@@ -82,7 +83,7 @@ public final class DatasetsPage extends Page {
   private final FlowPane models = new FlowPane(8, 4);
   private final TitledCard modelsCard;
   private final VersionsCard versions;
-  private final Timeline refreshTimer = new Timeline();
+  private final Timeline refreshTimer = UiTimers.every(REFRESH_INTERVAL, this::refresh);
   private List<Object> browsed = List.of();
   private List<String> listed = List.of();
   private Set<String> endedBefore = Set.of();
@@ -156,8 +157,6 @@ public final class DatasetsPage extends Page {
   }
 
   private void bind() {
-    refreshTimer.getKeyFrames().add(new KeyFrame(REFRESH_INTERVAL, event -> refresh()));
-    refreshTimer.setCycleCount(Timeline.INDEFINITE);
     viewModel
         .selected()
         .addListener(
@@ -211,9 +210,7 @@ public final class DatasetsPage extends Page {
     }
     List<Node> shown = entry == null ? List.of(invitation) : cardsOf(entry);
     invitation.setVisible(viewModel.loaded().get() && viewModel.entries().get().isEmpty());
-    if (!cards.getChildren().equals(shown)) {
-      cards.getChildren().setAll(shown);
-    }
+    Nodes.setIfChanged(cards.getChildren(), shown);
     newItems.setActive(
         refreshTimer.getStatus() == Animation.Status.RUNNING && newItems.isVisible());
   }

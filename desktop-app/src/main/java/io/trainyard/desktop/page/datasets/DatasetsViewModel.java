@@ -12,6 +12,7 @@ import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel;
 import io.trainyard.desktop.shared.dataset.DatasetApi;
 import io.trainyard.desktop.shared.dataset.DatasetEntry;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.BlockingWork;
 import io.trainyard.desktop.task.CoalescingRequest;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.task.Selection;
@@ -347,14 +348,9 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
     runAndReload(texts.get("datasets.remove", name), () -> api.remove(reference));
   }
 
-  private void runAndReload(String what, Runnable call) {
+  private void runAndReload(String what, BlockingWork.Command call) {
     tasks.start(
-        BackgroundTask.unlisted(
-                what,
-                progress -> {
-                  call.run();
-                  return what;
-                })
+        BackgroundTask.unlisted(what, BlockingWork.of(call))
             .onSuccess(done -> reload())
             .onFailure(failure -> failureListener.accept(what, failure)));
   }

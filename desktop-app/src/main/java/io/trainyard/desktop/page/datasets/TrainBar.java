@@ -57,10 +57,10 @@ final class TrainBar extends VBox {
         Buttons.primary(Material2MZ.PLAY_ARROW, texts.get("training.start"), this::train);
     train.setId("train");
     Button other =
-        Buttons.of(
+        Buttons.withId(
+            "other-model",
             texts.get("datasets.otherModel"),
             () -> whenSaved(TrainBar::nameInForm, context.navigation()::trainOn));
-    other.setId("other-model");
     Stream.of(train, other)
         .forEach(button -> button.disableProperty().bind(preview.saving().or(submitting)));
     model.setId("recommended-model");

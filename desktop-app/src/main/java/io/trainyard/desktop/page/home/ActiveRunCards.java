@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.home;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
+import io.trainyard.desktop.control.Nodes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,27 +45,20 @@ final class ActiveRunCards extends VBox {
     more.setText(context.texts().get("home.more", active.size() - max));
     List<RunView> few = active.stream().limit(max).toList();
     List<String> ids = few.stream().map(RunView::runId).toList();
-    shown.entrySet().removeIf(entry -> closeIfGone(entry.getKey(), entry.getValue(), ids));
+    shown.entrySet().stream()
+        .filter(card -> !ids.contains(card.getKey()))
+        .forEach(card -> card.getValue().close());
+    shown.keySet().retainAll(ids);
     for (RunView run : few) {
       shown.computeIfAbsent(run.runId(), id -> new RunCard(context, run)).show(run);
     }
-    List<RunCard> newCards = List.copyOf(shown.values());
+
     setVisible(!few.isEmpty());
-    if (!cards.getChildren().equals(newCards)) {
-      cards.getChildren().setAll(newCards);
-    }
+    Nodes.setIfChanged(cards.getChildren(), List.copyOf(shown.values()));
   }
 
   /** Shows the latest metrics. */
   void draw() {
     shown.values().forEach(RunCard::draw);
-  }
-
-  private static boolean closeIfGone(String id, RunCard card, List<String> ids) {
-    if (ids.contains(id)) {
-      return false;
-    }
-    card.close();
-    return true;
   }
 }

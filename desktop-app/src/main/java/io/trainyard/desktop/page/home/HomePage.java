@@ -16,6 +16,7 @@ import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.shared.dataset.DropInvitation;
 import io.trainyard.desktop.shared.runs.RunEntry;
 import io.trainyard.desktop.shared.runs.RunEntryTexts;
+import io.trainyard.desktop.task.UiTimers;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ChangeListener;
@@ -52,7 +52,7 @@ public final class HomePage extends Page {
   private final DropInvitation invitation;
   private final ScrollPane node;
   private final ChangeListener<Object> clusterListener = (o, before, now) -> refresh();
-  private final Timeline redrawTimer = new Timeline();
+  private final Timeline redrawTimer;
 
   public HomePage(PageContext context) {
     super(PageName.HOME, context);
@@ -63,8 +63,7 @@ public final class HomePage extends Page {
     setBar(List.of(), List.of(newTrainingButton(context)));
     this.node = build();
     setContent(node);
-    redrawTimer.getKeyFrames().add(new KeyFrame(REDRAW_INTERVAL, event -> active.draw()));
-    redrawTimer.setCycleCount(Timeline.INDEFINITE);
+    this.redrawTimer = UiTimers.every(REDRAW_INTERVAL, active::draw);
   }
 
   private ScrollPane build() {

@@ -70,13 +70,8 @@ record RunFiles(
     chooser.getExtensionFilters().add(new FileChooser.ExtensionFilter(ending, "*." + ending));
     File file = run == null ? null : saveDialog.apply(chooser);
     if (run != null && file != null) {
-      context.run(
-          texts.get("run.export"),
-          progress -> {
-            writer.write(run, file.toPath());
-            return file;
-          },
-          this::saved);
+      context.perform(
+          texts.get("run.export"), () -> writer.write(run, file.toPath()), () -> saved(file));
     }
   }
 

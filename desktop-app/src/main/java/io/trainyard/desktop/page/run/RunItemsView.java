@@ -15,7 +15,7 @@ import java.util.Objects;
 import javafx.scene.control.ScrollPane;
 
 /** Some items of the dataset that a run learns. Use it on the JavaFX thread. */
-public final class RunItemsView extends ScrollPane {
+final class RunItemsView extends ScrollPane {
   private final PageContext context;
 
   private final ItemsCards items;
@@ -24,7 +24,7 @@ public final class RunItemsView extends ScrollPane {
 
   private record Loaded(DatasetView dataset, SampleList list) {}
 
-  public RunItemsView(PageContext context) {
+  RunItemsView(PageContext context) {
     this.context = context;
 
     items = new ItemsCards(context.texts());
@@ -36,7 +36,7 @@ public final class RunItemsView extends ScrollPane {
   }
 
   /** Loads the items once for each run. */
-  public void show(RunView run) {
+  void show(RunView run) {
     if (asked.equals(run.runId())) {
       return;
     }

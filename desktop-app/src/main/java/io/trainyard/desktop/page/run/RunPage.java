@@ -14,14 +14,18 @@ import io.trainyard.desktop.control.FileChoosers;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ProblemBox;
+import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.log.LogCard;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.shared.command.RunCommand;
 import io.trainyard.desktop.shared.command.RunCommandExecutor;
 import io.trainyard.desktop.shared.curves.ChartPreferences;
+import io.trainyard.desktop.task.UiTimers;
 import io.trainyard.desktop.text.EstimateTexts;
+import io.trainyard.desktop.text.PreparationProgress;
 import io.trainyard.desktop.text.ReasonTexts;
+import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.io.File;
 import java.util.EnumMap;
@@ -31,7 +35,6 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.geometry.Side;
 import javafx.scene.control.Button;
@@ -67,7 +70,7 @@ public final class RunPage extends Page {
   private final QueuedRunView queued;
   private final PreparationCard preparation;
   private final RunItemsView items;
-  private final RunStatePill pill;
+  private final StatePill pill = new StatePill();
   private final RunCommandExecutor commands;
   private final RunViews views;
   private final VBox failure = new VBox();
@@ -75,8 +78,7 @@ public final class RunPage extends Page {
   private final Map<RunCommand, Button> buttons = new EnumMap<>(RunCommand.class);
   private final Button more = new Button();
 
-  private final Timeline refreshTimer =
-      new Timeline(new KeyFrame(REFRESH_INTERVAL, event -> refresh()));
+  private final Timeline refreshTimer = UiTimers.every(REFRESH_INTERVAL, this::refresh);
 
   public RunPage(PageContext context, Consumer<String> browser) {
     this(context, browser, FileChoosers::save);
@@ -104,7 +106,7 @@ public final class RunPage extends Page {
     this.queued = new QueuedRunView(texts);
     this.preparation = new PreparationCard(texts);
     this.items = new RunItemsView(context);
-    this.pill = new RunStatePill(texts);
+
     this.commands = new RunCommandExecutor(context);
     this.files =
         new RunFiles(
@@ -129,13 +131,11 @@ public final class RunPage extends Page {
     }
 
     Nodes.collapseIfHidden(figures, charts, queued, items, networkOnly, failure);
-    Stream.of(queued, items, networkOnly, failure).forEach(part -> part.setVisible(false));
+    Stream.of(pill, queued, items, networkOnly, failure).forEach(part -> part.setVisible(false));
     page.getStyleClass().add("run-page");
     VBox.setVgrow(views, Priority.ALWAYS);
     page.getChildren().addAll(new RateUndoBar(texts, viewModel, commands), views);
-    page.getStylesheets().add(StyleSheets.sheet("chart/chart.css"));
-    page.getStylesheets().add(StyleSheets.sheet("page/run/run.css"));
-    refreshTimer.setCycleCount(Timeline.INDEFINITE);
+    StyleSheets.addTo(page, "chart/chart.css", "page/run/run.css");
   }
 
   private void buildActions() {
@@ -198,7 +198,7 @@ public final class RunPage extends Page {
   }
 
   private void runChanged(@Nullable RunView before, @Nullable RunView now) {
-    pill.show(now);
+    showState(now);
     views.show(before, now);
     networkOnly.setVisible(now != null && EstimateTexts.isForecast(now));
     failure.setVisible(now != null && now.state() == RunState.FAILED);
@@ -219,6 +219,20 @@ public final class RunPage extends Page {
           .setAll(new ProblemBox(StatusTone.DANGER, ReasonTexts.sentence(texts, now), remedy(now)));
     }
     refresh();
+  }
+
+  private void showState(@Nullable RunView run) {
+    pill.setVisible(run != null);
+    if (run != null) {
+      String worker = run.worker();
+      boolean trains = run.state() == RunState.RUNNING && PreparationProgress.of(run).isEmpty();
+      pill.show(
+          StatusTone.of(run),
+          trains && worker != null
+              ? texts.get("run.state.runningOn", worker)
+              : new RunTexts(texts).state(run));
+      pill.explain(ReasonTexts.of(texts, run));
+    }
   }
 
   private String remedy(RunView failed) {
@@ -281,10 +295,8 @@ public final class RunPage extends Page {
     }
   }
 
-  public void showRuns(List<String> runIds) {
-    if (!runIds.isEmpty()) {
-      viewModel.show(runIds.get(0));
-    }
+  public void showRun(String runId) {
+    viewModel.show(runId);
   }
 
   @Override

@@ -31,20 +31,16 @@ record RunCommandMenu(
       int applicable = applicable(command, targets).size();
       if (applicable > 0) {
         String title = title(command, targets);
-        MenuItem item =
-            Buttons.menuItem(
-                applicable == targets.size()
-                    ? title
-                    : texts.get("runs.command.some", title, applicable, targets.size()),
-                () -> execute(command, targets));
-        items.add(item);
+        String text =
+            applicable == targets.size()
+                ? title
+                : texts.get("runs.command.some", title, applicable, targets.size());
+        items.add(Buttons.menuItem(text, () -> execute(command, targets)));
       }
     }
     if (items.isEmpty()) {
       String hint = targets.isEmpty() ? "runs.chooseFirst" : "runs.command.none";
-      MenuItem none = new MenuItem(texts.get(hint));
-      none.setDisable(true);
-      items.add(none);
+      items.add(Buttons.menuHint(texts.get(hint)));
     }
     return items;
   }

@@ -104,8 +104,7 @@ final class RunFilterBar extends FlowPane {
   static MenuButton chip(Supplier<List<MenuItem>> items) {
     MenuButton chip = new MenuButton();
     chip.getStyleClass().add("chip");
-    chip.getItems().add(new MenuItem(""));
-    chip.setOnShowing(event -> chip.getItems().setAll(items.get()));
+    Buttons.fillOnShowing(chip, items);
     chip.setMinWidth(MenuButton.USE_PREF_SIZE);
     return chip;
   }

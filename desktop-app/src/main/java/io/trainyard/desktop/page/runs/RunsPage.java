@@ -68,7 +68,7 @@ public final class RunsPage extends Page {
   private final DisabledReason compare;
   private final Label checkedCount = LabelFactory.muted("");
   private final Button uncheckButton;
-  private final ToggleButton tools = new ToggleButton();
+  private final ToggleButton tools = Buttons.toggle("runs-tools", texts.get("runs.tools"));
   private final Map<String, List<String>> labels = new HashMap<>();
   private final TableWithCharts content;
   private final VBox node = new VBox();
@@ -149,9 +149,6 @@ public final class RunsPage extends Page {
     columns.getItems().setAll(table.columnItems(this::savePreferences));
     List.of(actions, columns).forEach(button -> button.setMinWidth(MenuButton.USE_PREF_SIZE));
     Nodes.collapseIfHidden(uncheckButton);
-    tools.setText(texts.get("runs.tools"));
-    tools.setId("runs-tools");
-    tools.getStyleClass().add("choice");
 
     filters.getChildren().addAll(grouping.node(), content.button(), columns);
     Nodes.showWhile(filters, tools.selectedProperty());
@@ -160,9 +157,7 @@ public final class RunsPage extends Page {
     bars.getStyleClass().add("runs-bar");
     VBox.setVgrow(content, Priority.ALWAYS);
     node.getStyleClass().add("page");
-    node.getStylesheets().add(StyleSheets.sheet("chart/chart.css"));
-    node.getStylesheets().add(StyleSheets.sheet("page/run/run.css"));
-    node.getStylesheets().add(StyleSheets.sheet("page/runs/runs.css"));
+    StyleSheets.addTo(node, "chart/chart.css", "page/run/run.css", "page/runs/runs.css");
     node.getChildren().addAll(bars, content);
   }
 
@@ -176,8 +171,7 @@ public final class RunsPage extends Page {
   }
 
   private void bind() {
-    actions.setOnShowing(event -> actions.getItems().setAll(actionItems()));
-    actions.getItems().add(new MenuItem(""));
+    Buttons.fillOnShowing(actions, this::actionItems);
     table.enableRows(this::open, this::rowItems);
     table.addEventHandler(KeyEvent.KEY_PRESSED, this::keyPressed);
     table

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import javafx.beans.binding.Bindings;
 import javafx.scene.control.CheckBox;
@@ -127,13 +126,18 @@ final class RunsTableColumns {
     return column;
   }
 
-  private TableColumn<RunRow, RunRow> check() {
-    TableColumn<RunRow, RunRow> column = new TableColumn<>("");
-    column.setId("check");
+  private static <T> TableColumn<RunRow, T> fixed(String id, double width) {
+    TableColumn<RunRow, T> column = new TableColumn<>("");
+    column.setId(id);
     column.setSortable(false);
     column.setReorderable(false);
     column.setResizable(false);
-    column.setPrefWidth(38);
+    column.setPrefWidth(width);
+    return column;
+  }
+
+  private TableColumn<RunRow, RunRow> check() {
+    TableColumn<RunRow, RunRow> column = fixed("check", 38);
     column.setGraphic(new CheckAllBox(rows, texts.get("runs.chooseAll")));
     column.setCellValueFactory(cell -> Bindings.createObjectBinding(cell::getValue));
     column.setCellFactory(ignored -> new CheckCell(texts.get("runs.choose")));
@@ -141,12 +145,7 @@ final class RunsTableColumns {
   }
 
   private TableColumn<RunRow, RunEntry> curveToggle() {
-    TableColumn<RunRow, RunEntry> column = new TableColumn<>("");
-    column.setId(CURVES);
-    column.setSortable(false);
-    column.setReorderable(false);
-    column.setResizable(false);
-    column.setPrefWidth(34);
+    TableColumn<RunRow, RunEntry> column = fixed(CURVES, 34);
     column.setCellValueFactory(cell -> cell.getValue().entry());
     column.setCellFactory(ignored -> new CurveToggleCell(texts, context.activeTheme(), charted));
     return column;
@@ -336,7 +335,7 @@ final class RunsTableColumns {
       } else {
         box.selectedProperty().bindBidirectional(row.checked());
         bound = row;
-        setGraphic(Objects.requireNonNull(box));
+        setGraphic(box);
       }
     }
   }

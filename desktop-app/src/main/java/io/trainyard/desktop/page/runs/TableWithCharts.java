@@ -26,7 +26,7 @@ final class TableWithCharts extends SplitPane implements AutoCloseable {
   private final ChartedRuns charted;
   private final Supplier<List<RunView>> matching;
   private final Runnable onChange;
-  private final ToggleButton button = new ToggleButton();
+  private final ToggleButton button;
 
   /**
    * Creates the table without charts.
@@ -47,10 +47,9 @@ final class TableWithCharts extends SplitPane implements AutoCloseable {
     this.charted = charted;
     this.matching = matching;
     this.onChange = onChange;
-    button.setText(texts.get("runs.charts"));
+    this.button = Buttons.toggle("runs-charts", texts.get("runs.charts"));
     button.setGraphic(new FontIcon(Material2AL.BAR_CHART));
-    button.setId("runs-charts");
-    button.getStyleClass().add("choice");
+
     button.setMinWidth(ToggleButton.USE_PREF_SIZE);
     button.setOnAction(event -> show(button.isSelected()));
     VBox card = new VBox(table);
@@ -103,11 +102,8 @@ final class TableWithCharts extends SplitPane implements AutoCloseable {
       return Optional.empty();
     }
     boolean shown = charted.colours().containsKey(run.runId());
-    MenuItem item =
-        Buttons.menuItem(
-            texts.get(shown ? "runs.menu.hide" : "runs.menu.show"),
-            () -> charted.toggle(run.runId()));
-    return Optional.of(item);
+    String title = texts.get(shown ? "runs.menu.hide" : "runs.menu.show");
+    return Optional.of(Buttons.menuItem(title, () -> charted.toggle(run.runId())));
   }
 
   /** Starts or stops drawing. */

@@ -7,6 +7,7 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClipboardText;
 import io.trainyard.desktop.control.KeyFigureLabel;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.control.TitledCard;
@@ -43,8 +44,11 @@ final class BestTrialCard extends TitledCard {
     this.texts = context.texts();
     this.searchTexts = new SearchTexts(texts);
     score = new KeyFigureLabel(ScoreTexts.usual(texts).get("validation"));
-    open = Buttons.of(texts.get("search.openRun"), () -> context.navigation().openRun(bestRunId));
-    open.setId("open-best");
+    open =
+        Buttons.withId(
+            "open-best",
+            texts.get("search.openRun"),
+            () -> context.navigation().openRun(bestRunId));
     command.setEditable(false);
     command.setId("search-command");
     command.setAccessibleText(texts.get("search.command"));
@@ -54,8 +58,7 @@ final class BestTrialCard extends TitledCard {
         Buttons.icon(Material2OutlinedAL.CONTENT_COPY, texts.get("search.copy"), this::copy);
     copy.setId("copy-command");
     commandLine = LabelFactory.line(4, command, copy);
-    commandLine.managedProperty().bind(commandLine.visibleProperty());
-    label.managedProperty().bind(label.visibleProperty());
+    Nodes.collapseIfHidden(commandLine, label);
     score.setMinWidth(KeyFigureLabel.USE_PREF_SIZE);
     getChildren()
         .addAll(

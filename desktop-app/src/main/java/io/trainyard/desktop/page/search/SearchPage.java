@@ -66,16 +66,13 @@ public final class SearchPage extends Page {
   }
 
   private Button command(String name, Runnable action) {
-    Button button = Buttons.of(texts.get("search." + name), action);
-    button.setId(name + "-search");
-    return button;
+    return Buttons.withId(name + "-search", texts.get("search." + name), action);
   }
 
   private void build() {
     setBar(List.of(state), List.of(remove, cancel, pause, resume));
     problem.getStyleClass().add("search-problem");
-    node.getStylesheets().add(StyleSheets.sheet("chart/chart.css"));
-    node.getStylesheets().add(StyleSheets.sheet("page/search/search.css"));
+    StyleSheets.addTo(node, "chart/chart.css", "page/search/search.css");
     Nodes.collapseIfHidden(state, pause, resume, cancel, remove, problem);
   }
 

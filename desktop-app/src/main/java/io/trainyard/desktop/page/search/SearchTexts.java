@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 record SearchTexts(Translations texts) {
   private static final char NO_BREAK_SPACE = '\u00a0';
 
-  /** The given name, or one such as {@code mnist-cnn-df42b9e8}. */
+  /** Returns the given name, or one such as {@code mnist-cnn-df42b9e8}. */
   static String name(SearchView search) {
     return RunTexts.name(search.name(), search.dataset(), search.model(), search.searchId());
   }

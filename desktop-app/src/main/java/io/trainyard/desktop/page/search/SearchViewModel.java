@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.search;
 
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.BlockingWork;
 import io.trainyard.desktop.task.CoalescingRequest;
 import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.task.TaskRunner;
@@ -115,12 +116,7 @@ final class SearchViewModel {
     busy.set(true);
     tasks
         .start(
-            BackgroundTask.of(
-                    title,
-                    progress -> {
-                      call.accept(search.searchId());
-                      return title;
-                    })
+            BackgroundTask.of(title, BlockingWork.of(() -> call.accept(search.searchId())))
                 .onSuccess(done -> then.run())
                 .onFailure(failure -> failureListener.accept(title, failure)))
         .onEnd(() -> busy.set(false));

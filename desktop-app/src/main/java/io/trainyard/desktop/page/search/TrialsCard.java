@@ -80,10 +80,9 @@ final class TrialsCard extends VBox {
   }
 
   private ToggleButton tab(ToggleGroup group, String view, Node content, Node... viewTools) {
-    ToggleButton tab = new ToggleButton(texts.get("search.view." + view));
-    tab.setId("view-" + view);
+    ToggleButton tab = Buttons.toggle("view-" + view, texts.get("search.view." + view));
     tab.setToggleGroup(group);
-    tab.getStyleClass().add("choice");
+
     tab.setOnAction(
         event -> {
           tab.setSelected(true);

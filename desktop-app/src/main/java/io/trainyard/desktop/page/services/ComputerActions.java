@@ -61,13 +61,7 @@ record ComputerActions(
 
   /** Its workers hand their runs over, so there is nothing to confirm. */
   void pause() {
-    context.run(
-        texts().get("computers.pause"),
-        progress -> {
-          control.stop();
-          return true;
-        },
-        done -> context.connection().refresh());
+    context.perform(texts().get("computers.pause"), control::stop, context.connection()::refresh);
   }
 
   private void change(String key, LocalChange.Work work, Runnable then) {

@@ -51,27 +51,23 @@ final class ComputersCard extends TitledCard {
     invitation = new InvitationBox(texts);
     actions = new ComputerActions(context, control, this, invitation::show);
     stopSharing =
-        button(
-            "stop-sharing", "computers.stopSharing", () -> actions.stopSharing(invitation::hide));
-    leave = button("leave-cluster", "computers.leave", actions::leave);
+        Buttons.withId(
+            "stop-sharing",
+            texts.get("computers.stopSharing"),
+            () -> actions.stopSharing(invitation::hide));
+    leave = Buttons.withId("leave-cluster", texts.get("computers.leave"), actions::leave);
     join =
-        button(
+        Buttons.withId(
             "join-cluster",
-            "computers.join",
+            texts.get("computers.join"),
             () -> new JoinDialog(context, local).show(getScene().getWindow()));
-    add = button("add-computer", "computers.add", actions::add);
+    add = Buttons.withId("add-computer", texts.get("computers.add"), actions::add);
     add.getStyleClass().add("primary");
     withAction(LabelFactory.line(8, stopSharing, leave, join, add));
     tiles.managedProperty().bind(Bindings.isNotEmpty(tiles.getChildren()));
     getChildren().addAll(invitation, tiles, hint);
     setMinHeight(USE_PREF_SIZE);
     showButtons();
-  }
-
-  private Button button(String id, String key, Runnable action) {
-    Button button = Buttons.of(texts.get(key), action);
-    button.setId(id);
-    return button;
   }
 
   /** Shows the buttons that apply. */
@@ -120,9 +116,7 @@ final class ComputersCard extends TitledCard {
               name -> new ComputerTile(texts, name, actions, () -> showLoad.accept(name)))
           .show(computer, own, context.snapshot());
     }
-    List<ComputerTile> next = names.stream().map(byName::get).toList();
-    if (!tiles.getChildren().equals(next)) {
-      tiles.getChildren().setAll(next);
-    }
+
+    Nodes.setIfChanged(tiles.getChildren(), names.stream().map(byName::get).toList());
   }
 }

@@ -5,6 +5,7 @@ import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.task.BlockingWork;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.control.LocalClusterStatus;
@@ -41,17 +42,14 @@ final class LocalClusterButtons {
     this.localCluster = localCluster;
     this.onChange = onChange;
     useThisComputer =
-        Buttons.of(
-            texts.get("shell.unanswered.here"),
-            () -> context.preferences().change(now -> now.withCluster(null)));
+        Buttons.of(texts.get("shell.unanswered.here"), () -> context.useCluster(null));
     stop = Buttons.of(Material2MZ.STOP, texts.get("services.stop"), this::stop);
     stop.setId("stop-services");
     workers.setText(texts.get("services.workers"));
     workers.setGraphic(new FontIcon(Material2MZ.MEMORY));
     workers.setId("workers");
     workers.setMinWidth(MenuButton.USE_PREF_SIZE);
-    workers.getItems().add(new MenuItem(""));
-    workers.setOnShowing(event -> workers.getItems().setAll(workerItems()));
+    Buttons.fillOnShowing(workers, this::workerItems);
   }
 
   List<Node> nodes() {
@@ -99,26 +97,17 @@ final class LocalClusterButtons {
     return Buttons.menuItem(title, () -> context.inform(title, texts.get("services.oneWorker")));
   }
 
-  /** A call to the supervisor. */
-  private interface SupervisorCall {
-    void run() throws Exception;
-  }
-
-  private MenuItem item(String title, SupervisorCall call) {
+  private MenuItem item(String title, BlockingWork.Command call) {
     return Buttons.menuItem(title, () -> runTask(title, call));
   }
 
-  private void runTask(String title, SupervisorCall call) {
-    context.run(
-        title,
-        progress -> {
-          call.run();
-          return title;
-        },
-        done -> {
-          context.connection().refresh();
-          onChange.run();
-        });
+  private void runTask(String title, BlockingWork.Command call) {
+    context.perform(title, call, this::changed);
+  }
+
+  private void changed() {
+    context.connection().refresh();
+    onChange.run();
   }
 
   static String stopWarning(Translations texts, @Nullable LocalClusterStatus status) {

@@ -5,6 +5,7 @@ import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.install.SystemRequirements;
@@ -31,8 +32,7 @@ final class ModeCard {
             button("to-cluster", "services.toCluster", StartIntent.CLUSTER),
             button("to-full-cluster", "services.toFull", StartIntent.FULL));
     toEmbedded = button("to-embedded", "services.toEmbedded", StartIntent.EMBEDDED);
-    toCluster.managedProperty().bind(toCluster.visibleProperty());
-    toEmbedded.managedProperty().bind(toEmbedded.visibleProperty());
+    Nodes.collapseIfHidden(toCluster, toEmbedded);
     card = new TitledCard("", text, toCluster, toEmbedded);
     card.setMinHeight(TitledCard.USE_PREF_SIZE);
   }
@@ -49,9 +49,7 @@ final class ModeCard {
   }
 
   private Button button(String id, String key, StartIntent intent) {
-    Button button = Buttons.of(texts.get(key) + "…", () -> confirm(texts.get(key), intent));
-    button.setId(id);
-    return button;
+    return Buttons.withId(id, texts.get(key) + "…", () -> confirm(texts.get(key), intent));
   }
 
   private void confirm(String title, StartIntent intent) {

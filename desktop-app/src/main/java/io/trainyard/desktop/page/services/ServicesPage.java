@@ -7,6 +7,7 @@ import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.cluster.LocalClusterControl;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.KeyboardFocus;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
@@ -16,6 +17,7 @@ import io.trainyard.desktop.live.FeedStatus;
 import io.trainyard.desktop.log.LogCard;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.UiTimers;
 import io.trainyard.desktop.text.ServiceNames;
 import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.localcluster.Topology;
@@ -27,13 +29,11 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.beans.value.ChangeListener;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
@@ -61,15 +61,14 @@ public final class ServicesPage extends Page {
   private final TitledCard faultsCard;
   private final KafkaTopicsCard kafka;
   private final ChunksCard chunks;
-  private final ToggleButton details = new ToggleButton();
+  private final ToggleButton details;
 
   private final LocalClusterButtons buttons;
-  private final ToggleButton logs = new ToggleButton();
+  private final ToggleButton logs;
   private final LogCard log;
   private final MonitoringLinks links;
-  private final Timeline pollTimer = new Timeline(new KeyFrame(POLL_INTERVAL, event -> poll()));
-  private final Timeline logTimer =
-      new Timeline(new KeyFrame(Duration.millis(500), event -> readLog()));
+  private final Timeline pollTimer = UiTimers.every(POLL_INTERVAL, this::poll);
+  private final Timeline logTimer = UiTimers.every(Duration.millis(500), this::readLog);
   private final ChangeListener<Object> clusterListener = (o, before, now) -> refresh();
   private @Nullable LocalClusterStatus status;
   private OptionalDouble cacheHits = OptionalDouble.empty();
@@ -104,9 +103,7 @@ public final class ServicesPage extends Page {
     faultsCard = new TitledCard(texts.get("services.meaning"), faults);
     kafka = new KafkaTopicsCard(texts);
     chunks = new ChunksCard(context);
-    details.setText(texts.get("services.details"));
-    details.setId("service-details");
-    details.getStyleClass().add("choice");
+    details = Buttons.toggle("service-details", texts.get("services.details"));
     details.setOnAction(event -> refresh());
     Stream.of(faultsCard, kafka).forEach(card -> card.setMinHeight(TitledCard.USE_PREF_SIZE));
     VBox page = new VBox(body);
@@ -115,20 +112,18 @@ public final class ServicesPage extends Page {
     ScrollPane node = Nodes.scrolling(page);
     node.setFitToHeight(true);
     setContent(node);
+    logs = Buttons.toggle("cluster-log", texts.get("services.showLog"));
     buttons = new LocalClusterButtons(context, localCluster, this::loadLocalStatus);
     setBar(List.of(), Stream.concat(Stream.of(logs), buttons.nodes().stream()).toList());
     links = new MonitoringLinks(texts, browser);
     log = LogCard.ofCluster(texts, context.tasks());
     log.card().getStylesheets().add(StyleSheets.sheet("page/run/run.css"));
     VBox.setVgrow(log.card(), Priority.ALWAYS);
-    logs.setText(texts.get("services.showLog"));
+
     logs.setGraphic(new FontIcon(Material2MZ.NOTES));
-    logs.getStyleClass().add("choice");
-    logs.setId("cluster-log");
+
     logs.setMinWidth(ToggleButton.USE_PREF_SIZE);
     logs.setOnAction(event -> refresh());
-    pollTimer.setCycleCount(Timeline.INDEFINITE);
-    logTimer.setCycleCount(Timeline.INDEFINITE);
   }
 
   private void refresh() {
@@ -142,8 +137,8 @@ public final class ServicesPage extends Page {
     logs.setDisable(nowhere);
     if (nowhere && state instanceof ConnectionState.NoCluster none) {
       Topology home = none.topology();
-      arrange(
-          body,
+      Nodes.setIfChanged(
+          body.getChildren(),
           home.isJoined()
               ? List.of(stopped.node(home), computers, otherClusters)
               : List.of(
@@ -158,7 +153,7 @@ public final class ServicesPage extends Page {
       return;
     }
     if (logs.isSelected()) {
-      arrange(body, List.of(log.card()));
+      Nodes.setIfChanged(body.getChildren(), List.of(log.card()));
       return;
     }
     // What the master said before it fell silent is not the present state.
@@ -187,14 +182,7 @@ public final class ServicesPage extends Page {
     if (context.usesLocalCluster() && status != null && !LocalClusterControl.isJoined(status)) {
       cards.add(mode.node(embedded));
     }
-    arrange(body, cards);
-  }
-
-  /** Leaves the same cards in place, so that they keep the focus. */
-  private static void arrange(Pane pane, List<Node> cards) {
-    if (!pane.getChildren().equals(cards)) {
-      pane.getChildren().setAll(cards);
-    }
+    Nodes.setIfChanged(body.getChildren(), cards);
   }
 
   /** The supervisor knows it while the master is silent. */

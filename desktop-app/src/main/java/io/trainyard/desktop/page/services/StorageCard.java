@@ -48,8 +48,9 @@ final class StorageCard extends TitledCard {
     this.texts = context.texts();
     this.local = local;
     BackupActions backups = new BackupActions(context, local, this);
-    free = button("free-space", "computers.storage.free", this::free);
-    deleteFormer = button("delete-former", "computers.storage.former", this::deleteFormer);
+    free = Buttons.withId("free-space", texts.get("computers.storage.free"), this::free);
+    deleteFormer =
+        Buttons.withId("delete-former", texts.get("computers.storage.former"), this::deleteFormer);
     deleteFormer.managedProperty().bind(deleteFormer.visibleProperty());
     deleteFormer.setVisible(false);
 
@@ -59,17 +60,11 @@ final class StorageCard extends TitledCard {
             new FlowPane(
                 8,
                 8,
-                button("back-up", "computers.backup", backups::backUp),
-                button("restore", "computers.restore", backups::restore),
+                Buttons.withId("back-up", texts.get("computers.backup"), backups::backUp),
+                Buttons.withId("restore", texts.get("computers.restore"), backups::restore),
                 free,
                 deleteFormer));
     setMinHeight(USE_PREF_SIZE);
-  }
-
-  private Button button(String id, String key, Runnable action) {
-    Button button = Buttons.of(texts.get(key), action);
-    button.setId(id);
-    return button;
   }
 
   /** Whether the master has come or gone since the last look. */
@@ -154,13 +149,7 @@ final class StorageCard extends TitledCard {
         folders.stream().map(folder -> "\n" + folder.getFileName()).collect(Collectors.joining());
     String text = texts.get("computers.storage.former.sure") + "\n" + names;
     if (ConfirmationDialogs.ask(this, texts, title, text, title)) {
-      context.run(
-          title,
-          progress -> {
-            former.delete(folders);
-            return true;
-          },
-          done -> poll());
+      context.perform(title, () -> former.delete(folders), this::poll);
     }
   }
 

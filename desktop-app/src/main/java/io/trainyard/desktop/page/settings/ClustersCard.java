@@ -88,11 +88,8 @@ final class ClustersCard extends TitledCard {
     if (Objects.equals(settings.cluster(), key)) {
       line.getChildren().add(new StatePill(StatusTone.NEUTRAL, texts.get("settings.inUse")));
     } else {
-      Button use =
-          Buttons.small(
-              texts.get("settings.use"),
-              () -> context.preferences().change(now -> now.withCluster(key)));
-      line.getChildren().add(use);
+      line.getChildren()
+          .add(Buttons.small(texts.get("settings.use"), () -> context.useCluster(key)));
     }
     if (saved != null) {
       line.getChildren()

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.settings;
 
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.KeyboardShortcutsCard;
 import io.trainyard.desktop.control.LabelFactory;
@@ -61,11 +62,9 @@ public final class SettingsPage extends Page {
     ToggleGroup group = new ToggleGroup();
     HBox buttons = new HBox(8);
     for (Theme theme : Theme.values()) {
-      String key = "settings.theme." + theme.name().toLowerCase(Locale.ROOT);
-      ToggleButton button = new ToggleButton(texts.get(key));
-      button.getStyleClass().add("choice");
+      String word = theme.name().toLowerCase(Locale.ROOT);
+      ToggleButton button = Buttons.toggle("theme-" + word, texts.get("settings.theme." + word));
       button.setToggleGroup(group);
-      button.setId("theme-" + theme.name().toLowerCase(Locale.ROOT));
       button.setSelected(context.activeTheme().theme().get() == theme);
       button.setOnAction(
           event -> {

@@ -17,7 +17,6 @@ import io.trainyard.desktop.shared.choice.ModelOptions;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -343,11 +342,7 @@ final class NewTrainingViewModel {
   }
 
   List<String> tagList() {
-    return Arrays.stream(tags.get().split(",", -1))
-        .map(String::strip)
-        .filter(tag -> !tag.isEmpty())
-        .distinct()
-        .toList();
+    return SettingCheck.tags(tags.get()).stream().distinct().toList();
   }
 
   /** Iterations per epoch; empty if unknown. */

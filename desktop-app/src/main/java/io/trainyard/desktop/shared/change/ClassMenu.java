@@ -1,7 +1,10 @@
 package io.trainyard.desktop.shared.change;
 
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.NameDialog;
 import io.trainyard.desktop.text.Translations;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import javafx.beans.InvalidationListener;
 import javafx.beans.WeakInvalidationListener;
@@ -28,9 +31,7 @@ public final class ClassMenu extends MenuButton {
     setMnemonicParsing(false);
     setAccessibleText(texts.get("change.class", stored));
     getStyleClass().addAll("small", "class-menu");
-    // An empty menu would not open.
-    getItems().add(new MenuItem(""));
-    setOnShowing(event -> fill());
+    Buttons.fillOnShowing(this, this::items);
     changes.draft().addListener(new WeakInvalidationListener(listener));
     showName();
   }
@@ -43,21 +44,22 @@ public final class ClassMenu extends MenuButton {
     setText(name().equals(stored) ? stored : stored + " → " + name());
   }
 
-  private void fill() {
+  private List<MenuItem> items() {
     String title = texts.get("change.rename");
-    MenuItem rename = new MenuItem(title + "…");
     Consumer<String> renameTo = changes.selection().guardAnswer(this::rename);
-    rename.setOnAction(
-        event -> NameDialog.ask(this, texts, title, name(), text -> true).ifPresent(renameTo));
-    getItems().setAll(rename, new SeparatorMenuItem());
+    Runnable ask =
+        () -> NameDialog.ask(this, texts, title, name(), text -> true).ifPresent(renameTo);
+    List<MenuItem> items =
+        new ArrayList<>(List.of(Buttons.menuItem(title + "…", ask), new SeparatorMenuItem()));
     for (String other : changes.labels().names(changes.draft().get())) {
       if (!other.equals(name())) {
-        MenuItem merge = new MenuItem(texts.get("change.merge", other));
+        MenuItem merge =
+            Buttons.menuItem(texts.get("change.merge", other), () -> renameTo.accept(other));
         merge.setMnemonicParsing(false);
-        merge.setOnAction(event -> renameTo.accept(other));
-        getItems().add(merge);
+        items.add(merge);
       }
     }
+    return items;
   }
 
   private void rename(String to) {

@@ -4,8 +4,8 @@ import io.trainyard.contract.dataset.AllowedChanges;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.kind.KindView;
@@ -14,7 +14,6 @@ import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.BlockingWork;
 import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.ReasonTexts;
-import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -245,9 +244,7 @@ public final class DatasetChanges implements AutoCloseable {
 
   /** A removed dataset, or a master without versions, leaves the page as it is without them. */
   private void failed(Exception failure) {
-    loadFailed =
-        !(failure instanceof TrainyardException known
-            && known.problem().status() == HttpURLConnection.HTTP_NOT_FOUND);
+    loadFailed = !ClusterApi.isNotFound(failure);
     LOG.atDebug().setCause(failure).log("The versions of a dataset could not be loaded");
     if (!loadFailed) {
       settle();

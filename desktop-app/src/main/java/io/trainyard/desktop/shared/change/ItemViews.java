@@ -31,24 +31,19 @@ record ItemViews(Translations texts) {
   record Column(String title, double width, Function<ListedItem, Node> content) {}
 
   Column tile() {
-    return new Column(
-        "",
-        TILE_WIDTH,
-        item -> {
-          Label name = LabelFactory.caption(item.name());
-          // Names differ at their ends.
-          name.setTextOverrun(OverrunStyle.LEADING_ELLIPSIS);
-          Label label =
-              item.review().subject().stored()
-                  ? LabelFactory.strong(label(item))
-                  : LabelFactory.caption(item.remark());
-          return new VBox(
-              1,
-              framed(item, PICTURE),
-              label,
-              name,
-              new DecisionLine(item, /* withAnswer= */ true));
-        });
+    return new Column("", TILE_WIDTH, this::tileOf);
+  }
+
+  private Node tileOf(ListedItem item) {
+    Label name = LabelFactory.caption(item.name());
+    // Names differ at their ends.
+    name.setTextOverrun(OverrunStyle.LEADING_ELLIPSIS);
+    Label label =
+        item.review().subject().stored()
+            ? LabelFactory.strong(label(item))
+            : LabelFactory.caption(item.remark());
+    return new VBox(
+        1, framed(item, PICTURE), label, name, new DecisionLine(item, /* withAnswer= */ true));
   }
 
   private static Node framed(ListedItem item, double side) {

@@ -34,7 +34,7 @@ public final class RunCommandExecutor {
     this.context = context;
     this.texts = context.texts();
     this.dialogs = new RunDialogs(texts);
-    this.files = new RunImportExport(context);
+    this.files = new RunImportExport(context, texts);
   }
 
   /** Imports a file that another cluster exported. */
@@ -166,13 +166,10 @@ public final class RunCommandExecutor {
   }
 
   private void removeConfirmed(List<RunEntry> entries) {
-    context.run(
+    context.perform(
         texts.get(RunCommand.REMOVE.key()),
-        progress -> {
-          entries.forEach(entry -> remove(context.client(), entry));
-          return entries.size();
-        },
-        count -> context.connection().refresh());
+        () -> entries.forEach(entry -> remove(context.client(), entry)),
+        context.connection()::refresh);
   }
 
   /** A search keeps its best model, which has a label, as an ordinary run. */

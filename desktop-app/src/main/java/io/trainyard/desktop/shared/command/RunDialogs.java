@@ -9,13 +9,13 @@ import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.hyperparameter.ContinueFields;
+import io.trainyard.desktop.control.hyperparameter.SettingCheck;
 import io.trainyard.desktop.control.hyperparameter.SteeringFields;
 import io.trainyard.desktop.shared.model.ForecastNotices;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -126,16 +126,12 @@ record RunDialogs(Translations texts) {
         fields,
         () ->
             new AnnotateRequest(
-                name.getText().strip(), tagList(tags.getText()), notes.getText(), null),
+                name.getText().strip(), SettingCheck.tags(tags.getText()), notes.getText(), null),
         then);
   }
 
   private Label label(String key) {
     return LabelFactory.of(texts.get(key), "field-label");
-  }
-
-  private static List<String> tagList(String text) {
-    return Arrays.stream(text.split(",", -1)).map(String::strip).filter(t -> !t.isEmpty()).toList();
   }
 
   /**
@@ -154,8 +150,7 @@ record RunDialogs(Translations texts) {
         ActionEvent.ACTION,
         event -> {
           try {
-            T value = read.get();
-            then.accept(value);
+            then.accept(read.get());
           } catch (TrainyardException e) {
             wrong.setText(limitOf(e.problem()));
             event.consume();

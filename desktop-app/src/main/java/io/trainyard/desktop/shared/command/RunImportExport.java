@@ -16,14 +16,7 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /** Exports runs to a file and imports them from one. Use it on the JavaFX thread. */
-final class RunImportExport {
-  private final PageContext context;
-  private final Translations texts;
-
-  RunImportExport(PageContext context) {
-    this.context = context;
-    this.texts = context.texts();
-  }
+record RunImportExport(PageContext context, Translations texts) {
 
   void export(List<RunView> runs, boolean withDatasets, @Nullable Window over) {
     String title = texts.get(RunCommand.EXPORT.key());
@@ -40,7 +33,6 @@ final class RunImportExport {
         title,
         progress ->
             context
-                .connection()
                 .client()
                 .transfers()
                 .export(
@@ -65,7 +57,7 @@ final class RunImportExport {
               (bytes, total) ->
                   progress.report(
                       total > 0 ? (double) bytes / total : TaskProgressReporter.UNKNOWN, "");
-          return context.connection().client().transfers().take(file.toPath(), sent);
+          return context.client().transfers().take(file.toPath(), sent);
         },
         this::showImported);
   }

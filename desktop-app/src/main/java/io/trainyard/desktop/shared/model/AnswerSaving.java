@@ -46,13 +46,11 @@ public record AnswerSaving(PageContext context) {
   private void save(Node owner, FileChooser chooser, Content content) {
     File destination = FileChoosers.save(chooser, owner.getScene().getWindow());
     if (destination != null) {
-      context.run(
+      context.perform(
           chooser.getTitle(),
-          progress -> {
-            content.writeTo(destination.toPath());
-            return destination;
-          },
-          saved -> context.succeeded(context.texts().get("models.file.saved"), saved.toString()));
+          () -> content.writeTo(destination.toPath()),
+          () ->
+              context.succeeded(context.texts().get("models.file.saved"), destination.toString()));
     }
   }
 }

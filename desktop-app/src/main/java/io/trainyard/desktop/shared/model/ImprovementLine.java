@@ -1,10 +1,10 @@
 package io.trainyard.desktop.shared.model;
 
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.text.ImprovementSentences;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
@@ -12,7 +12,6 @@ import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.Translations;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -98,8 +97,7 @@ public final class ImprovementLine extends VBox {
   /** The model may be gone, or the master too old to compare; other failures may pass. */
   private Optional<Node> failed(Exception failure, String runId, Optional<String> since) {
     LOG.atDebug().setCause(failure).log("Two models could not be compared");
-    if (failure instanceof TrainyardException known
-        && known.problem().status() == HttpURLConnection.HTTP_NOT_FOUND) {
+    if (ClusterApi.isNotFound(failure)) {
       return Optional.empty();
     }
     Button retry =

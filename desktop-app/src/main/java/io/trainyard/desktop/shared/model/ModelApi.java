@@ -16,9 +16,9 @@ import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.kind.forecast.ForecastItems;
-import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +95,7 @@ public class ModelApi {
                       figures.name(), figures.items(), figures.correct(), figures.predicted()))
           .toList();
     } catch (TrainyardException e) {
-      if (e.problem().status() != HttpURLConnection.HTTP_NOT_FOUND) {
+      if (!ClusterApi.isNotFound(e)) {
         throw e;
       }
       // The master is too old to assess a model.

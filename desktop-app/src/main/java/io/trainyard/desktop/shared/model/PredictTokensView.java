@@ -227,12 +227,9 @@ final class PredictTokensView extends VBox {
     if (confirmed.test(token)) {
       ErrorMark.show(name, problem, Optional.empty(), "");
       call(
-          progress -> {
-            api.revoke(token.id());
-            return token;
-          },
-          revoked -> {
-            secret.forget(revoked);
+          BlockingWork.of(() -> api.revoke(token.id())),
+          done -> {
+            secret.forget(token);
             reload();
           });
     }

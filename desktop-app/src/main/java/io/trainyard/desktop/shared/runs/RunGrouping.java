@@ -45,11 +45,10 @@ public sealed interface RunGrouping {
 
   /** Each run has its own row. */
   record None() implements RunGrouping {
-    static final String ID = "none";
 
     @Override
     public String id() {
-      return ID;
+      return "none";
     }
 
     @Override

@@ -17,7 +17,6 @@ import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.desktop.theme.Theme;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.scene.Scene;
@@ -56,7 +55,7 @@ class EncodingRunTest {
             RunPage page = new RunPage(window.context(language, cluster, folder), address -> {});
             StackPane root = new StackPane(page.node());
             StyleSheets.apply(new Scene(root, 1022 - 208, 640 - 84), Theme.LIGHT);
-            page.showRuns(List.of("a"));
+            page.showRun("a");
             window.tasks().doAll();
             root.applyCss();
             root.layout();

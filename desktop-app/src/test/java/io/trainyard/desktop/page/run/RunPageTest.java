@@ -90,7 +90,7 @@ class RunPageTest {
           stage.setScene(scene);
           stage.show();
           page.onShown();
-          page.showRuns(List.of(ExampleRun.ID));
+          page.showRun(ExampleRun.ID);
           return stage;
         });
   }
@@ -198,7 +198,7 @@ class RunPageTest {
   private void showRun(String id) throws Exception {
     onWindow(
         () -> {
-          page.showRuns(List.of(id));
+          page.showRun(id);
           return page;
         });
   }

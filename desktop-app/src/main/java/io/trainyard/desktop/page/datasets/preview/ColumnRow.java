@@ -5,6 +5,8 @@ import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel.ControlError;
+import io.trainyard.desktop.text.Translations;
+import java.util.Objects;
 import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
@@ -25,7 +27,7 @@ final class ColumnRow extends ListCell<ColumnPreview> {
   private static final double PADDING = 12;
 
   private final UploadPreviewViewModel viewModel;
-  private final ColumnTexts texts;
+  private final Translations texts;
   private final Label name = LabelFactory.strong("");
   private final PrefixSelectionComboBox<ColumnRole> use = new PrefixSelectionComboBox<>();
   private final Label values = LabelFactory.of("", "muted");
@@ -33,11 +35,11 @@ final class ColumnRow extends ListCell<ColumnPreview> {
   private final Label note = LabelFactory.of("", "field-hint");
   private final VBox lines;
 
-  ColumnRow(UploadPreviewViewModel viewModel, ColumnTexts texts) {
+  ColumnRow(UploadPreviewViewModel viewModel, Translations texts) {
     this.viewModel = viewModel;
     this.texts = texts;
     use.getItems().setAll(ColumnRole.values());
-    use.setConverter(new ChoiceNames<>(texts::use));
+    use.setConverter(new ChoiceNames<>(role -> texts.of("datasets.use.", role)));
     use.setOnAction(event -> chosen());
     Nodes.fixWidth(name, NAME_WIDTH);
     use.setMinWidth(USE_WIDTH);
@@ -77,15 +79,28 @@ final class ColumnRow extends ListCell<ColumnPreview> {
     name.setText(column.name());
     name.setTooltip(new Tooltip(column.name()));
     use.setValue(ColumnRole.of(column));
-    use.setAccessibleText(texts.texts().get("datasets.useOf", column.name()));
-    values.setText(texts.values(column));
+    use.setAccessibleText(texts.get("datasets.useOf", column.name()));
+    values.setText(describeValues(column));
     values.setTooltip(new Tooltip(values.getText()));
-    gaps.setText(texts.gaps(column));
+    gaps.setText(column.gaps() == 0 ? "" : texts.formats().integer(column.gaps()));
     Optional<ControlError> error = viewModel.error().get().filter(known -> known.isAt(column));
-    String reason = texts.reason(column);
+    String reason = Optional.ofNullable(column.reason()).map(texts.importNotes()::of).orElse("");
     note.setText(error.map(ControlError::text).orElse(reason));
     note.setVisible(!note.getText().isEmpty());
     Nodes.mark(note, "wrong", error.isPresent());
     setGraphic(lines);
+  }
+
+  /** Returns the range of numbers and dates, or the most frequent words. */
+  private String describeValues(ColumnPreview column) {
+    if (column.lowest() != null) {
+      String highest = Objects.requireNonNullElse(column.highest(), column.lowest());
+      return texts.get("datasets.range", column.lowest(), highest, column.example());
+    } else if (column.values().isEmpty() || column.hasTexts()) {
+      return texts.get("datasets.example", column.example().replaceAll("\\s+", " "));
+    }
+    String words = String.join(", ", column.values());
+    int more = column.distinct() - column.values().size();
+    return more > 0 ? texts.get("datasets.moreValues", words, more) : words;
   }
 }

@@ -32,8 +32,8 @@ final class ColumnsCard extends TitledCard {
     super(texts.get("datasets.columns"));
     this.viewModel = viewModel;
     this.texts = texts;
-    ColumnTexts columnTexts = new ColumnTexts(texts);
-    list.setCellFactory(view -> new ColumnRow(viewModel, columnTexts));
+
+    list.setCellFactory(view -> new ColumnRow(viewModel, texts));
     list.setAccessibleText(texts.get("datasets.columns"));
     list.setId("columns");
     list.getStyleClass().add("column-list");

@@ -10,6 +10,7 @@ import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.FieldCommit;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
@@ -107,15 +108,11 @@ final class LabelChoice extends HBox {
     showing = true;
     List<String> names = preview.tableColumns().stream().map(ColumnPreview::name).toList();
     setVisible(!names.isEmpty());
-    if (!column.getItems().equals(names)) {
-      column.getItems().setAll(names);
-    }
+    Nodes.setIfChanged(column.getItems(), names);
     column.setPromptText(preview.horizon() == null ? "" : texts.get("datasets.predict.rows"));
     column.setValue(ColumnChoice.classColumn(preview));
     List<Answer> answers = answers(preview);
-    if (!kind.getItems().equals(answers)) {
-      kind.getItems().setAll(answers);
-    }
+    Nodes.setIfChanged(kind.getItems(), answers);
     answers.stream()
         .filter(answer -> answer.kind() == kindOf(preview) && !answer.counts())
         .forEach(kind::setValue);
@@ -154,10 +151,7 @@ final class LabelChoice extends HBox {
   }
 
   private static @Nullable LabelKind kindOf(UploadPreview preview) {
-    if (preview.horizon() != null) {
-      return null;
-    }
-    return LabelType.of(preview).kind();
+    return preview.horizon() == null ? LabelType.of(preview).kind() : null;
   }
 
   private void chosen() {

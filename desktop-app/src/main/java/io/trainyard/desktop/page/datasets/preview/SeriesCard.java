@@ -236,9 +236,7 @@ final class SeriesCard extends VBox {
             .map(ColumnPreview::name);
     List<String> names =
         Stream.concat(Stream.of("", viewModel.option("idColumn")), repeating).distinct().toList();
-    if (!each.getItems().equals(names)) {
-      each.getItems().setAll(names);
-    }
+    Nodes.setIfChanged(each.getItems(), names);
     each.getParent().setVisible(names.size() > 1 && !ForecastChoice.isStacked(preview));
   }
 
@@ -251,9 +249,7 @@ final class SeriesCard extends VBox {
     }
     regions = Objects.requireNonNullElse(series.regions(), Map.of());
     List<String> codes = Stream.concat(Stream.of(""), regions.keySet().stream()).toList();
-    if (!region.getItems().equals(codes)) {
-      region.getItems().setAll(codes);
-    }
+    Nodes.setIfChanged(region.getItems(), codes);
     region.getParent().setVisible(!regions.isEmpty());
   }
 

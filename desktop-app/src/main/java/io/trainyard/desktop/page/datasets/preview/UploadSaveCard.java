@@ -34,8 +34,7 @@ final class UploadSaveCard extends TitledCard {
     super(datasetTexts.texts().get("training.dataset"));
     this.datasetTexts = datasetTexts;
     Translations texts = datasetTexts.texts();
-    Button save = Buttons.of(texts.get("datasets.saveOnly"), viewModel::save);
-    save.setId("save-dataset");
+    Button save = Buttons.withId("save-dataset", texts.get("datasets.saveOnly"), viewModel::save);
     save.disableProperty().bind(viewModel.saving());
     name.setId("upload-name");
     name.setAccessibleText(texts.get("datasets.reading.name"));

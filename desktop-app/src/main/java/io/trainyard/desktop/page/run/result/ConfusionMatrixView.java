@@ -94,11 +94,9 @@ final class ConfusionMatrixView extends Region {
       getChildren().add(hint);
       return;
     }
-    for (int i = 0; i < classes; i++) {
-      getChildren().add(heading(i));
-    }
-    for (int i = 0; i < classes; i++) {
-      getChildren().add(heading(i));
+    // The headings of the rows come first, then those of the columns, then the cells.
+    for (int i = 0; i < 2 * classes; i++) {
+      getChildren().add(heading(i % classes));
     }
     for (int actual = 0; actual < classes; actual++) {
       int all = counts.get(actual).stream().mapToInt(Integer::intValue).sum();

@@ -7,9 +7,9 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Remedy;
+import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -126,7 +126,7 @@ final class ResultViewModel {
           found.curve() == null ? null : context.client().models().find(of.runId()).threshold();
       return new Loaded(found, Objects.requireNonNullElse(stored, NO_THRESHOLD));
     } catch (TrainyardException e) {
-      if (!isNotFound(e)) {
+      if (!ClusterApi.isNotFound(e)) {
         throw e;
       }
       // The model was deleted, or the master is too old to assess it.
@@ -144,15 +144,11 @@ final class ResultViewModel {
           .find(Objects.requireNonNullElse(of.datasetId(), of.dataset()))
           .labels();
     } catch (TrainyardException e) {
-      if (!isNotFound(e)) {
+      if (!ClusterApi.isNotFound(e)) {
         throw e;
       }
       return List.of();
     }
-  }
-
-  private static boolean isNotFound(TrainyardException e) {
-    return e.problem().status() == HttpURLConnection.HTTP_NOT_FOUND;
   }
 
   void storeThreshold(double value) {
