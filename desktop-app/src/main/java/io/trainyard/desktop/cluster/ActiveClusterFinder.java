@@ -58,7 +58,7 @@ public record ActiveClusterFinder(TrainyardHome home, String localClusterName)
     }
   }
 
-  /** This computer's cluster, or the one of another computer that this one has joined. */
+  /** Finds this computer's cluster, or the one that this computer has joined. */
   private Optional<ClusterAddress> findLocalCluster() {
     TrainyardHome local = home.active();
     if (!Files.exists(local.clusterFile())) {

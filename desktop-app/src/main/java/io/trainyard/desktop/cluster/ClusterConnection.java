@@ -33,6 +33,6 @@ public interface ClusterConnection {
   /** Shows a run that a request returned, without waiting for the next poll. */
   void updateRun(RunView run);
 
-  /** Polls the cluster now. */
+  /** Polls the cluster without waiting for the interval. */
   void refresh();
 }

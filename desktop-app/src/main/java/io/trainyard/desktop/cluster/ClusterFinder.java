@@ -14,6 +14,6 @@ public interface ClusterFinder {
   /** Whether the local cluster is selected and is stopping, so that it will not answer any more. */
   boolean isStopping(DesktopSettings settings);
 
-  /** What there is to say while {@link #find} finds nothing. */
+  /** Returns the state to show while {@link #find} finds nothing. */
   ConnectionState.NoCluster absence();
 }

@@ -44,7 +44,7 @@ public record ClusterSnapshot(
     return cluster != null && Health.EMBEDDED.equals(cluster.health().mode());
   }
 
-  /** Whether no worker runs only because there is no work. */
+  /** Whether the embedded mode has no worker just now, and will start one for the next run. */
   public boolean hasWorkerOnDemand() {
     return cluster != null
         && isEmbedded()

@@ -23,7 +23,6 @@ final class DatasetNamesLoader implements AutoCloseable {
   private volatile DatasetNames names = DatasetNames.NONE;
   private @Nullable Future<?> loading;
 
-  /** The names that were loaded last. */
   DatasetNames names() {
     return names;
   }

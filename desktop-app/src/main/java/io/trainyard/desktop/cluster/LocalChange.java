@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param then runs on the JavaFX thread when Trainyard is ready again
  */
 public record LocalChange(String title, Work work, Runnable then) {
-  /** Blocking. */
+  /** The work, which blocks. */
   @FunctionalInterface
   public interface Work {
     /** Returns what to start afterwards. */
     SupervisorOptions run(Download.Progress progress) throws IOException, InterruptedException;
   }
 
-  /** The same, but a retry after a failed start does not repeat the work, such as a restore. */
+  /** Returns a change whose work, such as a restore, is not repeated when the start is retried. */
   public LocalChange once() {
     AtomicReference<@Nullable SupervisorOptions> next = new AtomicReference<>();
     return new LocalChange(

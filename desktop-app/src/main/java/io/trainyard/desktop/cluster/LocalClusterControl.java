@@ -42,7 +42,9 @@ public final class LocalClusterControl {
   private final Map<String, String> environment;
   private final BlockingQueue<String> notes = new LinkedBlockingQueue<>();
 
-  /** Ends when the supervisor that this window has launched last answers; null before the first. */
+  /**
+   * Opens when the supervisor that this window launched last has answered; null before a launch.
+   */
   private volatile @Nullable CountDownLatch launch;
 
   private volatile @Nullable Boolean stopOnLeaving;
@@ -53,7 +55,7 @@ public final class LocalClusterControl {
     this.environment = Map.copyOf(environment);
   }
 
-  /** The supervisor of this computer's cluster, or of its workers for another computer's one. */
+  /** Returns the supervisor of this computer's own cluster, or of its workers in a joined one. */
   private SupervisorClient supervisor() {
     return new SupervisorClient(home.active());
   }
@@ -73,14 +75,14 @@ public final class LocalClusterControl {
     }
   }
 
-  /** Sentences about the data that the user has not seen yet. */
+  /** Returns and forgets the sentences about the data that the user has not seen yet. */
   public List<String> takeNotes() {
     List<String> taken = new ArrayList<>();
     notes.drainTo(taken);
     return taken;
   }
 
-  /** Empty if the local cluster is not running. */
+  /** Returns nothing if the local cluster is not running. */
   public Optional<LocalClusterStatus> status() throws IOException {
     return supervisor().status();
   }
@@ -90,7 +92,9 @@ public final class LocalClusterControl {
     return chosen() != StartIntent.CLUSTER && HomeMode.of(home.active()).topology().isEmbedded();
   }
 
-  /** As after {@code trainyard --cluster box desktop}. */
+  /**
+   * Returns the mode that the command line chose, as in {@code trainyard --cluster box desktop}.
+   */
   private StartIntent chosen() {
     return switch (ClusterKind.chosenIn(environment).orElse(ClusterKind.COMPOSE)) {
       case BOX -> StartIntent.CLUSTER;
@@ -126,7 +130,7 @@ public final class LocalClusterControl {
     return start(wanted.options(home.active(), computer().ports()), onJavaDownload, onStatus);
   }
 
-  /** The same with all options. */
+  /** Starts with these options, and returns when Trainyard is ready. */
   public LocalClusterStatus start(
       SupervisorOptions wanted,
       Download.Progress onJavaDownload,
@@ -179,7 +183,7 @@ public final class LocalClusterControl {
     }
   }
 
-  /** Who needs what this window has started. */
+  /** Finds out who still needs the services that this window has started. */
   public LocalUse use() throws IOException, InterruptedException {
     Optional<LocalClusterStatus> own = ownStatus();
     if (own.isEmpty()) {
@@ -194,7 +198,7 @@ public final class LocalClusterControl {
         .orElse(LocalUse.UNKNOWN);
   }
 
-  /** A cluster with other computers is not the window's alone. */
+  /** Returns the status if this window started the services, and no other computer uses them. */
   private Optional<LocalClusterStatus> ownStatus() throws IOException, InterruptedException {
     CountDownLatch latest = launch;
     if (latest == null) {
@@ -242,7 +246,7 @@ public final class LocalClusterControl {
     }
   }
 
-  /** No field, because the main thread creates this object and must not wait for the logging. */
+  /** The logger is no field, because the main thread must not wait for the logging to start. */
   private static Logger log() {
     return LoggerFactory.getLogger(LocalClusterControl.class);
   }

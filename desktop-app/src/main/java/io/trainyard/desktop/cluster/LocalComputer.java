@@ -33,7 +33,7 @@ import java.util.function.Consumer;
  */
 public record LocalComputer(
     TrainyardHome home, Map<String, String> environment, Consumer<String> notes) {
-  /** What the home has. Looks only at a few file names. */
+  /** Returns the mode and size of Trainyard in this home. It looks only at a few file names. */
   public Topology topology() {
     return HomeMode.of(home.active()).topology();
   }
@@ -43,12 +43,12 @@ public record LocalComputer(
     return new LocalSecrets(home).areShared();
   }
 
-  /** Its name in the cluster that it has joined. */
+  /** Returns the name of this computer in the cluster that it has joined. */
   public Optional<String> guestName() throws IOException {
     return new Guest(home).cluster().map(cluster -> cluster.membership().computer());
   }
 
-  /** The cluster that it has, or else the default one, into which the data then moves. */
+  /** Returns the options to start a cluster. Data of the embedded mode then moves into it. */
   public SupervisorOptions asCluster() {
     return (topology().isCluster() ? StartIntent.HOME : StartIntent.CLUSTER).options(home, ports());
   }
@@ -57,7 +57,7 @@ public record LocalComputer(
     return new Inviter(home).invite();
   }
 
-  /** Returns the name that it has got. */
+  /** Joins a cluster, and returns this computer's name in it. */
   public String join(String invitation) throws IOException, InterruptedException {
     return new Guest(home)
         .join(Invitation.parse(invitation), ComputerName.ofThisComputer(environment));
@@ -72,7 +72,7 @@ public record LocalComputer(
     return asItIs();
   }
 
-  /** Also replaces the secrets, which the other computers know. */
+  /** Stops sharing by replacing the secrets that the other computers know. */
   public SupervisorOptions stopSharing() throws IOException, InterruptedException {
     return whileStopped(home, () -> new LocalSecrets(home).replace());
   }
@@ -88,7 +88,7 @@ public record LocalComputer(
     return inDowntime(home, downtime -> downtime.run(job));
   }
 
-  /** The listener receives the folder with the former data. */
+  /** Restores a backup. {@code former} receives the folder that keeps the former data. */
   public SupervisorOptions restore(
       Path file, Instant now, Download.Progress progress, Consumer<Path> former)
       throws IOException, InterruptedException {
@@ -112,7 +112,7 @@ public record LocalComputer(
     void run(Downtime downtime) throws IOException, InterruptedException;
   }
 
-  /** Returns what to start afterwards. If the work fails or is cancelled, starts it itself. */
+  /** Returns what to start afterwards. If the work fails or is cancelled, restarts Trainyard. */
   private SupervisorOptions inDowntime(TrainyardHome which, Work work)
       throws IOException, InterruptedException {
     Downtime stopped = new Downtime(which, () -> {}, notes);

@@ -93,7 +93,6 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
     this.executor = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("cluster"));
   }
 
-  /** Polls until {@link #close}. */
   public void start() {
     polling =
         executor.scheduleWithFixedDelay(
@@ -271,7 +270,7 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
     }
   }
 
-  /** Until it is cancelled. The end of the poll replaces the state that this shows. */
+  /** Reports the cluster as lost after some seconds, unless the returned future is cancelled. */
   private CompletableFuture<Void> reportSilence(ClusterAddress at) {
     if (!(lastState instanceof ConnectionState.Connected)) {
       return new CompletableFuture<>();
@@ -310,7 +309,7 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
     }
   }
 
-  /** A change of the health does not wait for the interval, so that both tell the same. */
+  /** Asks at once when the health changes, so that it never contradicts the Kafka status. */
   private void pollKafka(TrainyardClient now, ClusterView view) {
     ClusterView before = lastSnapshot.cluster();
     boolean changed = before != null && before.health().status() != view.health().status();

@@ -35,17 +35,12 @@ final class RunListPoller {
     this.known = known;
   }
 
-  /** Forgets all runs. */
   void clear() {
     known.replaceAll(List.of());
     nextFullList = Instant.EPOCH;
   }
 
-  /**
-   * Asks for what has changed.
-   *
-   * @param runs sends a query to the cluster
-   */
+  /** Asks for what has changed. The function sends a query to the cluster. */
   void poll(Function<RunQuery, RunList> runs, Instant now) {
     if (known.size() == 0) {
       nextFullList = now.plus(INTERVAL_PER_PAGE);

@@ -7,7 +7,7 @@ import io.trainyard.localcluster.port.RequestedPorts;
 
 /** What the user wants to run on this computer. All but HOME may move the data. */
 public enum StartIntent {
-  /** Whatever this computer has. */
+  /** The mode that this computer used last. */
   HOME,
   EMBEDDED,
   CLUSTER,

@@ -63,7 +63,7 @@ public record WorkerActivity(State state, Optional<String> run, Optional<Double>
     return snapshot.runs().stream().filter(run -> states.contains(run.state()));
   }
 
-  /** The text key of the word for its state. */
+  /** Returns the key of the text that names the state. */
   public String key() {
     return "health." + state.name().toLowerCase(Locale.ROOT);
   }

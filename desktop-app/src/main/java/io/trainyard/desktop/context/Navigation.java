@@ -10,10 +10,8 @@ import java.util.List;
 public interface Navigation {
   void open(PageName page);
 
-  /** Opens the page of one run. */
   void openRun(String runId);
 
-  /** Opens a search for hyperparameters with its trials. */
   void openSearch(String searchId);
 
   /** Opens the comparison of two to ten runs. */

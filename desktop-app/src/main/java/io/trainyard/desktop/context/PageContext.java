@@ -47,7 +47,7 @@ public record PageContext(
     return connection.client();
   }
 
-  /** What the cluster has last said about itself. */
+  /** Returns the latest known state of the cluster. */
   public ClusterSnapshot snapshot() {
     return connection.snapshot().get();
   }

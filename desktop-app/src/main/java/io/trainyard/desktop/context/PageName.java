@@ -33,7 +33,6 @@ public enum PageName {
     return PLACES.contains(this) || this == SETTINGS ? this : MODELS;
   }
 
-  /** The resource bundle key of the title. */
   public String titleKey() {
     return titleKey;
   }

@@ -42,7 +42,7 @@ public final class Buttons {
     return button;
   }
 
-  /** A button without text; screen readers and the tooltip use the text. */
+  /** Returns a button with only an icon. Screen readers and the tooltip use the text. */
   public static Button icon(Ikon icon, String text, Runnable action) {
     Button button = of(icon, "", action);
     button.getStyleClass().add("quiet");
@@ -51,7 +51,7 @@ public final class Buttons {
     return button;
   }
 
-  /** A button within a card or a line of text. */
+  /** Returns a button for use within a card or a line of text. */
   public static Button small(String text, Runnable action) {
     Button button = of(text, action);
     button.getStyleClass().add("small");

@@ -4,7 +4,7 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.HBox;
 
-/** Tabs in the header of a card; one is always selected. Use it on the JavaFX thread. */
+/** Tabs in the header of a card; one is always selected. */
 public final class CardTabs extends HBox {
   private final ToggleGroup group = new ToggleGroup();
 

@@ -7,15 +7,11 @@ import javafx.scene.Scene;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Pane;
 
-/** Makes a row or a card work like a button, by mouse and keyboard. Use it on the JavaFX thread. */
+/** Makes a row or a card work like a button, by mouse and keyboard. */
 public final class ClickableNode {
   private ClickableNode() {}
 
-  /**
-   * Adds the action.
-   *
-   * @param text text for screen readers
-   */
+  /** Lets a click, Enter and Space run the action. Screen readers say the text. */
   public static void makeClickable(Node node, String text, Runnable action) {
     node.setFocusTraversable(true);
     node.setAccessibleRole(AccessibleRole.BUTTON);

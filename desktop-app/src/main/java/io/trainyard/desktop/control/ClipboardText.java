@@ -3,7 +3,7 @@ package io.trainyard.desktop.control;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
 
-/** Copies text to the clipboard. Use it on the JavaFX thread. */
+/** Copies text to the clipboard. */
 public final class ClipboardText {
   private ClipboardText() {}
 

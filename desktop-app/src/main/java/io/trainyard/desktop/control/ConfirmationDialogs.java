@@ -9,25 +9,18 @@ import javafx.scene.control.ButtonType;
 import javafx.scene.control.Dialog;
 import javafx.scene.control.DialogPane;
 
-/**
- * Confirmation dialogs in the user's language; JavaFX's own buttons use that of the system. Use it
- * on the JavaFX thread.
- */
+/** Confirmation dialogs in the user's language; JavaFX's own buttons use that of the system. */
 public final class ConfirmationDialogs {
   private ConfirmationDialogs() {}
 
-  /**
-   * Asks the user to confirm an action.
-   *
-   * @param yes label of the button that confirms
-   */
+  /** Creates a question whose default answer is Cancel. {@code yes} is the other button. */
   public static Alert question(Translations texts, String title, String text, String yes) {
     Alert question = plainQuestion(texts, title, text, yes);
     preferNo(question);
     return question;
   }
 
-  /** The same for an action that does no harm. */
+  /** Creates a question about a harmless action, which Enter confirms. */
   public static Alert plainQuestion(Translations texts, String title, String text, String yes) {
     Alert question = new Alert(Alert.AlertType.CONFIRMATION, text);
     question.setTitle(title);
@@ -42,7 +35,7 @@ public final class ConfirmationDialogs {
     return isConfirmed(over, question(texts, title, text, yes));
   }
 
-  /** The same for an action that does no harm, which Enter therefore confirms. */
+  /** Shows a {@link #plainQuestion} over the window of a node, and waits for the answer. */
   public static boolean offer(
       Node over, Translations texts, String title, String text, String yes) {
     return isConfirmed(over, plainQuestion(texts, title, text, yes));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Commits what was typed into a field, on Enter and when the field is left. If a click leaves it,
  * the commit waits for the release of the mouse button, just before the click takes effect: its
- * answer could otherwise move or replace what is being clicked. Use it on the JavaFX thread.
+ * answer could otherwise move or replace what is being clicked.
  */
 public final class FieldCommit {
   private final Runnable commit;

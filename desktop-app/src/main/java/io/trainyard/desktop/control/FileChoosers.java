@@ -19,7 +19,7 @@ public final class FileChoosers {
 
   private FileChoosers() {}
 
-  /** The window stores it between its starts. */
+  /** Returns the folder of the last dialog, which the window stores between its starts. */
   public static StringProperty lastFolder() {
     return FOLDER;
   }
@@ -31,7 +31,7 @@ public final class FileChoosers {
     return chooser;
   }
 
-  /** Null if the user cancels, as are the answers of the other dialogs. */
+  /** Returns null if the user cancels, as the other dialogs do. */
   public static @Nullable File save(FileChooser chooser, @Nullable Window owner) {
     return remembered(chooser.showSaveDialog(owner));
   }
@@ -65,7 +65,7 @@ public final class FileChoosers {
     return title.endsWith("…") ? title.substring(0, title.length() - 1) : title;
   }
 
-  /** Null if neither exists, because JavaFX rejects a missing folder. */
+  /** Returns the last folder or the user's home if it exists: JavaFX rejects a missing one. */
   private static @Nullable File start() {
     return Stream.of(FOLDER.get(), System.getProperty("user.home", ""))
         .map(File::new)

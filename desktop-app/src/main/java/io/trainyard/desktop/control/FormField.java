@@ -7,7 +7,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
 
-/** A control below its name, with a hint or an error below it. Use it on the JavaFX thread. */
+/** A control below its name, with a hint or an error below it. */
 public final class FormField extends VBox {
   private final Control control;
   private final Label note = LabelFactory.optional("field-hint");
@@ -23,7 +23,6 @@ public final class FormField extends VBox {
     setMinWidth(0);
   }
 
-  /** A field for text. */
   public static FormField ofText(String id, String title, StringProperty value) {
     TextField field = new TextField();
     field.textProperty().bindBidirectional(value);

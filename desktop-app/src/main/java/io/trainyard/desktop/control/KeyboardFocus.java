@@ -4,7 +4,7 @@ import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 
-/** Moves and finds the keyboard focus. Use it on the JavaFX thread. */
+/** Moves and finds the keyboard focus. */
 public final class KeyboardFocus {
   private KeyboardFocus() {}
 

@@ -50,7 +50,7 @@ public final class LabelFactory {
     return line;
   }
 
-  /** Says why a chart or a list is empty. */
+  /** Returns a label that says why a chart or a list is empty. */
   public static Label placeholder(String text) {
     Label label = of(text, "chart-hint");
     label.setWrapText(true);

@@ -6,7 +6,7 @@ import javafx.scene.Node;
 
 /** The colour that marks the model type of a run. */
 public final class ModelTypeColour {
-  /** In the order of the model types. */
+  /** The style classes are in the order of the model types. */
   private static final List<String> ALL = List.of("series-2", "series-1", "series-4", "series-3");
 
   private ModelTypeColour() {}

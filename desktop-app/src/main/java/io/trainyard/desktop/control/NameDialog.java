@@ -6,11 +6,11 @@ import java.util.function.Predicate;
 import javafx.scene.Node;
 import javafx.scene.control.TextInputDialog;
 
-/** Asks for one line of text. Use it on the JavaFX thread. */
+/** Asks for one line of text. */
 public final class NameDialog {
   private NameDialog() {}
 
-  /** Empty if the user cancels. A blank text is never valid. */
+  /** Returns nothing if the user cancels. A blank text is never valid. */
   public static Optional<String> ask(
       Node owner, Translations texts, String title, String text, Predicate<String> valid) {
     TextInputDialog dialog = new TextInputDialog(text);

@@ -33,7 +33,7 @@ public final class Nodes {
     region.setMaxWidth(width);
   }
 
-  /** Each of them takes room only while it is visible. */
+  /** Lets each node take room only while it is visible. */
   public static void collapseIfHidden(Node... nodes) {
     for (Node node : nodes) {
       node.managedProperty().bind(node.visibleProperty());
@@ -45,13 +45,13 @@ public final class Nodes {
     collapseIfHidden(node);
   }
 
-  /** Takes the rest of the width of its {@link HBox}. */
+  /** Lets a region take the rest of the width of its {@link HBox}. */
   public static void fillWidth(Region region) {
     region.setMaxWidth(Double.MAX_VALUE);
     HBox.setHgrow(region, Priority.ALWAYS);
   }
 
-  /** Gives the content the width of the pane. */
+  /** Returns a scroll pane that gives the content its own width. */
   public static ScrollPane scrolling(Node content) {
     ScrollPane pane = new ScrollPane(content);
     pane.setFitToWidth(true);

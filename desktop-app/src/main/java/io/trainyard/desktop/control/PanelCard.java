@@ -6,7 +6,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** A card with a title bar, which can hold tools, and one body. Use it on the JavaFX thread. */
+/** A card with a title bar, which can hold tools, and one body. */
 public final class PanelCard extends VBox {
   private final HBox head = new HBox();
   private final HBox tools = new HBox();
@@ -16,7 +16,6 @@ public final class PanelCard extends VBox {
     head.getChildren().add(0, LabelFactory.of(title, "card-title"));
   }
 
-  /** Creates a card with these nodes in its title bar. */
   public PanelCard(Node... head) {
     getStyleClass().add("run-card");
     this.head.getStyleClass().add("card-head");

@@ -21,7 +21,7 @@ public final class ServiceProblems {
     }
   }
 
-  /** With the names of the programs and the master's findings; empty if everything is up. */
+  /** Lists the problems with the names of the programs and the master's findings. */
   public static List<Entry> detailed(Translations texts, ClusterView cluster) {
     return all(
         texts,
@@ -33,7 +33,7 @@ public final class ServiceProblems {
                 ReasonTexts.of(texts, service)));
   }
 
-  /** The same problems for people who need not know the programs of a cluster. */
+  /** Lists the problems for people who need not know the programs of a cluster. */
   public static List<Entry> plain(Translations texts, ClusterView cluster) {
     return all(
         texts,

@@ -23,7 +23,7 @@ public final class ShortenedTextTooltips {
     tooltip.setMaxWidth(600);
   }
 
-  /** Begins with all controls of a window. */
+  /** Watches all controls of a window. */
   public void follow(Scene window) {
     window.addEventFilter(MouseEvent.MOUSE_MOVED, moved);
   }

@@ -33,7 +33,6 @@ public final class StatePill extends Label {
     show(tone, state);
   }
 
-  /** The state of a run and its reason. */
   public static StatePill of(Translations texts, RunView run) {
     StatePill pill = new StatePill();
     pill.show(texts, run);

@@ -8,7 +8,7 @@ import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.text.Font;
 
-/** Behaviour that the columns of JavaFX lack. Use it on the JavaFX thread. */
+/** Behaviour that the columns of JavaFX lack. */
 public final class TableColumns {
   private static final double PADDING = 20;
   private static final double SORT_ARROW = 20;
@@ -26,11 +26,7 @@ public final class TableColumns {
     column.setMinWidth(Math.max(column.getMinWidth(), width));
   }
 
-  /**
-   * Gives the column the width that the others leave. The table scrolls if there is none.
-   *
-   * @param min the width of the column without free space
-   */
+  /** Gives a column the width that the others leave, but at least {@code min}. */
   public static <S> void fillWidth(TableView<S> table, TableColumn<S, ?> column, double min) {
     InvalidationListener listener = changed -> fill(table, column, min);
     table.widthProperty().addListener(listener);

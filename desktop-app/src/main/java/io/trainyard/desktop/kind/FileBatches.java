@@ -26,7 +26,7 @@ public record FileBatches(Function<List<Path>, List<ItemPrediction>> ask, Transl
   /**
    * Answers the files until the task is cancelled. Blocks.
    *
-   * @param answered receives the answers of each batch, and the share of all files that is done
+   * @param answered receives the answers of each batch, and the fraction of all files that is done
    */
   public void answer(
       List<Path> files,

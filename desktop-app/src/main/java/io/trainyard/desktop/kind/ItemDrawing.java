@@ -3,7 +3,7 @@ package io.trainyard.desktop.kind;
 import io.trainyard.desktop.text.Translations;
 import javafx.scene.Node;
 
-/** Draws one item of a dataset. Use it on the JavaFX thread. */
+/** Draws one item of a dataset. */
 public interface ItemDrawing {
   /** The height of each tile. */
   double TILE_HEIGHT = 56;

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.Node;
 
-/** The card in which the user gives an item to a model. Use it on the JavaFX thread. */
+/** The card in which the user gives an item to a model. */
 public interface ItemInput {
   Node node();
 

@@ -20,7 +20,7 @@ public interface KindView {
    * Says what one item consists of, such as "28 × 28".
    *
    * @param shape as in the manifest
-   * @param columns how many columns of a table are learned from; null if that is not known
+   * @param columns the number of input columns of a table; null if that is not known
    */
   default String describeItem(
       Translations texts, List<Integer> shape, @Nullable Integer columns, int textColumns) {
@@ -37,7 +37,7 @@ public interface KindView {
     return client.samples(dataset.id());
   }
 
-  /** Empty for an item of another kind, and for one that is shown as a row of cells. */
+  /** Returns nothing for an item of another kind, and for one that is shown as a row of cells. */
   default Optional<ItemDrawing> drawing(ItemSample item) {
     return Optional.empty();
   }
@@ -60,7 +60,7 @@ public interface KindView {
   /**
    * Draws a file that is one item; empty if the window cannot. Blocks.
    *
-   * @param model has learned the dataset
+   * @param model a model that was trained on the dataset
    */
   default Optional<ItemDrawing> preview(Path file, ModelsClient models, Optional<String> model)
       throws IOException {

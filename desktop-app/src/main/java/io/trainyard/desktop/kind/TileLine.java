@@ -3,7 +3,7 @@ package io.trainyard.desktop.kind;
 import javafx.scene.Node;
 import javafx.scene.layout.FlowPane;
 
-/** As many tiles of items as fit into one line. Use it on the JavaFX thread. */
+/** As many tiles of items as fit into one line. */
 public final class TileLine extends FlowPane {
   private static final double GAP = 6;
 

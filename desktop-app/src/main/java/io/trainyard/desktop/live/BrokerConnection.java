@@ -49,7 +49,6 @@ final class BrokerConnection {
     return lost;
   }
 
-  /** Call it when reading has failed. */
   void lost(KafkaException why) {
     LOG.atInfo()
         .addKeyValue("why", why.getMessage())
@@ -57,7 +56,7 @@ final class BrokerConnection {
     lost = true;
   }
 
-  /** Call it when the reader is closed. */
+  /** Forgets the reader, after it has been closed. */
   void release() {
     reader.set(null);
   }

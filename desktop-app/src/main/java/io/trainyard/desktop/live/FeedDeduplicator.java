@@ -28,18 +28,13 @@ final class FeedDeduplicator {
   private FeedStatus lastStatus = FeedStatus.NONE;
   private volatile boolean stopped;
 
-  /** Identifies a log line. */
   private record LineId(String nodeId, @Nullable Integer attempt, long sequence, Instant at) {
     static LineId of(LogLine line) {
       return new LineId(line.nodeId(), line.attempt(), line.sequence(), line.at());
     }
   }
 
-  /**
-   * Delivers to this listener.
-   *
-   * @param status receives changes of the source or the delay
-   */
+  /** {@code status} receives changes of the source or the delay. */
   FeedDeduplicator(FeedListener listener, Consumer<FeedStatus> status, Clock clock) {
     this.listener = listener;
     this.status = status;
@@ -90,7 +85,6 @@ final class FeedDeduplicator {
     delivered.forgetMetrics();
   }
 
-  /** Delivers new points. */
   synchronized void deliverLive(List<Metric> points) {
     List<Metric> fresh = points.stream().filter(delivered::isNew).toList();
     deliver(fresh);

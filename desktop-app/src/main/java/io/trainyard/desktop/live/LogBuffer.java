@@ -35,7 +35,7 @@ public final class LogBuffer {
     return version;
   }
 
-  /** In the order of their times. The lines of different nodes arrive in any order. */
+  /** Returns the lines sorted by time, because those of different nodes arrive in any order. */
   public List<LogLine> lines() {
     List<LogLine> sorted;
     synchronized (this) {

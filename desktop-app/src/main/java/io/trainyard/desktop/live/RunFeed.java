@@ -71,7 +71,7 @@ final class RunFeed implements LiveFeeds.Feed {
         BROKER_RETRY_INTERVAL);
   }
 
-  /** For tests: with other brokers. */
+  /** Lets tests use other brokers. */
   RunFeed(
       Supplier<TrainyardClient> cluster,
       String runId,

@@ -19,12 +19,7 @@ public final class RunFeedFactory implements LiveFeeds {
   private final ReadOnlyObjectWrapper<FeedStatus> status =
       new ReadOnlyObjectWrapper<>(FeedStatus.NONE);
 
-  /**
-   * Creates the feeds.
-   *
-   * @param cluster returns the current client; called by the threads of the feeds
-   * @param ui runs work on the JavaFX thread
-   */
+  /** The threads of the feeds ask {@code cluster} for the current client. */
   public RunFeedFactory(Supplier<TrainyardClient> cluster, Executor ui, Clock clock) {
     this.cluster = cluster;
     this.ui = ui;

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param end where live data continues; null from an older master
  */
 record StoredTelemetry(List<Metric> metrics, List<LogLine> lines, @Nullable LiveDataStart end) {
-  /** The most that a master returns. */
+  /** A master returns at most this many log lines. */
   private static final int MAX_LINES = 10_000;
 
-  /** The most that a master selects for a chart; a long run has more than fit into memory. */
+  /** A master selects at most this many points; all of a long run would not fit into memory. */
   private static final int MAX_POINTS = 10_000;
 
   static StoredTelemetry load(RunsClient runs, String runId) {

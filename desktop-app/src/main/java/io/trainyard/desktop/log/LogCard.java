@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shows log lines, the newest first, and searches them while the user types. Matches appear with
- * the lines around them. Use it on the JavaFX thread.
+ * the lines around them.
  */
 public final class LogCard {
   private static final PseudoClass ERROR = PseudoClass.getPseudoClass("error");

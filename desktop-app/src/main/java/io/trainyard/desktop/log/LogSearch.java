@@ -17,11 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record LogSearch(@Nullable Pattern pattern) {
   private static final int CONTEXT = 2;
 
-  /**
-   * A line of the result.
-   *
-   * @param found whether the line matches or only surrounds a match
-   */
+  /** A line of the result, which either matches or only surrounds a match. */
   public record Shown(LogLine line, boolean found) {}
 
   /** Matches every line if the text is blank. */

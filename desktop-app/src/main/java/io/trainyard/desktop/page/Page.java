@@ -33,7 +33,7 @@ public abstract class Page implements AutoCloseable {
     this.title = new ReadOnlyStringWrapper(texts.get(name.titleKey()));
   }
 
-  /** The page of a run goes by the name of its place, {@link PageName#MODELS}. */
+  /** Returns the page's name. The page of a run has that of its place, {@link PageName#MODELS}. */
   public final PageName name() {
     return name;
   }

@@ -42,7 +42,7 @@ public final class DesktopSettingsStore {
     this.writable = writable;
   }
 
-  /** Lets Jackson learn how to read settings, so that {@link #open} is quick. For any thread. */
+  /** Lets Jackson prepare its reader, so that {@link #open} is quick. Any thread may call it. */
   public static void prepare() {
     try {
       read(Json.tree(Json.bytes(DesktopSettings.DEFAULTS)));

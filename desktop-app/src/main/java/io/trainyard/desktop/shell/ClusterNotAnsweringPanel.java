@@ -29,11 +29,6 @@ final class ClusterNotAnsweringPanel {
   private final Button docker;
   private final VBox node = new VBox(10);
 
-  /**
-   * Creates the panel.
-   *
-   * @param startContainers starts the cluster in containers
-   */
   ClusterNotAnsweringPanel(PageContext context, Runnable startContainers) {
     this.context = context;
     texts = context.texts();

@@ -18,12 +18,7 @@ final class ContentFocus {
   private @Nullable Scene scene;
   private @Nullable Node last;
 
-  /**
-   * Creates it; {@link #follow} begins.
-   *
-   * @param content contains the page
-   * @param focusContent moves the focus to the page
-   */
+  /** Does nothing until {@link #follow} is called. */
   ContentFocus(Node content, Runnable focusContent) {
     this.content = content;
     this.focusContent = focusContent;

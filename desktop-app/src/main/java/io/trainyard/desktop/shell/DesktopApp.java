@@ -29,7 +29,6 @@ public final class DesktopApp extends Application {
     this(System.getenv(), Objects.requireNonNull(prepared));
   }
 
-  /** Uses these environment variables. */
   public DesktopApp(Map<String, String> environment) {
     this(environment, new LocalClusterControl(TrainyardHome.open(environment), environment));
   }

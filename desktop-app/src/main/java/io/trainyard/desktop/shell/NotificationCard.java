@@ -29,12 +29,6 @@ final class NotificationCard extends VBox {
   private final String topic;
   private final PauseTransition lifetime;
 
-  /**
-   * Creates the card.
-   *
-   * @param closeText the name of the button that closes it
-   * @param close removes the card
-   */
   NotificationCard(Notification notification, String closeText, Runnable close) {
     this.topic = notification.topic();
     boolean important = notification.kind() == Kind.ERROR || notification.kind() == Kind.WARNING;

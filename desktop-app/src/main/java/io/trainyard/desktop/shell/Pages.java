@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
 
-/** All pages, each created when first opened. Use it on the JavaFX thread. */
+/** All pages, each created when first opened. */
 final class Pages implements AutoCloseable {
   private final Map<PageName, Page> created = new EnumMap<>(PageName.class);
   private final PageContext context;

@@ -63,11 +63,6 @@ final class QuickSearch {
   private final Runnable focusPage;
   private @Nullable Node focusBefore;
 
-  /**
-   * Creates the search.
-   *
-   * @param focusPage moves the keyboard focus to the page
-   */
   QuickSearch(PageContext context, Runnable focusPage) {
     this.focusPage = focusPage;
     this.context = context;
@@ -169,7 +164,7 @@ final class QuickSearch {
     list.getSelectionModel().selectFirst();
   }
 
-  /** Its text, and the other words under which people look for it. */
+  /** Returns a button's text, and the other words under which people look for it. */
   private String wordsOf(String button, String key) {
     return (texts.get(key) + " " + texts.find("computers.words." + button).orElse(""))
         .toLowerCase(Locale.ROOT);

@@ -20,7 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Words the notifications about ended runs. Use it on the JavaFX thread. */
+/** Writes and shows the notifications about ended runs. Use it on the JavaFX thread. */
 final class RunEndNotifications {
   private static final String TOPIC = "ended runs";
   private static final List<String> ENDS =
@@ -85,7 +85,7 @@ final class RunEndNotifications {
                 List.of(openSeveral(runs))));
   }
 
-  /** The runs that succeeded, if all learned one dataset; other scores cannot be compared. */
+  /** Returns the runs that succeeded if all trained on one dataset; other scores do not compare. */
   private static List<RunView> comparable(List<RunView> runs) {
     List<RunView> succeeded = runs.stream().filter(run -> run.result() != null).toList();
     return succeeded.stream().map(RunView::datasetId).distinct().count() == 1

@@ -23,7 +23,7 @@ import javafx.scene.layout.VBox;
 import javafx.scene.shape.SVGPath;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The places, and below it the state of the cluster. */
+/** The side bar: the places, the notifications, and the state of the cluster. */
 final class SideBar extends VBox implements AutoCloseable {
   private final PageContext context;
   private final Translations texts;
@@ -34,11 +34,6 @@ final class SideBar extends VBox implements AutoCloseable {
   private final Label clusterFacts = LabelFactory.caption("");
   private final ChangeListener<Object> changed = (o, before, now) -> refresh();
 
-  /**
-   * Creates the side bar.
-   *
-   * @param notifications fills the free space below the pages
-   */
   SideBar(PageContext context, Node notifications) {
     super(2);
     this.context = context;

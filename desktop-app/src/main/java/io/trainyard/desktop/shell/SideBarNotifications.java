@@ -26,12 +26,7 @@ final class SideBarNotifications extends VBox implements UserNotifications {
   private final Translations texts;
   private final Runnable returnFocus;
 
-  /**
-   * Creates the empty space.
-   *
-   * @param returnFocus moves the keyboard focus to the page, after a notification with the focus
-   *     has closed
-   */
+  /** {@code returnFocus} focuses the page after a notification with the focus has closed. */
   SideBarNotifications(Translations texts, Runnable returnFocus) {
     super(GAP);
     this.texts = texts;

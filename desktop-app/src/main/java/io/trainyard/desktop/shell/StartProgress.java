@@ -31,7 +31,7 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2AL;
 
-/** How far a start or a move of the data is, and for how long it has run. For the JavaFX thread. */
+/** How far a start or a move of the data is, and for how long it has run. */
 final class StartProgress {
   /** Twice the time that the start of a standard cluster usually takes. */
   private static final Duration SLOW = Duration.ofMinutes(1);
@@ -88,7 +88,7 @@ final class StartProgress {
     clockTimer.stop();
   }
 
-  /** What happens before the start. */
+  /** Shows the progress of work that precedes the start, such as a backup. */
   void showWork(String what, double fraction) {
     title.setText(what);
     meter.show(fraction);
@@ -121,7 +121,7 @@ final class StartProgress {
     return List.of(MoveProgress.Step.values()).indexOf(move.step()) + move.percent() / 100.0;
   }
 
-  /** For any thread. */
+  /** Returns what shows the download of Java. Any thread may call it. */
   Download.Progress javaProgress() {
     AtomicLong shown = new AtomicLong(-1);
     return (bytes, of) -> {
@@ -186,7 +186,7 @@ final class StartProgress {
     }
   }
 
-  /** With tenths of a second, so that users see it move. */
+  /** Formats a time with tenths of a second, so that users see it move. */
   private String time(Duration elapsed) {
     return elapsed.compareTo(Duration.ofMinutes(1)) < 0
         ? texts.get("welcome.elapsed", texts.formats().fixed(elapsed.toMillis() / 1000.0, 1))

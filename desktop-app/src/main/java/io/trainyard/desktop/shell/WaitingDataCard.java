@@ -28,7 +28,7 @@ import javafx.scene.layout.VBox;
 
 /**
  * The data that waits for a cluster, as far as this computer can show it alone: its folders with
- * some pictures, or the first lines of a table. Use it on the JavaFX thread.
+ * some pictures, or the first lines of a table.
  */
 final class WaitingDataCard extends VBox {
   private static final Pattern PICTURE = Pattern.compile("(?i).*\\.(jpe?g|png|gif|bmp|heic|avif)");
@@ -43,11 +43,7 @@ final class WaitingDataCard extends VBox {
 
   private record Found(Map<Path, List<Path>> folders, int files, long bytes, List<String> lines) {}
 
-  /**
-   * Creates the card.
-   *
-   * @param given empty for data that the cluster fetches itself
-   */
+  /** There are no files for data that the cluster fetches itself. */
   WaitingDataCard(PageContext context, String name, List<Path> given) {
     texts = context.texts();
     thumbnails = new Thumbnails(context.tasks());
@@ -82,7 +78,7 @@ final class WaitingDataCard extends VBox {
         files.size() == 1 ? firstLines(files.get(0)) : List.of());
   }
 
-  /** Empty unless it is a text file. */
+  /** Returns nothing unless it is a text file. */
   private static List<String> firstLines(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       String start = new String(in.readNBytes(FIRST_BYTES), StandardCharsets.UTF_8);
@@ -136,7 +132,7 @@ final class WaitingDataCard extends VBox {
     return view;
   }
 
-  /** The names of the first few. */
+  /** Returns the names of the first few files. */
   static String namesOf(List<Path> files) {
     return files.stream()
         .limit(MAX_LINES)

@@ -56,11 +56,6 @@ final class WelcomePanel extends ScrollPane {
   private Topology home = Topology.embedded();
   private @Nullable WaitingDataCard data;
 
-  /**
-   * Creates the panel.
-   *
-   * @param onStarted called when a cluster has started
-   */
   WelcomePanel(
       PageContext context,
       LocalClusterControl localCluster,
@@ -220,7 +215,7 @@ final class WelcomePanel extends ScrollPane {
                 }));
   }
 
-  /** Reports a share from the first moment, because a bar without one takes time from the start. */
+  /** Reports progress from the first moment, because an animated bar slows the start down. */
   private LocalClusterStatus run(StartIntent intent, TaskProgressReporter task)
       throws IOException, InterruptedException {
     task.report(0, "");

@@ -22,7 +22,9 @@ final class WindowBoundsMemory {
   private static final double DEFAULT_HEIGHT = 800;
   private static final double MIN_VISIBLE = 80;
 
-  /** Longer than a window manager needs for the frame, shorter than a user for a change. */
+  /**
+   * This is longer than a window manager needs for the frame, and too short for a user to resize.
+   */
   private static final Duration FRAME_TIME = Duration.millis(400);
 
   private final Stage stage;

@@ -13,7 +13,7 @@ import javafx.stage.WindowEvent;
 
 /**
  * Asks before the window closes while what it has started is training. {@link
- * LocalClusterControl#leave} then carries out the answer. Use it on the JavaFX thread.
+ * LocalClusterControl#leave} then carries out the answer.
  */
 final class WindowClosing implements EventHandler<WindowEvent> {
   private final Stage stage;

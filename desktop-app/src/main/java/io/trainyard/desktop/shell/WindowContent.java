@@ -37,7 +37,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The side bar, the top bar, the status bar and the current page. Use it on the JavaFX thread. */
+/** The side bar, the top bar, the status bar and the current page. */
 final class WindowContent implements Navigation, AutoCloseable {
   private static final Set<PageName> WITHOUT_CLUSTER =
       EnumSet.of(PageName.SETTINGS, PageName.SERVICES);

@@ -39,7 +39,7 @@ public record BackgroundTask<T>(
       return new BackgroundTask<>(draft.title, draft.work, draft.listed, onSuccess, listener);
     }
 
-    /** For something that the user can do without. */
+    /** Only logs a failure, for something that the user can do without. */
     public BackgroundTask<T> orLog(String sentence) {
       return onFailure(
           failure -> LoggerFactory.getLogger(BackgroundTask.class).debug(sentence, failure));

@@ -3,11 +3,7 @@ package io.trainyard.desktop.task;
 /** Work that may block, such as a request or file access. It runs on a background thread. */
 @FunctionalInterface
 public interface BlockingWork<T> {
-  /**
-   * Does the work.
-   *
-   * @param progress reports progress; cancelling interrupts the thread
-   */
+  /** Does the work. Cancelling the task interrupts the thread. */
   T run(TaskProgressReporter progress) throws Exception;
 
   /** Blocking work without a result and without progress. */

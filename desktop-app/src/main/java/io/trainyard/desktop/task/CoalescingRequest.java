@@ -10,11 +10,7 @@ public final class CoalescingRequest<T> {
   private boolean running;
   private boolean outdated;
 
-  /**
-   * Creates the request without sending it.
-   *
-   * @param task the request; its handlers receive only current answers
-   */
+  /** Sends nothing yet. The handlers of the task receive only current answers. */
   public CoalescingRequest(TaskRunner tasks, BackgroundTask<T> task) {
     this.tasks = tasks;
     this.task = task;

@@ -79,7 +79,7 @@ public final class RunningTask {
     return !isCancelled();
   }
 
-  /** Afterwards the thread works for other tasks and must not be interrupted. */
+  /** Releases the thread, which then works for other tasks and must not be interrupted. */
   synchronized void detachThread() {
     worker.set(null);
     if (Thread.interrupted()) {

@@ -22,7 +22,7 @@ public final class Selection {
     return () -> asked == changes;
   }
 
-  /** Drops both the result and the failure. */
+  /** Returns a task whose result and failure are dropped once the selection has changed. */
   public <T> BackgroundTask<T> guard(BackgroundTask<T> task) {
     Consumer<T> onSuccess = guardAnswer(task.onSuccess());
     Consumer<Exception> onFailure = guardAnswer(task.onFailure());

@@ -2,15 +2,9 @@ package io.trainyard.desktop.task;
 
 /** Reports the progress of a task. Use it on the thread that does the work. */
 public interface TaskProgressReporter {
-  /** Unknown progress. */
   double UNKNOWN = -1;
 
-  /**
-   * Reports progress.
-   *
-   * @param fraction from 0 to 1, or {@link #UNKNOWN}
-   * @param message translated message
-   */
+  /** Reports a fraction from 0 to 1 or {@link #UNKNOWN}, and a translated message. */
   void report(double fraction, String message);
 
   /** Reports an upload. How long the answer then takes is unknown. */

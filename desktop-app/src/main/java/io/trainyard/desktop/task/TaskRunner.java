@@ -26,11 +26,7 @@ public final class TaskRunner implements AutoCloseable {
   private final ObservableList<RunningTask> shown =
       FXCollections.unmodifiableObservableList(listed);
 
-  /**
-   * Creates the threads.
-   *
-   * @param ui runs work on the JavaFX thread
-   */
+  /** {@code ui} runs work on the JavaFX thread. */
   public TaskRunner(Executor ui) {
     this(ui, Executors.newFixedThreadPool(THREADS, TaskRunner::thread));
   }

@@ -38,7 +38,6 @@ public final class StyleSheets {
     }
   }
 
-  /** Applies a theme to a scene. */
   public static void apply(Scene scene, Theme theme) {
     applyToControls(theme);
     scene.getStylesheets().setAll(sheets(theme));
@@ -60,11 +59,7 @@ public final class StyleSheets {
     return List.of(url(ThemePalette.sheet(theme)), url(FOLDER + "trainyard.css"));
   }
 
-  /**
-   * The URL of a style sheet.
-   *
-   * @param path below io/trainyard/desktop
-   */
+  /** Returns the URL of a style sheet by its path below io/trainyard/desktop. */
   public static String sheet(String path) {
     return url("/io/trainyard/desktop/" + path);
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.TextField;
 
-/** The input fields for continuing a run that has ended. Use it on the JavaFX thread. */
+/** The input fields for continuing a run that has ended. */
 public final class ContinueFields {
   private final TextField epochs;
   private final CheckBox fromBest = new CheckBox();

@@ -28,11 +28,7 @@ public final class SettingCheck {
     }
   }
 
-  /**
-   * Checks a number of epochs.
-   *
-   * @param begun the epochs that the run has already begun; 0 for a new run
-   */
+  /** Checks a number of epochs. {@code begun} counts those that the run has already begun. */
   public static Optional<Fault> epochs(String typed, int begun) {
     Optional<Fault> fault =
         range(typed, 1, Hyperparameters.MAX_EPOCHS, blocking("training.fault.epochs"));
@@ -41,11 +37,7 @@ public final class SettingCheck {
         : range(typed, begun, Long.MAX_VALUE, blocking("training.fault.begun", begun));
   }
 
-  /**
-   * Checks a batch size.
-   *
-   * @param items number of training items; 0 if unknown
-   */
+  /** Checks a batch size against the number of training items, which is 0 if unknown. */
   public static Optional<Fault> batchSize(String typed, long items) {
     Optional<Fault> fault =
         range(typed, 1, Hyperparameters.LARGEST_BATCH, blocking("training.fault.batch"));
@@ -67,7 +59,7 @@ public final class SettingCheck {
     return divergence(rate);
   }
 
-  /** The same warning for a number that is valid. */
+  /** Warns about a valid learning rate with which training usually diverges. */
   public static Optional<Fault> divergence(double learningRate) {
     return Hyperparameters.usuallyDiverges(learningRate)
         ? Optional.of(new Fault("training.fault.diverges", List.of(), false))
@@ -96,7 +88,7 @@ public final class SettingCheck {
     }
   }
 
-  /** NaN for invalid input. */
+  /** Returns NaN for invalid input. */
   private static double parseNumber(String typed) {
     try {
       return LocalFormats.parse(typed);

@@ -21,10 +21,10 @@ import javafx.scene.control.TextField;
 
 /**
  * The input fields for steering a run. They start empty and show the current settings as prompts,
- * so that users change only what they type. Use it on the JavaFX thread.
+ * so that users change only what they type.
  */
 public final class SteeringFields {
-  /** A rate that grows by more than this factor at once often ruins what was learned. */
+  /** A learning rate that grows by more than this factor at once often ruins the weights. */
   private static final double LARGEST_USUAL_RAISE = 10;
 
   private final Translations texts;
@@ -61,7 +61,7 @@ public final class SteeringFields {
                 this::hintText, rate.textProperty(), epochs.textProperty()));
   }
 
-  /** The latest request for this setting. */
+  /** Returns the value that was last requested for this setting. */
   private static Optional<Double> steered(RunView run, SteerKey key) {
     return run.steering().stream()
         .filter(steering -> steering.key() == key)

@@ -56,10 +56,7 @@ public final class KindViews {
         }
       };
 
-  /**
-   * For a kind of data that only a newer master knows. Its datasets are listed, without anything
-   * special.
-   */
+  /** The view for a kind of data that only a newer master knows. */
   private static final KindView UNKNOWN = new KindView() {};
 
   private KindViews() {}
@@ -84,7 +81,7 @@ public final class KindViews {
     return preparation == null ? new PictureItems(true) : preparation.match(ITEMS);
   }
 
-  /** Empty if the item is shown as a row of cells. */
+  /** Returns nothing if the item is shown as a row of cells. */
   public static Optional<ItemDrawing> drawing(ItemSample item) {
     return Stream.of(DatasetKind.values())
         .flatMap(kind -> of(kind).drawing(item).stream())

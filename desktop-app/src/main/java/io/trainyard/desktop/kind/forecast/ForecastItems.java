@@ -28,7 +28,7 @@ import org.kordamp.ikonli.material2.Material2MZ;
 
 /** A forecast goes on from its own history, or from a table with a newer one. */
 public record ForecastItems(ForecastPreparation forecast) implements ModelItems {
-  /** An empty table, for which a forecast goes on from its own history. Blocks. */
+  /** Writes an empty table, which makes a forecast go on from its own history. Blocks. */
   public static Path ownHistory() {
     try {
       Path empty = Files.createTempFile("trainyard-history", ".csv");

@@ -23,13 +23,13 @@ import javafx.scene.text.Font;
 import javafx.scene.text.TextAlignment;
 import org.jspecify.annotations.Nullable;
 
-/** A square canvas that shows a drawing or an image. Use it on the JavaFX thread. */
+/** A square canvas that shows a drawing or an image. */
 public final class DrawingPad extends Region {
   private static final double MIN_SIZE = 160;
 
   private final Canvas canvas = new Canvas();
 
-  /** Only around the canvas, because strokes beside it draw nothing. */
+  /** The frame surrounds only the canvas, because strokes beside it draw nothing. */
   private final Region frame = new Region();
 
   private final ActiveTheme activeTheme;
@@ -42,11 +42,7 @@ public final class DrawingPad extends Region {
   private boolean drawable = true;
   private Runnable onChoose = () -> {};
 
-  /**
-   * Creates an empty canvas.
-   *
-   * @param onChange called after each change by the user, including clearing
-   */
+  /** {@code onChange} is called after each change by the user, including clearing. */
   DrawingPad(ActiveTheme activeTheme, Consumer<HandDrawing> onChange) {
     this.activeTheme = activeTheme;
 
@@ -68,11 +64,7 @@ public final class DrawingPad extends Region {
     activeTheme.theme().addListener(new WeakChangeListener<>(redraw));
   }
 
-  /**
-   * Lets the user draw, or else choose a file with a click.
-   *
-   * @param emptyHint the text on the empty canvas
-   */
+  /** Lets the user draw, or else choose a file with a click. The empty canvas shows the hint. */
   void setUse(boolean forDrawing, String emptyHint) {
     drawable = forDrawing;
     hint = emptyHint;

@@ -19,7 +19,7 @@ import javax.imageio.ImageIO;
 public record HandDrawing(List<List<Point>> strokes) {
   public static final HandDrawing EMPTY = new HandDrawing(List.of());
 
-  /** Relative to the side of the canvas; similar to the strokes in MNIST. */
+  /** The width of the pen as a fraction of the canvas. It is similar to the strokes in MNIST. */
   static final double PEN_WIDTH = 0.085;
 
   private static final int SIDE = 280;
@@ -28,7 +28,7 @@ public record HandDrawing(List<List<Point>> strokes) {
     strokes = strokes.stream().map(List::copyOf).toList();
   }
 
-  /** From (0, 0) in the upper left corner to (1, 1) in the lower right. */
+  /** A point between (0, 0) in the upper left corner and (1, 1) in the lower right. */
   public record Point(double x, double y) {}
 
   boolean isEmpty() {

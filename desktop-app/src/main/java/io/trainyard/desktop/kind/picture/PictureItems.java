@@ -11,11 +11,7 @@ import io.trainyard.desktop.kind.Questions;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * The pictures that a model takes.
- *
- * @param drawable whether it has learned drawings, so that the user can draw one
- */
+/** The pictures that a model takes. If it was trained on drawings, the user can draw one. */
 public record PictureItems(boolean drawable) implements ModelItems {
   @Override
   public String hintKey() {

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class PictureKindView implements KindView {
   private static final double PREVIEW_SIDE = 256;
 
-  /** Width × height; a shape begins with the rows. */
   @Override
   public boolean isTable(Path file, DatasetView dataset) {
     return FileToClassify.hasTableName(file);

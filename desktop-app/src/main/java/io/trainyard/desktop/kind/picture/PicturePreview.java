@@ -30,7 +30,7 @@ public final class PicturePreview {
         : of(Files.readAllBytes(file), side);
   }
 
-  /** Empty if this computer cannot show the file; the master may still read it. */
+  /** Returns nothing if this computer cannot show the file. The master may still read it. */
   public static Optional<Image> of(byte[] file, double side) throws IOException {
     Optional<HeifFile> heif = HeifFile.matches(file) ? HeifFile.read(file) : Optional.empty();
     byte[] plain =

@@ -24,7 +24,7 @@ final class RecordingTable {
 
   private RecordingTable() {}
 
-  /** Empty unless the table has each channel, by its name or as all its columns. Blocks. */
+  /** Returns nothing unless the table has all channels, by name or by position. Blocks. */
   static Optional<RecordingSample> read(Path file, SeriesPreparation preparation)
       throws IOException {
     if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
@@ -54,7 +54,7 @@ final class RecordingTable {
         .toList();
   }
 
-  /** Without its gaps. A row with more cells has a separator within one, and is a gap, too. */
+  /** Returns the numbers of a column. It skips gaps, and rows with a wrong number of cells. */
   private static double[] column(List<List<String>> rows, int at, int firstRow) {
     return rows.stream()
         .skip(firstRow)

@@ -33,11 +33,7 @@ final class ClipView extends VBox {
   private final Timeline progress;
   private boolean playing;
 
-  /**
-   * Creates the view.
-   *
-   * @param wav in base64. A page has many clips, so they are decoded only when they are needed
-   */
+  /** Takes the WAV file in base64: a page has many clips, so it is decoded only when needed. */
   ClipView(ClipPlayer player, Translations texts, String wav, String name) {
     this.player = player;
     this.texts = texts;

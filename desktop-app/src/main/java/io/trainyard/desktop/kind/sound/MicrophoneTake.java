@@ -5,11 +5,11 @@ import java.util.Arrays;
 import java.util.function.ObjIntConsumer;
 import javax.sound.sampled.LineUnavailableException;
 
-/** One use of the microphone. */
+/** One recording with the microphone. */
 final class MicrophoneTake {
   private volatile boolean finished;
 
-  /** Ends it early. Any thread may call it. */
+  /** Ends the recording early. Any thread may call it. */
   void finish() {
     finished = true;
   }

@@ -84,7 +84,7 @@ final class SoundInput implements ItemInput {
     return card;
   }
 
-  /** Any other file gets an answer for each of its windows. */
+  /** Only a short clip is shown. Other files get a prediction for each of their windows. */
   @Override
   public boolean canShow(Path file) {
     return !file.equals(longFile)
@@ -158,7 +158,7 @@ final class SoundInput implements ItemInput {
                 .onFailure(this::cannotRecord));
   }
 
-  /** The causes are in the words of the audio driver, which help only in the log. */
+  /** Logs the cause, because the words of the audio driver would not help the user. */
   private void cannotRecord(Throwable failure) {
     LOG.warn("The microphone cannot record", failure);
     refuse("sound.noMicrophone");

@@ -12,11 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * The clips that a model takes.
- *
- * @param samples how many of them it hears at once
- */
+/** The clips that a model takes, each of this many audio samples. */
 public record SoundItems(int samples) implements ModelItems {
   @Override
   public String hintKey() {

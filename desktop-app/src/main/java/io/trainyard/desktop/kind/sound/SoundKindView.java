@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Clips of sound, which are shown as waveforms. */
 public final class SoundKindView implements KindView {
-  /** Such as "1.5 s". */
+  /** Returns the length of a clip, such as "1.5 s". */
   static String seconds(Translations texts, int samples) {
     return texts.get("sound.seconds", (double) samples / SoundPreparation.RATE);
   }

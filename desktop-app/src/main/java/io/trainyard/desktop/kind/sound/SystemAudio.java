@@ -17,7 +17,7 @@ final class SystemAudio implements AudioDevice {
   private static final AudioFormat FORMAT =
       new AudioFormat(SoundPreparation.RATE, Short.SIZE, 1, true, false);
 
-  /** 50 ms: so soon a click takes effect. */
+  /** A block lasts 50 ms, so a click stops the sound within that time. */
   private static final int BLOCK = SoundPreparation.RATE / 20;
 
   private static final int BLOCK_BYTES = BLOCK * Short.BYTES;

@@ -33,7 +33,7 @@ final class WaveformView extends Region {
     requestLayout();
   }
 
-  /** From 0 to 1. */
+  /** Returns the fraction of the clip that has been played or recorded. */
   DoubleProperty position() {
     return position;
   }

@@ -36,11 +36,7 @@ final class RowField {
   private final Control control;
   private final Label note = LabelFactory.optional("field-hint");
 
-  /**
-   * Creates the field with the column's example.
-   *
-   * @param onChange called after each change by the user
-   */
+  /** Creates the field with the column's example. */
   RowField(InputColumn input, Translations texts, Runnable onChange) {
     this.name = input.name();
     this.example = input.example();
@@ -68,7 +64,7 @@ final class RowField {
     this.control = box;
   }
 
-  /** Typing then replaces the example. */
+  /** Selects the example, so that typing replaces it. */
   private void selectExample(TextArea box) {
     if (box.isFocused() && box.getText().equals(example)) {
       box.selectAll();

@@ -31,8 +31,8 @@ import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A form with the columns that a model has learned from, filled with a row of its training data.
- * Asks again shortly after each change, and at once on Enter.
+ * A form with the input columns of a model, filled with a row of its training data. It predicts
+ * again shortly after each change, and at once on Enter.
  */
 final class RowForm implements ItemInput {
   private static final Duration TYPING_PAUSE = Duration.millis(250);
@@ -46,12 +46,7 @@ final class RowForm implements ItemInput {
   private final TitledCard card;
   private @Nullable TablePreparation shown;
 
-  /**
-   * Creates the empty form.
-   *
-   * @param onChange receives the cells by column name
-   * @param openFile the button for a whole file
-   */
+  /** {@code onChange} receives the cells by column name. */
   RowForm(Translations texts, Consumer<Map<String, @Nullable Object>> onChange, Node openFile) {
     this.texts = texts;
     this.onChange = onChange;

@@ -18,7 +18,7 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import org.jspecify.annotations.Nullable;
 
-/** The selected runs, their live data and their comparison. Use it on the JavaFX thread. */
+/** The selected runs, their live data and their comparison. */
 public final class CompareViewModel implements AutoCloseable {
   private static final String VIEW = "compare";
 

@@ -93,11 +93,7 @@ final class DatasetDetailsCard extends VBox {
     }
   }
 
-  /**
-   * Adds a button that asks, and then deletes.
-   *
-   * @param reference an id means one version, a name all of them
-   */
+  /** Adds a button that asks, and then deletes one version by its id, or all by their name. */
   private void addRemoval(String questionKey, String title, String name, String reference) {
     Button remove =
         Buttons.of(

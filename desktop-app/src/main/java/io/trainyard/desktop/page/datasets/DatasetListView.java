@@ -26,12 +26,7 @@ final class DatasetListView extends VBox {
   private final DatasetTexts datasetTexts;
   private final VBox lines = new VBox(2);
 
-  /**
-   * Creates the list.
-   *
-   * @param uploadOptions the upload options
-   * @param pick opens the file chooser
-   */
+  /** {@code pick} opens the file chooser. */
   DatasetListView(
       DatasetsViewModel viewModel, DatasetTexts datasetTexts, Node uploadOptions, Runnable pick) {
     this.viewModel = viewModel;

@@ -54,7 +54,7 @@ import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
 /** Lists datasets and uploads, shows what the selected one contains, and offers to train on it. */
 public final class DatasetsPage extends Page {
-  /** Between the cards and the scroll bar, which is in the margin of the page. */
+  /** The gap between the cards and the scroll bar, which is in the margin of the page. */
   private static final double SCROLL_BAR_GAP = 12;
 
   private static final int MAX_MODELS = 12;
@@ -244,7 +244,10 @@ public final class DatasetsPage extends Page {
         .toList();
   }
 
-  /** The newest, except that runs which end meanwhile must not reset the selection and Undo. */
+  /**
+   * Chooses the newest run that had ended when the page opened, because a change of the run would
+   * reset the selection and Undo.
+   */
   private Optional<String> steady(Stream<RunView> newestFirst) {
     return newestFirst
         .map(RunView::runId)

@@ -35,10 +35,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The stored datasets, the uploads and the selected entry. Use it on the JavaFX thread, which also
- * changes its properties.
- */
+/** The stored datasets, the uploads and the selected entry. */
 public final class DatasetsViewModel implements UploadPreviewViewModel.UploadList {
   private final DatasetApi api;
   private final TaskRunner tasks;
@@ -61,11 +58,7 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
   private final Selection selection = new Selection();
   private @Nullable String savedId;
 
-  /**
-   * Creates an empty model; {@link #refresh} loads the datasets.
-   *
-   * @param failureListener receives the title and the cause of each failed action
-   */
+  /** {@code failureListener} receives the title and the cause of each failed action. */
   public DatasetsViewModel(
       DatasetApi api,
       TaskRunner tasks,
@@ -100,7 +93,6 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
     return samples.getReadOnlyProperty();
   }
 
-  /** Whether the list of datasets has been loaded. */
   ReadOnlyBooleanProperty loaded() {
     return loaded.getReadOnlyProperty();
   }
@@ -211,11 +203,7 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
     return selected.get().filter(now -> now.key().equals(entry.key())).isPresent();
   }
 
-  /**
-   * Uploads files or folders for a preview. Lists those that are refused, with the reason.
-   *
-   * @param withOptions adds the upload options
-   */
+  /** Uploads files or folders for a preview. Lists those that are refused, with the reason. */
   void upload(List<Path> files, UnaryOperator<NewDataset> withOptions) {
     List<NewDataset> datasets;
     try {
@@ -288,7 +276,6 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
     }
   }
 
-  /** Removes a failed upload from the list. */
   void dismiss(DatasetEntry.Failed entry) {
     failed.removeIf(old -> old.name().equals(entry.name()));
     updateEntries();
@@ -316,7 +303,6 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
     updateEntries();
   }
 
-  /** Cancels a running upload. */
   void cancel(DatasetEntry.Uploading entry) {
     entry.task().cancel();
   }

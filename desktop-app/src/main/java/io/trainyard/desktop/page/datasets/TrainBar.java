@@ -106,7 +106,7 @@ final class TrainBar extends VBox {
     showPlan();
   }
 
-  /** The control that has the error may be scrolled out of sight. */
+  /** Repeats the error of the preview, because its control may be scrolled out of sight. */
   private void showError() {
     error.setText(
         preview
@@ -159,7 +159,7 @@ final class TrainBar extends VBox {
     }
   }
 
-  /** As the master will give it. */
+  /** Returns the name that the master will give to the run. */
   private String name(ModelType type) {
     String dataset =
         entry instanceof DatasetEntry.Stored stored
@@ -171,12 +171,12 @@ final class TrainBar extends VBox {
         context.snapshot().runs().stream().map(RunView::name).filter(Objects::nonNull));
   }
 
-  /** Of the listed datasets, only one with further names can have a later version. */
+  /** Names a dataset for the form. Only one with further names can have a later version. */
   private static String nameInForm(DatasetView listed) {
     return listed.otherNames().isEmpty() ? listed.name() : listed.pinnedName();
   }
 
-  /** Passes on what to call the dataset. Saves an upload first. */
+  /** Saves the dataset if it is still an upload, and then passes on a reference to it. */
   private void whenSaved(Function<DatasetView, String> reference, Consumer<String> next) {
     if (entry instanceof DatasetEntry.Stored stored) {
       next.accept(reference.apply(stored.view()));

@@ -44,11 +44,7 @@ final class UploadOptionsPane extends VBox {
   private final Map<String, TextField> seriesFields = new LinkedHashMap<>();
   private final VBox fields = new VBox(6);
 
-  /**
-   * Creates the pane.
-   *
-   * @param upload receives the files as soon as they have a name
-   */
+  /** {@code upload} receives the files as soon as they have a name. */
   UploadOptionsPane(Translations texts, Consumer<List<Path>> upload) {
     this.texts = texts;
     this.name = new DatasetNameField(texts, upload);

@@ -10,7 +10,7 @@ import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 
-/** The key figures above the charts of a run. Use it on the JavaFX thread. */
+/** The key figures above the charts of a run. */
 final class KeyFiguresCard extends GridPane {
   /** Widths in percent: the epochs and the longest captions need more than the attempt. */
   private static final List<Double> WIDTHS = List.of(19.0, 15.5, 16.0, 19.0, 16.0, 14.5);
@@ -22,7 +22,6 @@ final class KeyFiguresCard extends GridPane {
 
   private final List<Cell> cells = new ArrayList<>();
 
-  /** One figure: title, value, caption. */
   private record Cell(Label title, Label value, Label caption) {}
 
   KeyFiguresCard() {

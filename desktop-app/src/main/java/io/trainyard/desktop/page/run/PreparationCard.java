@@ -12,10 +12,7 @@ import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
-/**
- * The download of an encoder's weights and the encoding of the items; invisible at other times. Use
- * it on the JavaFX thread.
- */
+/** The download of an encoder's weights and the encoding of the items; invisible at other times. */
 final class PreparationCard extends VBox {
   private final Translations texts;
   private final Label step = LabelFactory.strong("");

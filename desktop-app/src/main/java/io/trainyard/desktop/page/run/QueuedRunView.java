@@ -20,7 +20,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** What a run waits for, and the runs before it. Use it on the JavaFX thread. */
+/** What a run waits for, and the runs before it. */
 final class QueuedRunView extends HBox {
   private static final int MAX_LINES = 6;
 

@@ -9,9 +9,7 @@ import java.util.Optional;
 
 /** The latest change of the learning rate of a run. */
 record RateChange(double from, double to) {
-  /**
-   * Empty if nothing can be undone: the rate is the submitted one, or the run has ended otherwise.
-   */
+  /** Returns nothing if the rate is the submitted one, or the run ended without diverging. */
   static Optional<RateChange> undoable(RunView run) {
     List<Double> rates = new ArrayList<>(List.of(run.hyperparameters().learningRate()));
     run.steering().stream()
@@ -31,7 +29,7 @@ record RateChange(double from, double to) {
     rates.add(rate);
   }
 
-  /** Such a run has stored its best network, from which it can be continued. */
+  /** Whether the run diverged after it had stored a network, from which it can be continued. */
   static boolean hasDiverged(RunView run) {
     RunError error = run.error();
     return error != null && error.code().equals("DIVERGED") && run.checkpoint() != null;

@@ -15,11 +15,7 @@ import java.util.TreeMap;
 /** Marks attempts, changed hyperparameters and checkpoints on the charts of a run. */
 record RunChartFlags(Translations texts) {
 
-  /**
-   * Creates the flags of a run.
-   *
-   * @param checkpoints iteration and time of each checkpoint seen so far
-   */
+  /** Creates the flags of a run. The map has the time of each checkpoint, by its iteration. */
   List<ChartFlag> of(RunView run, Map<Long, Instant> checkpoints) {
     List<ChartFlag> flags = new ArrayList<>();
     attempts(run, flags);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The charts of a run: the loss, and beside it the score, the speed, what the worker uses, or the
- * log. Use it on the JavaFX thread.
+ * log.
  */
 final class RunChartsView extends HBox implements AutoCloseable {
   private static final int TRAINING = 0;

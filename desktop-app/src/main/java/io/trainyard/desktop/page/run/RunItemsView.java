@@ -14,7 +14,7 @@ import io.trainyard.desktop.theme.StyleSheets;
 import java.util.Objects;
 import javafx.scene.control.ScrollPane;
 
-/** Some items of the dataset that a run learns. Use it on the JavaFX thread. */
+/** Some items of the dataset on which a run trains. */
 final class RunItemsView extends ScrollPane {
   private final PageContext context;
 

@@ -84,12 +84,7 @@ public final class RunPage extends Page {
     this(context, browser, FileChoosers::save);
   }
 
-  /**
-   * Creates the page.
-   *
-   * @param browser opens a saved file by its address
-   * @param saveDialog asks for the file to write; null if the user cancels
-   */
+  /** The dialog asks for the file to write, and returns null if the user cancels. */
   RunPage(
       PageContext context,
       Consumer<String> browser,
@@ -278,7 +273,7 @@ public final class RunPage extends Page {
     timeline.show(run);
   }
 
-  /** The moments before and after the encoding, in which the charts would only flash up. */
+  /** Whether the run is just before or after its encoding, when charts would only flash up. */
   private static boolean loadsEncoder(RunView run) {
     RunProgress progress = run.progress();
     return (run.state() == RunState.STARTING || run.state() == RunState.RUNNING)

@@ -21,7 +21,7 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ChangeListener;
 import org.jspecify.annotations.Nullable;
 
-/** The state of the page of one run. Use it on the JavaFX thread. */
+/** The state of the page of one run. */
 public final class RunViewModel implements AutoCloseable {
   private final PageContext context;
   private final RunChartFlags chartFlags;

@@ -26,7 +26,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Rectangle;
 
-/** A lane for each computer of a run; hidden while there is only one. For the JavaFX thread. */
+/** A lane for each computer of a run; hidden while there is only one. */
 final class TimelineCard extends VBox {
   private static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final double NAME_WIDTH = 110;
@@ -66,7 +66,7 @@ final class TimelineCard extends VBox {
     return label;
   }
 
-  /** May be called often: it asks the master every few seconds, and once after the end. */
+  /** Asks the master every few seconds and once after the end, however often it is called. */
   void show(RunView run) {
     Instant now = context.clock().instant();
     if (!run.runId().equals(runId)) {

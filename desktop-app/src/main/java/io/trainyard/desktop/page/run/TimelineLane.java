@@ -9,7 +9,7 @@ import java.util.function.ToDoubleFunction;
 import javafx.scene.layout.Region;
 import javafx.scene.shape.SVGPath;
 
-/** Stacks the shares of computing, exchanging and waiting over time, from the bottom up. */
+/** Stacks the fractions of time for computing, exchanging and waiting, from the bottom up. */
 final class TimelineLane extends Region {
   static final List<String> KINDS = List.of("computing", "exchanging", "waiting");
   private static final double HEIGHT = 20;
@@ -32,7 +32,7 @@ final class TimelineLane extends Region {
     setPrefSize(0, HEIGHT);
   }
 
-  /** Over the whole time of the run. */
+  /** Returns the mean of a fraction over the whole time of the run. */
   double mean(ToDoubleFunction<Slice> fraction) {
     return slices.stream()
         .mapToDouble(

@@ -19,10 +19,10 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
  * user has hidden, and those that the user has added. Use it on the JavaFX thread.
  */
 final class ChartedRuns {
-  /** With more, two runs would have the same colour. */
+  /** With more runs, two would have the same colour. */
   static final int MAX_RUNS = ThemePalette.SERIES;
 
-  /** One object, because each change updates all visible rows and the charts. */
+  /** The colours change together, because each change updates all visible rows and the charts. */
   private final ReadOnlyObjectWrapper<Map<String, Integer>> colours =
       new ReadOnlyObjectWrapper<>(Map.of());
 
@@ -77,7 +77,7 @@ final class ChartedRuns {
     }
   }
 
-  /** Each id once: the row of a group stands for its best run, which may have a row, too. */
+  /** Lists each id once: the row of a group stands for its best run, which may have a row, too. */
   private Stream<String> ids() {
     return listed.get().map(RunView::runId).distinct();
   }

@@ -8,7 +8,7 @@ import javafx.scene.control.TableView;
 
 /**
  * Hides the least important columns while the table is too narrow for them, except those that the
- * user has asked for. Use it on the JavaFX thread.
+ * user has asked for.
  */
 final class FittingColumns {
   /** The ids of the columns that make room, in this order. */

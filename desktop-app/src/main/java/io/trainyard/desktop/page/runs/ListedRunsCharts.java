@@ -25,7 +25,7 @@ import javafx.util.Duration;
 
 /**
  * Charts beside the table of runs: the curves of some runs, and a result over a setting. They draw
- * only while they are visible. Use it on the JavaFX thread.
+ * only while they are visible.
  */
 final class ListedRunsCharts implements AutoCloseable {
   private static final Duration DRAWING_DELAY = Duration.millis(100);
@@ -92,7 +92,6 @@ final class ListedRunsCharts implements AutoCloseable {
     return card;
   }
 
-  /** Starts or stops drawing. */
   void setActive(boolean now) {
     active = now;
     refresh();

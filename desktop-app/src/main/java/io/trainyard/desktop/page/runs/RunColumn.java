@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.function.Function;
 import javafx.scene.control.TableColumn;
 
-/** A column of the runs table that can be sorted. Use it on the JavaFX thread. */
+/** A column of the runs table that can be sorted. */
 final class RunColumn extends TableColumn<RunRow, RunEntry> {
   private final Function<RunEntry, SortValue> sortValue;
 

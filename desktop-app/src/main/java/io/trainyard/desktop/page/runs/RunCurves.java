@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * were scrolled away no longer need theirs. Use it on the JavaFX thread.
  */
 final class RunCurves {
-  /** Enough for a small chart. */
+  /** This many points are enough for a small chart. */
   static final int POINTS = 200;
 
   private static final int MAX_KNOWN = 500;
@@ -50,11 +50,7 @@ final class RunCurves {
   private final ReadOnlyIntegerWrapper loads = new ReadOnlyIntegerWrapper();
   private boolean loading;
 
-  /**
-   * Creates the object without loading anything.
-   *
-   * @param source loads a selection of the metrics of a run; called by background threads
-   */
+  /** Background threads call {@code source}, which loads a selection of a run's metrics. */
   RunCurves(Function<String, MetricHistory> source, TaskRunner tasks, Clock clock) {
     this.source = source;
     this.tasks = tasks;
@@ -68,7 +64,6 @@ final class RunCurves {
   /** The curves that the page shows. It keeps no others, because it has hundreds of runs. */
   record Loaded(PointSeries trainingLoss, PointSeries validationScore) {}
 
-  /** One run and its metrics. */
   private static final class Curve {
     private final ReadOnlyObjectWrapper<@Nullable Loaded> telemetry = new ReadOnlyObjectWrapper<>();
     private RunView run;

@@ -21,11 +21,7 @@ final class RunGroupingMenu {
   private final MenuButton node;
   private RunGrouping chosen = new RunGrouping.BySearch();
 
-  /**
-   * Creates the menu; the trials of a search share a row at first.
-   *
-   * @param runs supplies the runs to group
-   */
+  /** At first, the trials of a search share a row. */
   RunGroupingMenu(
       Translations texts,
       RunSettings settings,

@@ -28,11 +28,6 @@ final class RunNameCell extends TableCell<RunRow, RunEntry> {
   private final Label size = LabelFactory.caption("");
   private final HBox group = new HBox(4, toggle, title, size);
 
-  /**
-   * Creates an empty cell.
-   *
-   * @param toggleGroup shows or hides the runs of a group
-   */
   RunNameCell(RunEntryTexts texts, Consumer<RunRow> toggleGroup) {
     this.texts = texts;
     getStyleClass().add("strong");

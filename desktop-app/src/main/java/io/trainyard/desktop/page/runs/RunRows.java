@@ -44,11 +44,6 @@ final class RunRows {
   private RunFilter filter = RunFilter.ALL;
   private RunGrouping grouping = new RunGrouping.BySearch();
 
-  /**
-   * Creates an empty list.
-   *
-   * @param datasets supplies the names of datasets, which filters use
-   */
   RunRows(Supplier<DatasetNames> datasets) {
     this.datasets = datasets;
   }

@@ -25,7 +25,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/** A result of the listed runs over one of their settings. Use it on the JavaFX thread. */
+/** A result of the listed runs over one of their settings. */
 final class RunScatterView extends VBox {
   /** JavaFX needs about 20 ms to draw this many dots. */
   private static final int MAX_RUNS = 500;

@@ -86,11 +86,7 @@ public final class RunsPage extends Page {
     this(context, RunCurves.fromMaster(context));
   }
 
-  /**
-   * Creates the page with another source of curves.
-   *
-   * @param metrics loads a selection of the metrics of a run; called by background threads
-   */
+  /** Takes another source of curves, which background threads call. */
   public RunsPage(PageContext context, Function<String, MetricHistory> metrics) {
     super(PageName.MODELS, context);
     setContent(node);
@@ -270,7 +266,7 @@ public final class RunsPage extends Page {
     content.update();
   }
 
-  /** No number while the runs are not known yet. */
+  /** Returns no number while the runs are not known yet. */
   private String all(int runs) {
     return runs == 0 ? "" : texts.formats().integer(runs);
   }

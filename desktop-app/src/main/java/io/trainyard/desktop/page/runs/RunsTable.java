@@ -109,7 +109,7 @@ final class RunsTable extends TableView<RunRow> {
         .toList();
   }
 
-  /** Calls this whenever the user has chosen another order. */
+  /** Runs the action whenever the user has chosen another order. */
   void onSorted(Runnable changed) {
     getSortOrder()
         .addListener((ListChangeListener<TableColumn<RunRow, ?>>) change -> changed.run());

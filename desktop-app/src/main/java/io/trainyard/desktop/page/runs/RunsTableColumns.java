@@ -37,10 +37,10 @@ final class RunsTableColumns {
   static final String NAME = "run";
   static final double NAME_WIDTH = 270;
 
-  /** Enough for each state in each language. */
+  /** This is wide enough for each state in each language. */
   private static final double STATE_WIDTH = 126;
 
-  /** Enough for "12 min 34 s". */
+  /** This is wide enough for "12 min 34 s". */
   private static final int DURATION_WIDTH = 108;
 
   /** The id under which saved settings know the column of the expected score. */
@@ -169,7 +169,7 @@ final class RunsTableColumns {
     return column;
   }
 
-  /** Keeps equal states together. */
+  /** Returns the second sort key, which keeps equal states together. */
   private static String displayedState(RunEntry entry) {
     RunGroup group = entry.group();
     if (group == null) {

@@ -16,9 +16,7 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2AL;
 
-/**
- * The table of runs and, if the user wants them, the charts beside it. Use it on the JavaFX thread.
- */
+/** The table of runs and, if the user wants them, the charts beside it. */
 final class TableWithCharts extends SplitPane implements AutoCloseable {
   private final Translations texts;
   private final TableView<RunRow> table;
@@ -59,7 +57,6 @@ final class TableWithCharts extends SplitPane implements AutoCloseable {
     getStyleClass().add("runs-content");
   }
 
-  /** The button that shows or hides the charts. */
   ToggleButton button() {
     return button;
   }
@@ -106,7 +103,6 @@ final class TableWithCharts extends SplitPane implements AutoCloseable {
     return Optional.of(Buttons.menuItem(title, () -> charted.toggle(run.runId())));
   }
 
-  /** Starts or stops drawing. */
   void setActive(boolean now) {
     charts.setActive(now && button.isSelected());
   }

@@ -1,4 +1,4 @@
-/** The Runs page: a table of all runs and the actions on them. */
+/** The page Models: a table of all runs, and the actions on them. */
 @NullMarked
 package io.trainyard.desktop.page.runs;
 

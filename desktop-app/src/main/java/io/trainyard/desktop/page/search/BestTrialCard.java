@@ -21,10 +21,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
-/**
- * The best trial so far, and at the end its label and the command that repeats it. Use it on the
- * JavaFX thread.
- */
+/** The best trial so far, and at the end its label and the command that repeats it. */
 final class BestTrialCard extends TitledCard {
   private final PageContext context;
   private final Translations texts;

@@ -38,7 +38,7 @@ import org.controlsfx.control.PrefixSelectionComboBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2MZ;
 
-/** The form that starts a search. Use it on the JavaFX thread. */
+/** The form that starts a search. */
 final class NewSearchForm extends ScrollPane {
   private static final double SIDE_WIDTH = 300;
 
@@ -63,11 +63,6 @@ final class NewSearchForm extends ScrollPane {
   private final Selection selection = new Selection();
   private boolean sending;
 
-  /**
-   * Creates the form.
-   *
-   * @param onStarted receives the new search
-   */
   NewSearchForm(PageContext context, SearchApi api, Consumer<SearchView> onStarted) {
     this.context = context;
     this.texts = context.texts();
@@ -195,7 +190,7 @@ final class NewSearchForm extends ScrollPane {
     return form.reasonAgainst(type).flatMap(known -> ReasonTexts.of(texts, known));
   }
 
-  /** Asks which model types can learn the chosen dataset. */
+  /** Asks which model types suit the chosen dataset. */
   private void loadSuitableModels() {
     String chosen = form.dataset().get();
     selection.changed();
@@ -218,7 +213,7 @@ final class NewSearchForm extends ScrollPane {
     refresh();
   }
 
-  /** A model type, grey with the reason if it cannot learn the dataset. */
+  /** A model type, grey with the reason if it does not suit the dataset. */
   private final class ModelTypeCell extends ListCell<ModelOption> {
     @Override
     protected void updateItem(@Nullable ModelOption type, boolean empty) {

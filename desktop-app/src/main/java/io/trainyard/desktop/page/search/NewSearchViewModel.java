@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The input for a new search, and what is wrong with it. The checks are those of the cluster, which
- * also knows the dataset. Use it on the JavaFX thread.
+ * also knows the dataset.
  */
 final class NewSearchViewModel {
   static final String SPACE = "space";
@@ -73,7 +73,6 @@ final class NewSearchViewModel {
     check();
   }
 
-  /** Varies one more hyperparameter. */
   void vary(HyperparameterDefinition<?> hyperparameter) {
     varied.add(new VariedHyperparameter(hyperparameter, proposals()));
   }
@@ -89,7 +88,7 @@ final class NewSearchViewModel {
 
   /**
    * Uses what the cluster knows about the dataset. The model type changes unless the user has
-   * chosen one that can learn it.
+   * chosen one that suits it.
    */
   void use(ModelOptions known) {
     boolean chosen = !model.get().equals(suitable.best());
@@ -101,12 +100,12 @@ final class NewSearchViewModel {
     check();
   }
 
-  /** Whether a model type cannot learn the dataset. */
+  /** Whether a model type does not suit the dataset. */
   boolean isUnsuitable(ModelOption type) {
     return !suitable.offers(type) || reasonAgainst(type).isPresent();
   }
 
-  /** What the cluster says about a model type that cannot learn the dataset. */
+  /** What the cluster says about a model type that does not suit the dataset. */
   Optional<ModelDefaultsView> reasonAgainst(ModelOption type) {
     return suitable.reasonAgainst(type);
   }
@@ -116,13 +115,13 @@ final class NewSearchViewModel {
     return ModelOption.all().stream().filter(suitable::offers).toList();
   }
 
-  /** The encoder of all trials; empty if they learn from scratch, or the search varies it. */
+  /** The encoder of all trials; empty if they train from scratch, or the search varies it. */
   Optional<Encoder> encoder() {
     return Encoder.of(suitable.defaultsOf(model.get()))
         .filter(usual -> free().contains(HyperparameterCatalog.ENCODER));
   }
 
-  /** Replaces an answer of the cluster, which may no longer apply. */
+  /** Checks the input. The result replaces a refusal of the cluster, which may be outdated. */
   private void check() {
     try {
       request().toSpec(null);

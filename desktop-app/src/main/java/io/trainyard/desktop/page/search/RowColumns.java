@@ -43,7 +43,7 @@ final class RowColumns {
     return column;
   }
 
-  /** Validation scores; ascends from missing ones to the best. */
+  /** Returns a column of validation scores, which ascends from missing ones to the best. */
   static <T> TableColumn<Row<T>, T> score(
       ScoreTexts scores, double width, Function<T, @Nullable Score> score) {
     TableColumn<Row<T>, T> column =

@@ -15,7 +15,6 @@ class SearchApi {
     this.connection = connection;
   }
 
-  /** A search with its trials. */
   SearchView find(String searchId) {
     return connection.client().searches().find(searchId);
   }
@@ -28,7 +27,7 @@ class SearchApi {
     return connection.client().datasets().list().datasets();
   }
 
-  /** Which models can learn a dataset. */
+  /** Returns the models that can be trained on a dataset. */
   ModelOptions modelOptions(String dataset) {
     DatasetView view = connection.client().datasets().find(dataset);
     return ModelOptions.of(view, connection.client().datasets().defaults(view.id()));

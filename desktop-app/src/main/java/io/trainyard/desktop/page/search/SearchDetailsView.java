@@ -16,7 +16,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** One search: its progress, its best trial and all trials. Use it on the JavaFX thread. */
+/** One search: its progress, its best trial and all trials. */
 final class SearchDetailsView extends VBox {
   private final Clock clock;
   private final SearchProgressCard progress;

@@ -33,7 +33,7 @@ record SearchOutlook(
             .orElseGet(() -> texts.get("search.forecast.unknown", rounds()));
   }
 
-  /** If every trial learned to its end, but no longer than the limit. */
+  /** Returns the time if every trial trains to its end, but no more than the limit. */
   Optional<Duration> time() {
     Optional<Duration> limit = Optional.ofNullable(search.minutes()).map(Duration::ofMinutes);
     Optional<Duration> all =

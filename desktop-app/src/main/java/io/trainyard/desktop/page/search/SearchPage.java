@@ -143,11 +143,7 @@ public final class SearchPage extends Page {
     }
   }
 
-  /**
-   * Asks before a command that cannot be undone.
-   *
-   * @param key of its text; the keys of the question begin with it
-   */
+  /** Asks before a command that cannot be undone. The question's keys begin with its key. */
   private void confirm(String key, Consumer<String> command) {
     String action = texts.get(key);
     String title = texts.get(key + ".title", title().getValue());

@@ -13,7 +13,7 @@ import java.time.Instant;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 
-/** How far a search is. Use it on the JavaFX thread. */
+/** How far a search is. */
 final class SearchProgressCard extends TitledCard {
   private final Translations texts;
   private final KeyFigureLabel trials;

@@ -48,7 +48,6 @@ record SearchTexts(Translations texts) {
     return hyperparameter.label(texts.locale());
   }
 
-  /** The value of a hyperparameter. */
   String value(@Nullable Object value) {
     if (value instanceof Number number) {
       return texts.formats().shortest(number.doubleValue());

@@ -14,7 +14,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
 
-/** The opened search with its trials. Use it on the JavaFX thread. */
+/** The opened search with its trials. */
 final class SearchViewModel {
   private final SearchApi api;
   private final TaskRunner tasks;
@@ -27,11 +27,7 @@ final class SearchViewModel {
   private final Selection selection = new Selection();
   private @Nullable CoalescingRequest<SearchView> openedRequest;
 
-  /**
-   * Creates the model without a search.
-   *
-   * @param failureListener receives the title and the cause of each failed command
-   */
+  /** {@code failureListener} receives the title and the cause of each failed command. */
   SearchViewModel(SearchApi api, TaskRunner tasks, BiConsumer<String, Exception> failureListener) {
     this.api = api;
     this.tasks = tasks;
@@ -103,7 +99,6 @@ final class SearchViewModel {
     command(title, api::cancel, this::reload);
   }
 
-  /** Deletes the opened search. */
   void remove(String title, Runnable then) {
     command(title, api::remove, selection.guardAction(then));
   }

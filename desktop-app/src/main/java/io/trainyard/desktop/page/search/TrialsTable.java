@@ -32,11 +32,7 @@ final class TrialsTable extends TableView<Row<TrialView>> {
   private List<String> keys = List.of();
   private ScoreTexts scores;
 
-  /**
-   * Creates an empty table.
-   *
-   * @param open opens a run by its id
-   */
+  /** {@code open} opens a run by its id. */
   TrialsTable(Translations texts, Consumer<String> open) {
     this.texts = texts;
     this.searchTexts = new SearchTexts(texts);

@@ -21,7 +21,7 @@ import javafx.stage.FileChooser;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
-/** Backs up and restores, after it has said the size. For the JavaFX thread. */
+/** Backs up and restores, after it has said the size. */
 record BackupActions(PageContext context, LocalComputer local, Node over) {
   void backUp() {
     context.run(
@@ -69,7 +69,7 @@ record BackupActions(PageContext context, LocalComputer local, Node over) {
     }
   }
 
-  /** No dialog of the system offers both files and folders. Null if the user cancels. */
+  /** Asks first, as no system dialog offers both files and folders. Returns null on Cancel. */
   private @Nullable File chooseBackup(String title) {
     Window window = over.getScene().getWindow();
     Alert question =

@@ -24,7 +24,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/** Where the chunks of one dataset are. Use it on the JavaFX thread. */
+/** Where the chunks of one dataset are. */
 final class ChunksCard extends TitledCard {
   private final PageContext context;
   private final Translations texts;

@@ -21,7 +21,7 @@ final class ClusterDiagram extends Pane {
   private static final double ROW_GAP = 40;
   private static final double MAX_BOX_WIDTH = 240;
 
-  /** Enough for an address. With more boxes than fit, a row has several lines. */
+  /** This is wide enough for an address. With more boxes than fit, a row has several lines. */
   private static final double MIN_BOX_WIDTH = 176;
 
   private final Group connections = new Group();

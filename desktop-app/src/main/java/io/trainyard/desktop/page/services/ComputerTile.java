@@ -25,7 +25,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** One computer: what it has, what it does, and what it has contributed. For the JavaFX thread. */
+/** One computer: what it has, what it does, and what it has contributed. */
 final class ComputerTile extends VBox {
   private static final double WIDTH = 300;
   private static final int MAX_CHOICES = 16;

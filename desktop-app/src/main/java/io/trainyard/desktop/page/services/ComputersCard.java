@@ -20,10 +20,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 
-/**
- * The computers of the cluster, and the buttons that add one, join and leave. For the JavaFX
- * thread.
- */
+/** The computers of the cluster, and the buttons that add one, join and leave. */
 final class ComputersCard extends TitledCard {
   private final PageContext context;
   private final Translations texts;

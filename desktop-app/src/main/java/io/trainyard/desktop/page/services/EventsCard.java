@@ -18,7 +18,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** The alerts and the latest events of the cluster. For the JavaFX thread. */
+/** The alerts and the latest events of the cluster. */
 final class EventsCard extends TitledCard {
   private static final int FEW = 4;
 

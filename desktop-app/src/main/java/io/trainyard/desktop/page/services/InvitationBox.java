@@ -12,7 +12,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
-/** The invitation for the next computer, and what to do with it. For the JavaFX thread. */
+/** The invitation for the next computer, and what to do with it. */
 final class InvitationBox extends VBox {
   private final Translations texts;
   private final TextField text = new TextField();

@@ -34,7 +34,7 @@ final class KafkaTopicsCard extends TitledCard {
     return whole(LabelFactory.caption(texts.get("services." + key)));
   }
 
-  /** The card beside this one needs its width less. */
+  /** Keeps a label from being shortened. */
   private static Label whole(Label label) {
     label.setMinWidth(Label.USE_PREF_SIZE);
     return label;

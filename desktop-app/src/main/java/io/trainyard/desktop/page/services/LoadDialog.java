@@ -27,9 +27,7 @@ import javafx.scene.layout.FlowPane;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The last hour of a service or computer, in a chart for each known figure. For the JavaFX thread.
- */
+/** The last hour of a service or computer, in a chart for each known figure. */
 final class LoadDialog {
   private static final double CHART_WIDTH = 300;
   private static final double CHART_HEIGHT = 200;

@@ -31,11 +31,7 @@ final class LocalClusterButtons {
   private final MenuButton workers = new MenuButton();
   private @Nullable LocalClusterStatus status;
 
-  /**
-   * Creates the buttons.
-   *
-   * @param onChange called after each successful action
-   */
+  /** {@code onChange} is called after each successful action. */
   LocalClusterButtons(PageContext context, LocalClusterControl localCluster, Runnable onChange) {
     this.context = context;
     this.texts = context.texts();

@@ -13,7 +13,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 
-/** Offers the mode that this computer does not use. Use it on the JavaFX thread. */
+/** Offers the mode that this computer does not use. */
 final class ModeCard {
   private final PageContext context;
   private final Translations texts;

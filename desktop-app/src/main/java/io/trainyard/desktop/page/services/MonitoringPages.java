@@ -30,7 +30,6 @@ final class MonitoringPages {
    */
   private record KnownTool(String name, int port, String path, String marker) {}
 
-  /** A page that responds. */
   record MonitoringPage(String name, URI address) {}
 
   /** The API documentation of the master. Does not block. */

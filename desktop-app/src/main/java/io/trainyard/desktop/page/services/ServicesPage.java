@@ -75,12 +75,7 @@ public final class ServicesPage extends Page {
   private int polls;
   private @Nullable LoadDialog load;
 
-  /**
-   * Creates the page.
-   *
-   * @param browser opens a web page
-   * @param otherClusters is shown while nothing runs on this computer
-   */
+  /** {@code otherClusters} is shown while nothing runs on this computer. */
   public ServicesPage(
       PageContext context,
       LocalClusterControl localCluster,
@@ -185,7 +180,7 @@ public final class ServicesPage extends Page {
     Nodes.setIfChanged(body.getChildren(), cards);
   }
 
-  /** The supervisor knows it while the master is silent. */
+  /** Asks the supervisor's status for the mode while the master is silent. */
   private boolean isEmbedded() {
     ClusterSnapshot last = context.snapshot();
     return last.cluster() != null
@@ -238,7 +233,7 @@ public final class ServicesPage extends Page {
     faults.getChildren().setAll(notes);
   }
 
-  /** The way of the metrics, while some arrive. */
+  /** Says where the live metrics come from, while some arrive. */
   private Optional<String> liveSource() {
     FeedStatus feed = context.live().status().get();
     String master = isEmbedded() ? "services.fromEmbedded" : "services.fromMaster";
@@ -248,7 +243,7 @@ public final class ServicesPage extends Page {
         : Optional.of(texts.get(key) + " " + texts.get("services.delay", feed.delayMillis()));
   }
 
-  /** Two boxes of the embedded mode have titles instead of names. */
+  /** Returns the service of a box. Two boxes of the embedded mode show titles instead of names. */
   private String idOf(String box) {
     return Map.of(
             ServiceNames.title(texts, "storage"), "storage", texts.get("health.worker"), "worker-1")
@@ -289,7 +284,6 @@ public final class ServicesPage extends Page {
 
   private record MonitoringFacts(List<MonitoringPages.MonitoringPage> pages, OptionalDouble hits) {}
 
-  /** Finds monitoring pages and the cache hit rate. */
   private void loadMonitoringFacts() {
     Optional<ClusterAddress> cluster = context.connection().address();
     if (cluster.isEmpty() || !context.isConnected()) {

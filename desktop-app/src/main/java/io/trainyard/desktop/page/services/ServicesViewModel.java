@@ -249,7 +249,7 @@ record ServicesViewModel(
         worker.workerId(), worker.address(), tone, texts.get(activity.key()), facts);
   }
 
-  /** Those of its run, or else the limit that it shares with the other workers of its computer. */
+  /** Returns the threads of the worker's run, or else the limit of its computer. */
   private Optional<String> threads(WorkerView worker) {
     return Optional.ofNullable(worker.run())
         .map(RunProgress::threads)

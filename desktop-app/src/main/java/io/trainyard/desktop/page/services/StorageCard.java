@@ -27,7 +27,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
-/** What takes the space on this computer, and its backup. For the JavaFX thread. */
+/** What takes the space on this computer, and its backup. */
 final class StorageCard extends TitledCard {
   private static final double BAR_WIDTH = 220;
   private static final double SIZE_WIDTH = 80;
@@ -67,7 +67,7 @@ final class StorageCard extends TitledCard {
     setMinHeight(USE_PREF_SIZE);
   }
 
-  /** Whether the master has come or gone since the last look. */
+  /** Whether the master has come or gone since the last poll. */
   boolean isOutdated() {
     return askedMaster != hasMaster();
   }
@@ -82,7 +82,7 @@ final class StorageCard extends TitledCard {
             .onFailure(failure -> note().setText(FailureMessage.of(texts, failure).happened())));
   }
 
-  /** The master of a joined cluster tells of another computer's disk. */
+  /** Whether this computer's master answers. That of a joined cluster measures another disk. */
   private boolean hasMaster() {
     return context.isConnected() && !local.topology().isJoined();
   }

@@ -26,11 +26,6 @@ import javafx.scene.layout.VBox;
 public final class SettingsPage extends Page {
   private static final double WIDTH = 760;
 
-  /**
-   * Creates the page.
-   *
-   * @param home the data folder of Trainyard
-   */
   public SettingsPage(PageContext context, TrainyardHome home) {
     super(PageName.SETTINGS, context);
 

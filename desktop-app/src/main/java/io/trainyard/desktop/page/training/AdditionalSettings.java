@@ -43,21 +43,12 @@ final class AdditionalSettings {
   private boolean canFineTune;
   private List<String> encoders = List.of();
 
-  /**
-   * Creates the input, with nothing typed.
-   *
-   * @param defaults the defaults of each model type for the chosen dataset
-   */
+  /** {@code defaults} gives the defaults of each model type for the chosen dataset. */
   AdditionalSettings(HyperparameterTexts texts, Function<ModelOption, Hyperparameters> defaults) {
     this.texts = texts;
     this.defaults = defaults;
   }
 
-  /**
-   * Sets the chosen dataset.
-   *
-   * @param chosen null if it is not stored yet
-   */
   void setDataset(@Nullable DatasetView chosen) {
     dataset = chosen;
   }
@@ -80,7 +71,7 @@ final class AdditionalSettings {
     return definition == HyperparameterCatalog.ENCODER ? encoders : choice.options();
   }
 
-  /** The encoder for the run; empty if it learns from scratch. */
+  /** The encoder for the run; empty if it trains from scratch. */
   Optional<Encoder> encoder(ModelOption model) {
     return model.pretrained()
         ? Encoder.find(value(HyperparameterCatalog.ENCODER, model))

@@ -51,11 +51,7 @@ final class DatasetChoice extends HBox {
 
   private boolean awaitsDefaults;
 
-  /**
-   * Creates the choice.
-   *
-   * @param onChange called when datasets or defaults have been loaded
-   */
+  /** {@code onChange} is called when datasets or defaults have been loaded. */
   DatasetChoice(PageContext context, NewTrainingViewModel form, Runnable onChange) {
     super(12);
     this.context = context;
@@ -107,7 +103,7 @@ final class DatasetChoice extends HBox {
     settled = true;
   }
 
-  /** The next visit opens on a dataset that has been added meanwhile. */
+  /** Lets the next visit of the page propose a dataset that has been added meanwhile. */
   void endVisit() {
     settled = false;
   }
@@ -201,7 +197,7 @@ final class DatasetChoice extends HBox {
         KindViews.of(dataset.kind())
             .describeItem(
                 texts, dataset.itemShape(), dataset.learnedColumns(), dataset.textColumns().size());
-    // How many items a run learns then depends on its folds.
+    // How many items a run trains on then depends on its folds.
     String items =
         Boolean.TRUE.equals(dataset.foldsLearnAll())
             ? texts.get("training.items", dataset.items())

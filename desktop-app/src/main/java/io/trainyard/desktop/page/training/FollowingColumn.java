@@ -21,11 +21,7 @@ final class FollowingColumn extends StackPane {
     column.setMaxHeight(USE_PREF_SIZE);
   }
 
-  /**
-   * Follows the scroll bar.
-   *
-   * @param row the part of the page that contains this column
-   */
+  /** Follows the scroll bar. The row is the part of the page that contains this column. */
   void follow(ScrollPane scroll, Region page, Region row) {
     // Without scrolling, the column reaches to the lower edge of the window, like the form.
     // Each layout sets the viewport anew. A binding, or setMinHeight, would then ask for the next

@@ -29,11 +29,7 @@ final class MasterCheck {
     this.onAnswer = onAnswer;
   }
 
-  /**
-   * Asks again if the settings have changed.
-   *
-   * @param ready false while the form may have the defaults of another dataset
-   */
+  /** Asks again if the settings have changed, and the form has the defaults of its dataset. */
   void update(boolean ready) {
     wanted =
         ready && context.isConnected() && form.firstError().isEmpty()

@@ -67,11 +67,7 @@ final class ModelTypeCard extends VBox {
     Nodes.collapseIfHidden(this);
   }
 
-  /**
-   * Draws and describes the network with its chosen encoder, units and filters.
-   *
-   * @param mnist whether the dataset is MNIST, for which accuracy and size are known
-   */
+  /** Draws and describes the network. Its accuracy and size are known only for MNIST. */
   void showNetwork(AdditionalSettings settings, boolean mnist) {
     List<Integer> units = settings.value(UNITS, model);
     List<Integer> filters = model.has(FILTERS) ? settings.value(FILTERS, model) : List.of();
@@ -127,11 +123,7 @@ final class ModelTypeCard extends VBox {
     pseudoClassStateChanged(SELECTED, chosen);
   }
 
-  /**
-   * Greys the card.
-   *
-   * @param reason why the model cannot learn the chosen dataset; empty if it can
-   */
+  /** Greys the card and says why, if there is a reason against the model. */
   void setUnsuitable(Optional<String> reason) {
     boolean suitable = reason.isEmpty();
     text.setText(reason.orElse(purpose));

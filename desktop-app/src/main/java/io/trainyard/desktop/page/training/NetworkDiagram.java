@@ -127,7 +127,7 @@ final class NetworkDiagram {
     return square;
   }
 
-  /** The frozen layers of an encoder, which become smaller, in front of the MLP that learns. */
+  /** Draws the frozen layers of an encoder in front of the MLP that is trained. */
   private static Group encoded(List<Integer> units) {
     Group group = layers(units, WIDTH / 2);
     for (int layer = 0; layer < ENCODER_LAYERS; layer++) {

@@ -48,11 +48,6 @@ final class NewTrainingViewModel {
   private long items;
   private @Nullable RunView parent;
 
-  /**
-   * Creates a form with the defaults of a CNN.
-   *
-   * @param texts formats numbers in the chosen language
-   */
   NewTrainingViewModel(Translations texts) {
     this.texts = texts;
     this.basic = new BasicSettings(texts.formats());
@@ -81,7 +76,7 @@ final class NewTrainingViewModel {
 
   /**
    * Uses the defaults for the chosen dataset, and selects the recommended model unless the user has
-   * chosen one that can learn it.
+   * chosen one that suits it.
    *
    * @param trainingItems number of training items; 0 if the dataset is not stored yet
    */
@@ -105,7 +100,7 @@ final class NewTrainingViewModel {
     return parent().flatMap(run -> Encoder.of(run.hyperparameters()));
   }
 
-  /** Selects a model for the user, unless it cannot learn the dataset. */
+  /** Selects a model for the user, unless it does not suit the dataset. */
   void choose(ModelOption option) {
     if (suitsDataset(option)) {
       modelChosen = true;
@@ -121,7 +116,7 @@ final class NewTrainingViewModel {
     return offers(option) && unsuitableReason(option).isEmpty();
   }
 
-  /** Why a model type cannot learn the dataset; empty if it can. */
+  /** Why a model type does not suit the dataset; empty if it can. */
   Optional<String> unsuitableReason(ModelOption option) {
     return options.reasonAgainst(option).flatMap(known -> ReasonTexts.of(texts, known));
   }
@@ -130,7 +125,7 @@ final class NewTrainingViewModel {
     return options.recommendation() != null && option.equals(options.best());
   }
 
-  /** The same, but only while the card of the option shows what the master has recommended. */
+  /** Whether the option is recommended, and its card still has the recommended settings. */
   boolean isRecommendedAsShown(ModelOption option) {
     Hyperparameters best = options.defaultsOf(option);
     return isRecommended(option)
@@ -149,7 +144,7 @@ final class NewTrainingViewModel {
         .map(Recommendation::choice);
   }
 
-  /** The sentence about a recommendation names its recipe, its trees and its folds. */
+  /** Whether the user has changed something that the sentence about the recommendation names. */
   private boolean changesTheMethod() {
     Set<String> changed = additional.changed(model.get()).keySet();
     return changed.contains(HyperparameterCatalog.RECIPE.key())
@@ -181,7 +176,7 @@ final class NewTrainingViewModel {
         .toList();
   }
 
-  /** What a run has not stated are the defaults of its model type, not those of its dataset. */
+  /** For a clone, the settings that its parent did not state have the model type's defaults. */
   private Hyperparameters additionalDefaults(ModelOption option) {
     RunView run = parent;
     if (run == null || !option.equals(ModelOption.of(run.model(), run.hyperparameters()))) {
@@ -210,11 +205,7 @@ final class NewTrainingViewModel {
         : usual;
   }
 
-  /**
-   * Fills the form with the settings of a run to clone.
-   *
-   * @param datasetName the name by which the form lists the run's dataset
-   */
+  /** Fills the form with the settings of a run to clone, and the listed name of its dataset. */
   void fillFrom(RunView run, String datasetName) {
     parent = run;
     modelChosen = true;
@@ -347,7 +338,7 @@ final class NewTrainingViewModel {
 
   /** Iterations per epoch; empty if unknown. */
   Optional<Long> iterationsPerEpoch() {
-    // Each fold learns other items than the training split.
+    // Each fold trains on other items than the training split.
     if (items <= 0 || batchError().isPresent() || folds() > 1) {
       return Optional.empty();
     }

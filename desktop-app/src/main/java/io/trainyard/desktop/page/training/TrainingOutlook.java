@@ -99,7 +99,7 @@ record TrainingOutlook(
     if (dataset == null) {
       return 0;
     }
-    // With folds, all networks but one learn each item.
+    // With folds, all networks but one train on each item.
     return form.folds() > 1
         ? (form.folds() - 1) * (dataset.trainingItems() + dataset.validationItems())
         : dataset.trainingItems();

@@ -9,11 +9,7 @@ import java.util.List;
 
 /** Turns the form into requests. Use it only while the form has no error. */
 record TrainingRequests(NewTrainingViewModel form) {
-  /**
-   * The request to submit.
-   *
-   * @param suggestedName the name of the run unless the user has typed one
-   */
+  /** Returns the request to submit. A name that the user has typed replaces the suggested one. */
   TaskRequest request(String suggestedName) {
     String typed = form.name().get().strip();
     return new TaskRequest(

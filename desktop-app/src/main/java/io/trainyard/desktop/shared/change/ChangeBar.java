@@ -24,7 +24,7 @@ import org.kordamp.ikonli.material2.Material2MZ;
 
 /**
  * Says what the user has changed in a dataset, and offers Undo, Save and Train again. It is hidden
- * while there is nothing to do. Use it on the JavaFX thread.
+ * while there is nothing to do.
  */
 public final class ChangeBar extends VBox {
   private static final KeyCombination UNDO =
@@ -147,7 +147,7 @@ public final class ChangeBar extends VBox {
         .map(why -> new VersionSaver.Obstacle(why, Optional.empty()));
   }
 
-  /** The newest version, if the model has not learned it and no other run has. */
+  /** Returns the newest version if no run has trained on it yet. */
   private Optional<DatasetView> untrainedVersion(DatasetChanges.Versions versions) {
     DatasetView newest = versions.newest();
     boolean trained =

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Words changes to a dataset. Thread-safe. */
+/** Describes changes to a dataset in words. Thread-safe. */
 record ChangeTexts(Translations texts) {
 
   /** What a version has changed. */
@@ -49,7 +49,7 @@ record ChangeTexts(Translations texts) {
     };
   }
 
-  /** Only tags can be empty. */
+  /** Returns the text of a label, which is empty only for an item without tags. */
   String label(String text) {
     return text.isEmpty() ? texts.get("result.item.noTags") : text;
   }

@@ -12,18 +12,14 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 
-/** The name of a class or tag, as a menu that renames or merges it. Use it on the JavaFX thread. */
+/** The name of a class or tag, as a menu that renames or merges it. */
 public final class ClassMenu extends MenuButton {
   private final DatasetChanges changes;
   private final Translations texts;
   private final String stored;
   private final InvalidationListener listener = any -> showName();
 
-  /**
-   * Creates the menu.
-   *
-   * @param stored the name in the dataset
-   */
+  /** {@code stored} is the name that the class has in the dataset. */
   public ClassMenu(DatasetChanges changes, String stored) {
     this.changes = changes;
     this.texts = changes.context().texts();

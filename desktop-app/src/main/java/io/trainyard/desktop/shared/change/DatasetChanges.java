@@ -62,11 +62,7 @@ public final class DatasetChanges implements AutoCloseable {
   /** What waits for the versions; null once it is known whether there are any. */
   private @Nullable List<Runnable> waiting;
 
-  /**
-   * The shown version of a dataset among all.
-   *
-   * @param all the newest first
-   */
+  /** The shown version of a dataset, and all its versions with the newest first. */
   public record Versions(DatasetView shown, List<DatasetView> all) {
     DatasetView newest() {
       return all.get(0);
@@ -106,7 +102,7 @@ public final class DatasetChanges implements AutoCloseable {
     return dataset.id().equals(datasetId);
   }
 
-  /** Changes with the dataset. */
+  /** Returns the selection, which changes with the dataset. */
   Selection selection() {
     return selection;
   }
@@ -229,7 +225,7 @@ public final class DatasetChanges implements AutoCloseable {
     actions.forEach(Runnable::run);
   }
 
-  /** Masters up to 0.3.0 do not say it. They refuse at least these, and others only on saving. */
+  /** Returns the allowed changes. Masters up to 0.3.0 do not tell them, so they are guessed. */
   private static AllowedChanges allowed(DatasetView dataset) {
     if (dataset.allowedChanges() != null) {
       return dataset.allowedChanges();
@@ -316,7 +312,7 @@ public final class DatasetChanges implements AutoCloseable {
     store(newId, now.movingOn(sent, stored(newId)));
   }
 
-  /** Version 0.3.0 may have stored changes for no dataset. */
+  /** Reads the draft of a dataset. It ignores one that version 0.3.0 stored for no dataset. */
   Draft stored(String dataset) {
     return dataset.isEmpty()
         ? Draft.EMPTY

@@ -27,11 +27,7 @@ final class DecisionLine extends HBox {
   private final InvalidationListener listener = any -> show();
   private List<Object> shown = List.of();
 
-  /**
-   * Creates the line.
-   *
-   * @param withAnswer whether it names a stored item's answer that cannot be taken
-   */
+  /** With {@code withAnswer}, the line also names a prediction that cannot be accepted. */
   DecisionLine(ListedItem item, boolean withAnswer) {
     super(4);
     DatasetChanges changes = item.review().changes();

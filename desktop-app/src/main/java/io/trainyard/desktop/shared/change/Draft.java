@@ -74,11 +74,7 @@ public record Draft(
     return classes.getOrDefault(stored, stored);
   }
 
-  /**
-   * Renames a class, or merges it into the one that has this name.
-   *
-   * @param from its name now
-   */
+  /** Renames the class that is now called {@code from}, or merges it into the class {@code to}. */
   Draft renamed(String from, String to, LabelSet labels) {
     UnaryOperator<String> rename = name -> name.equals(from) ? to : name;
     Map<String, String> names = new TreeMap<>();
@@ -89,7 +85,7 @@ public record Draft(
     return new Draft(all, names, unlabelled);
   }
 
-  /** As much as one request can carry. */
+  /** Returns the part of the draft that one request can carry. */
   Draft firstPart(int maxFiles) {
     Set<Path> files =
         decisions.values().stream()

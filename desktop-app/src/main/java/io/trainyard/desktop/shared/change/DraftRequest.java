@@ -17,11 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 record DraftRequest(VersionRequest changes, List<Path> files) {
 
-  /**
-   * Builds the request.
-   *
-   * @param onto the id of a newer version to which the changes are carried over
-   */
+  /** {@code onto} is the id of a newer version to which the changes are carried over. */
   static DraftRequest of(Draft draft, @Nullable String onto) {
     Map<Path, Integer> parts = new LinkedHashMap<>();
     List<Correction> corrections = new ArrayList<>();

@@ -30,7 +30,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 
-/** All items of a dataset, with filters and a model's answers. Use it on the JavaFX thread. */
+/** All items of a dataset, with filters and a model's answers. */
 public final class ItemBrowser extends VBox {
   private static final Duration TYPING = Duration.millis(300);
 
@@ -100,7 +100,7 @@ public final class ItemBrowser extends VBox {
     show(id, classes, first, filter -> PagedItems.firstPage(context, id, filter));
   }
 
-  /** The same with another source, which may block, for the first page. */
+  /** Switches to a dataset whose first page comes from another source, which may block. */
   public void show(
       String id, List<String> classes, ItemFilter first, Function<ItemFilter, ItemList> source) {
     firstPage = source;
@@ -119,7 +119,7 @@ public final class ItemBrowser extends VBox {
     load();
   }
 
-  /** Lets the keys work at once. */
+  /** Focuses the gallery, so that its keys work at once. */
   public void focusFirst() {
     gallery.grid().requestFocus();
     gallery.grid().moveTo(gallery.grid().selection().cursor(), /* range= */ false);

@@ -17,9 +17,7 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/**
- * Items, and the buttons and keys that decide about the selected ones. Use it on the JavaFX thread.
- */
+/** Items, and the buttons and keys that decide about the selected ones. */
 final class ItemGallery extends VBox {
   private static final int MAX_ITEMS_AT_ONCE = ItemList.MAX_BRIEF_ITEMS;
 

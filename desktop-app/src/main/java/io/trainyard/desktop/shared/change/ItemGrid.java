@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Any number of items as lines of tiles, or as rows. Only the cells in view exist, and its own
- * items are just the numbers of its lines. Use it on the JavaFX thread.
+ * items are just the numbers of its lines.
  */
 final class ItemGrid extends TableView<Integer> {
   private static final PseudoClass CHOSEN = PseudoClass.getPseudoClass("chosen");
@@ -41,11 +41,7 @@ final class ItemGrid extends TableView<Integer> {
   /** The tiles of a line; 0 for rows. */
   private int tiles;
 
-  /**
-   * Creates an empty grid.
-   *
-   * @param open shows an item that was clicked twice
-   */
+  /** {@code open} shows an item that was double-clicked. */
   ItemGrid(ItemViews views, IntConsumer open) {
     this.views = views;
     this.open = open;
@@ -121,7 +117,7 @@ final class ItemGrid extends TableView<Integer> {
     return column;
   }
 
-  /** Takes no memory for each. */
+  /** Returns the numbers from 0 without storing them. */
   private static List<Integer> numbers(int count) {
     return new AbstractList<>() {
       @Override
@@ -172,7 +168,7 @@ final class ItemGrid extends TableView<Integer> {
       }
     }
 
-    /** -1 for none, also in a column that was replaced. */
+    /** Returns the index of the cell's item; -1 if it has none, or its column was replaced. */
     private int item() {
       boolean used = getItem() != null && getTableColumn().getTableView() != null;
       int index = used ? getItem() * perLine() + place : -1;

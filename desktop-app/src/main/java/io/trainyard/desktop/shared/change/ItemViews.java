@@ -17,7 +17,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** Draws an item as a tile, as the cells of a row, or large. Use it on the JavaFX thread. */
+/** Draws an item as a tile, as the cells of a row, or large. */
 record ItemViews(Translations texts) {
   static final double TILE_WIDTH = 142;
   static final double TILE_HEIGHT = 200;
@@ -64,7 +64,7 @@ record ItemViews(Translations texts) {
     return item.doubtful() ? texts.get("change.items.doubted", label) : label;
   }
 
-  /** Texts get three lines. */
+  /** Returns the height of a row, which has three lines if the items have long texts. */
   static double rowHeight(List<ListedItem> some) {
     return some.stream()
             .flatMap(item -> item.cells().values().stream())

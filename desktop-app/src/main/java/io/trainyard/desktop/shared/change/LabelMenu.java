@@ -15,17 +15,13 @@ import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 
-/** Offers the classes or tags of a dataset, and a label to type. Use it on the JavaFX thread. */
+/** Offers the classes or tags of a dataset, and a label to type. */
 public final class LabelMenu extends MenuButton {
   private final DatasetChanges changes;
   private final Supplier<String> current;
   private final Consumer<String> give;
 
-  /**
-   * Creates the menu.
-   *
-   * @param current the label that the item has so far
-   */
+  /** {@code current} gives the label that the item has so far. */
   public LabelMenu(
       DatasetChanges changes, String title, Supplier<String> current, Consumer<String> give) {
     super(title);
@@ -68,7 +64,7 @@ public final class LabelMenu extends MenuButton {
     getItems().add(typed);
   }
 
-  /** The range of the other labels shows a slip of one digit. */
+  /** Asks for a number. It names the range of the other labels, so that a typo stands out. */
   private void typeNumber() {
     Translations texts = changes.context().texts();
     LocalFormats formats = texts.formats();

@@ -73,7 +73,7 @@ record LabelSet(List<String> stored, boolean tags) {
     return Stream.concat(stored.stream().map(draft::nameOf), given).distinct().toList();
   }
 
-  /** A label that gains and loses the tags by which two others differ; else the second of these. */
+  /** Applies the change from {@code before} to {@code after} to a label. Other tags stay. */
   String changedAlike(String label, String before, String after) {
     Stream<String> kept =
         parts(label).stream()

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** Writes the labels that the user has given to new items as CSV. Pure. */
 final class LabelTable {
-  /** Excel garbles umlauts without it. */
+  /** Excel garbles umlauts in a file that does not begin with this mark. */
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   private LabelTable() {}
@@ -20,7 +20,7 @@ final class LabelTable {
         .toList();
   }
 
-  /** It has the columns that {@code trainyard dataset change --labels} takes. */
+  /** Returns the table, with the columns that {@code trainyard dataset change --labels} takes. */
   static String of(Draft draft) {
     return rows(draft).stream()
         .map(

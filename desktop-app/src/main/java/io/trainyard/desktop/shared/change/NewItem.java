@@ -29,7 +29,7 @@ record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, Str
   /** A class is worth naming unless the best one is more than so many times as probable. */
   private static final int MAX_RATIO_TO_BEST = 5;
 
-  /** Those without an answer come last. */
+  /** Items without a prediction come last. */
   static final Comparator<NewItem> MOST_USEFUL_FIRST =
       Comparator.comparing(NewItem::answer, Comparator.nullsLast(Proposals.MOST_DOUBTFUL_FIRST));
 
@@ -89,7 +89,7 @@ record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, Str
         List.of());
   }
 
-  /** Its drawing appears when the file is read. */
+  /** Returns a frame in which the drawing appears once the file is read. */
   private Node preview(DatasetChanges changes, Path file, double side) {
     PageContext context = changes.context();
     StackPane frame = new StackPane();

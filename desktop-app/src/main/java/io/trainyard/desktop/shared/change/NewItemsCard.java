@@ -34,10 +34,7 @@ import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 import org.kordamp.ikonli.material2.Material2AL;
 
-/**
- * Takes more items for a dataset, and lets the user label those that have no label. Use it on the
- * JavaFX thread.
- */
+/** Takes more items for a dataset, and lets the user label those that have no label. */
 public final class NewItemsCard extends VBox {
   private final DatasetChanges changes;
   private final PageContext context;

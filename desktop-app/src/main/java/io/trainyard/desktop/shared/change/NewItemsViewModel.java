@@ -16,10 +16,7 @@ import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/**
- * The items that the user is adding to a dataset, with the labels that the model proposes. Use it
- * on the JavaFX thread.
- */
+/** The items that the user is adding to a dataset, with the labels that the model proposes. */
 final class NewItemsViewModel {
   private final DatasetChanges changes;
   private final PageContext context;

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 final class PagedItems implements ItemSource {
   static final int PAGE = 24;
 
-  /** More than the largest screen shows. */
+  /** These pages hold more items than the largest screen shows. */
   private static final int HELD_PAGES = 12;
 
   private final DatasetChanges changes;
@@ -113,7 +113,7 @@ final class PagedItems implements ItemSource {
     }
   }
 
-  /** Blocks; asks once for each range. */
+  /** Loads the chosen items with one request for each range. Blocks. */
   private List<Review> fetch(BitSet chosen) {
     List<Review> all = new ArrayList<>();
     for (int from = chosen.nextSetBit(0);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the model proposes for the unlabelled files of a draft. Use it on the JavaFX thread. */
 final class ProposedLabels {
-  /** Nobody labels more in one go, and the next model orders the rest better. */
+  /** Nobody labels more items in one go, and the next model orders the rest better. */
   private static final int MAX_PROPOSALS = 1000;
 
   private final DatasetChanges changes;
@@ -39,11 +39,7 @@ final class ProposedLabels {
   private List<NewItem> proposals = List.of();
   private @Nullable List<String> proposalsOf;
 
-  /**
-   * Starts without proposals.
-   *
-   * @param answeredAll runs when the model has answered, has failed or was stopped
-   */
+  /** {@code answeredAll} runs when the model has answered, has failed or was stopped. */
   ProposedLabels(DatasetChanges changes, Runnable answeredAll) {
     this.changes = changes;
     this.context = changes.context();
@@ -71,7 +67,7 @@ final class ProposedLabels {
     return failure.getReadOnlyProperty();
   }
 
-  /** Has these files answered anew. */
+  /** Forgets the predictions for these files, so that the model is asked again. */
   void forget(Set<Subject> files) {
     files.forEach(file -> answered.remove(Objects.requireNonNull(file.file())));
     askedAbout = List.of();
@@ -84,9 +80,7 @@ final class ProposedLabels {
     }
   }
 
-  /**
-   * The most useful first. None while the model answers, so that none moves under the user's hand.
-   */
+  /** Returns the most useful first, and none while the model predicts, so that no item moves. */
   List<NewItem> items() {
     Draft draft = changes.draft().get();
     if (!draft.unlabelled().equals(proposalsOf)) {
@@ -217,7 +211,7 @@ final class ProposedLabels {
     changes.amend(draft.with(tables).withUnlabelled(rest));
   }
 
-  /** The items that are answered by then are offered. */
+  /** Stops asking. The items that have a prediction by then are offered. */
   void cancel() {
     proposing.get().ifPresent(RunningTask::cancel);
   }

@@ -14,7 +14,7 @@ record Reviews(DatasetChanges changes, List<Review> all) {
             .flatMap(review -> review.proposal().map(review::given).stream()));
   }
 
-  /** Of several items, it leaves out those with a decision. */
+  /** Confirms the stored labels. Of several items, it skips those that have a decision. */
   void keep() {
     decide(
         all.stream()

@@ -50,7 +50,7 @@ public record Subject(
     return Optional.ofNullable(file).map(Path::of);
   }
 
-  /** For an item of the dataset, it is what a conflict calls the item. */
+  /** Identifies the item. For one of the dataset, the master's conflicts use the same key. */
   String key() {
     if (stored()) {
       return split + ":" + index;

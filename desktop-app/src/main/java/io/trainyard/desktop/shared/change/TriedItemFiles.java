@@ -25,7 +25,7 @@ public record TriedItemFiles(DesktopSettingsStore preferences) {
         Files.createDirectories(folder()).resolve("tried-" + hash + ending), content);
   }
 
-  /** Leaves the user's own files alone. */
+  /** Deletes those of the files that {@link #write} has made, and leaves the user's own alone. */
   void delete(List<Path> files) {
     for (Path file : files) {
       if (file.startsWith(folder()) && !file.toFile().delete()) {

@@ -43,11 +43,7 @@ final class VersionSaver {
   /** Why the draft was not saved, and the way on if there is one. The draft is unchanged. */
   record Obstacle(String sentence, Optional<UserNotifications.Action> remedy) {}
 
-  /**
-   * One try.
-   *
-   * @param train the run to train again afterwards
-   */
+  /** One attempt to save. {@code train} is the run to train again afterwards. */
   private record Attempt(DatasetView base, @Nullable String onto, Optional<String> train) {}
 
   VersionSaver(DatasetChanges changes) {
@@ -160,11 +156,7 @@ final class VersionSaver {
     }
   }
 
-  /**
-   * Offers the way out of a conflict.
-   *
-   * @param items those that the newest version has changed in another way
-   */
+  /** Offers the way out of a conflict about items that the newest version has changed, too. */
   private void ask(Attempt attempt, DatasetView newest, List<String> items) {
     boolean carriedOver = newest.id().equals(attempt.onto());
     Draft now = changes.draft().get();

@@ -28,7 +28,7 @@ public record ModelOptions(
     List<ModelDefaultsView> models,
     @Nullable Recommendation recommendation,
     @Nullable ExpectedTimes expected) {
-  /** For a dataset that is not stored yet. */
+  /** The options for a dataset that is not stored yet. */
   public static final ModelOptions UNKNOWN = new ModelOptions(null, List.of(), null, null);
 
   public ModelOptions {
@@ -64,7 +64,7 @@ public record ModelOptions(
     return !option.pretrained() || !encoders().isEmpty();
   }
 
-  /** What the master says about a model type that cannot learn the dataset. */
+  /** What the master says about a model type that does not suit the dataset. */
   public Optional<ModelDefaultsView> reasonAgainst(ModelOption option) {
     return fromScratch(option).filter(known -> known.reason() != null);
   }

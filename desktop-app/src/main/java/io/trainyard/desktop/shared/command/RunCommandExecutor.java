@@ -125,7 +125,7 @@ public final class RunCommandExecutor {
         .onEnd(() -> pending.remove(key));
   }
 
-  /** The dialog has closed, and the user may be on another page. */
+  /** Names the run in the failure, because the user may be on another page by now. */
   private void failed(RunCommand command, RunView run, Exception failure) {
     String request = new RunTexts(texts).request(texts.get(command.key()), run);
     context.notifications().failed(request, failure);

@@ -33,7 +33,7 @@ import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
-/** Non-blocking dialogs for commands on runs. Use it on the JavaFX thread. */
+/** Non-blocking dialogs for commands on runs. */
 record RunDialogs(Translations texts) {
   private static final double WIDTH = 400;
 

@@ -13,11 +13,7 @@ public final class ChartPreferences {
   private final String name;
   private final SharedChartSettings chartSettings;
 
-  /**
-   * Restores the saved options.
-   *
-   * @param name key of the page in desktop.json
-   */
+  /** Restores the options that desktop.json has under this name. */
   public ChartPreferences(
       DesktopSettingsStore preferences, String name, SharedChartSettings chartSettings) {
     this.preferences = preferences;

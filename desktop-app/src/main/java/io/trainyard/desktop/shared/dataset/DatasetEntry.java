@@ -18,7 +18,6 @@ public sealed interface DatasetEntry {
   /** The name, or all names of a dataset that has several. */
   String name();
 
-  /** A stored dataset. */
   record Stored(DatasetView view) implements DatasetEntry {
     @Override
     public String key() {

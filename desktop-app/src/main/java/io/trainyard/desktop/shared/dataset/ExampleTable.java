@@ -25,7 +25,7 @@ final class ExampleTable {
     return Files.writeString(file, text());
   }
 
-  /** Always the same, so that taking the example twice gives one dataset. */
+  /** Returns the same text each time, so that taking the example twice gives one dataset. */
   static String text() {
     Random random = new Random(1);
     StringBuilder table = new StringBuilder("district,area,rooms,built,garden,price\n");

@@ -33,7 +33,7 @@ public final class ItemsCards extends VBox {
     samplesCard.note().setText(note);
   }
 
-  /** Takes what {@link DatasetSamplesView#show} takes. Samples cannot be sorted by their tags. */
+  /** Shows samples and class sizes. Samples with tags are not grouped by class. */
   public void show(
       List<String> columns,
       List<ItemSample> items,

@@ -22,11 +22,7 @@ final class SampleRows {
 
   private SampleRows() {}
 
-  /**
-   * Creates the table.
-   *
-   * @param columns the names of the values of samples that have no cells
-   */
+  /** Creates the table. The columns name the values of samples that have no cells. */
   static Node of(List<String> columns, List<ItemSample> samples, String label) {
     GridPane grid = new GridPane();
     grid.getStyleClass().add("sample-rows");

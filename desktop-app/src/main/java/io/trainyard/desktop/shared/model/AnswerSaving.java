@@ -11,18 +11,14 @@ import java.nio.file.Path;
 import javafx.scene.Node;
 import javafx.stage.FileChooser;
 
-/** Saves answers as a CSV file where the user wants it. Use it on the JavaFX thread. */
+/** Saves answers as a CSV file where the user wants it. */
 public record AnswerSaving(PageContext context) {
   /** Writes the file, on a background thread. */
   public interface Content {
     void writeTo(Path destination) throws IOException;
   }
 
-  /**
-   * Asks for the place and saves.
-   *
-   * @param source the file or folder that was answered; the dialog starts beside it
-   */
+  /** Asks where to save, beginning beside the file or folder that was predicted. */
   void save(Node owner, Path source, Content content) {
     Translations texts = context.texts();
     FileChooser chooser = FileChoosers.file(texts.get("models.file.save"));
@@ -35,7 +31,7 @@ public record AnswerSaving(PageContext context) {
     save(owner, chooser, content);
   }
 
-  /** The same for a forecast from a model's own history. */
+  /** Asks where to save a forecast from a model's own history. */
   public void saveForecast(Node owner, String model, Content content) {
     Translations texts = context.texts();
     FileChooser chooser = FileChoosers.file(texts.get("result.forecast.save"));

@@ -31,7 +31,7 @@ record AnsweredTable(
   static final int MAX_SHOWN = 1000;
   static final int REMARK_COLUMNS = 2;
 
-  /** Blocks; its memory does not grow with the file. */
+  /** Reads the file, and keeps only its first rows in memory. Blocks. */
   static AnsweredTable read(Path csv, List<String> notes) throws IOException {
     try (BufferedReader reader = Files.newBufferedReader(csv)) {
       List<String> columns =

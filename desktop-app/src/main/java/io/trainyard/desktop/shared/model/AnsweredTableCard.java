@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lets a model answer a whole file, and shows the first rows. All answers wait in a temporary file
- * until they are saved or closed. Use it on the JavaFX thread.
+ * until they are saved or closed.
  */
 final class AnsweredTableCard extends TitledCard {
   private static final Logger LOG = LoggerFactory.getLogger(AnsweredTableCard.class);

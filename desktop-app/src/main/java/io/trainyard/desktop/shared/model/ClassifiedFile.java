@@ -30,7 +30,7 @@ record ClassifiedFile(
     @Nullable PredictedNumber number,
     @Nullable Boolean unfamiliar,
     @Nullable PredictedTags tags) {
-  /** More than any probability, so that each unfamiliar item comes before the familiar ones. */
+  /** This exceeds any probability, so that unfamiliar items come before the familiar ones. */
   private static final int UNFAMILIAR_PENALTY = 2;
 
   /** The unfamiliar and the least certain first, and those that could not be classified last. */

@@ -31,13 +31,13 @@ final class ClassifiedFileCell extends GridCell<ClassifiedFile> {
   static final double HEIGHT = 90;
   static final double PICTURE_SIZE = 76;
 
-  /** The frame, the gap and the padding. */
+  /** The width of the frame, the gap and the padding together. */
   private static final double AROUND_PICTURE = 28;
 
   /** A longer caption takes two lines. */
   private static final double MAX_CAPTION_WIDTH = 360;
 
-  /** Limits of measuring, which is slow; a caption that is wider than expected takes two lines. */
+  /** Measuring is slow, so only the longest captions of this many files are measured. */
   private static final int MEASURED = 500;
 
   private static final int LONGEST = 20;
@@ -52,12 +52,6 @@ final class ClassifiedFileCell extends GridCell<ClassifiedFile> {
   private final Label file = LabelFactory.caption("");
   private final HBox box;
 
-  /**
-   * Creates the cell.
-   *
-   * @param thumbnails loads thumbnails in the background
-   * @param open opens the picture that the user selects
-   */
   ClassifiedFileCell(
       Function<Path, ObservableValue<Image>> thumbnails,
       Translations texts,

@@ -41,12 +41,6 @@ final class ClassifiedFilesCard extends TitledCard {
   private boolean ofPictures;
   private boolean ofTags;
 
-  /**
-   * Creates the card.
-   *
-   * @param open opens a picture
-   * @param close closes this card
-   */
   ClassifiedFilesCard(
       ClassifiedFilesViewModel viewModel,
       PageContext context,
@@ -126,7 +120,6 @@ final class ClassifiedFilesCard extends TitledCard {
     return line;
   }
 
-  /** Shows the title with the name of the model. */
   void show(ModelRow model, boolean pictures, boolean tags) {
     ofTags = tags;
     ofPictures = pictures;

@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Classifies many pictures or text files with one model, and sorts them, the least certain first.
- * Use it on the JavaFX thread.
  */
 final class ClassifiedFilesViewModel {
   private final ModelApi api;
@@ -61,7 +60,7 @@ final class ClassifiedFilesViewModel {
     return running.getReadOnlyProperty();
   }
 
-  /** The classified share of all pictures, 0 to 1. */
+  /** Returns the fraction of all files that is classified. */
   ReadOnlyDoubleProperty progress() {
     return progress.getReadOnlyProperty();
   }

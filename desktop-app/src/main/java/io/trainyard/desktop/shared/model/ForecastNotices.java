@@ -5,7 +5,7 @@ import io.trainyard.desktop.text.Translations;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 
-/** What users must know before a forecast leaves the cluster. Use it on the JavaFX thread. */
+/** What users must know before a forecast leaves the cluster. */
 public final class ForecastNotices {
   private ForecastNotices() {}
 
@@ -13,7 +13,7 @@ public final class ForecastNotices {
     return texts.sentences().get("model.containsHistory");
   }
 
-  /** That sentence as a warning, which takes no space while it is invisible. */
+  /** Returns the warning that a model contains its history. It takes no space while invisible. */
   public static Node historyWarning(Translations texts, boolean visible) {
     Node box = new VBox(LabelFactory.wrapped(containsHistory(texts), "note-text"));
     box.getStyleClass().addAll("note-box", "warning", "history-warning");

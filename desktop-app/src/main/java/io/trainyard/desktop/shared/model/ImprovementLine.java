@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Says whether a change of the data has helped. It is hidden if there is no model of an earlier
- * version. Use it on the JavaFX thread.
+ * version.
  */
 public final class ImprovementLine extends VBox {
   private static final Logger LOG = LoggerFactory.getLogger(ImprovementLine.class);
@@ -69,7 +69,7 @@ public final class ImprovementLine extends VBox {
             .onFailure(failure -> answer.accept(failed(failure, runId, since))));
   }
 
-  /** The same below the verdict of the run, which it does not repeat. */
+  /** Shows the line below the verdict of a run, and does not repeat that verdict. */
   public void showBeside(RunView run) {
     verdict = EstimateTexts.of(run).orElse(null);
     show(run.runId(), Optional.empty());

@@ -85,7 +85,7 @@ public class ModelApi {
         inputs, result == null ? List.of() : classes(runId, result, inputs.labels()));
   }
 
-  /** Counts the items of the verdict. */
+  /** Returns the accuracy of each class on the items of the verdict. */
   private List<ClassAccuracy> classes(String runId, RunResult result, List<String> names) {
     try {
       return models().assessment(runId, 0, 0).current().classes().stream()

@@ -18,11 +18,7 @@ sealed interface ModelQuestion {
   /** The item as one that can be added to a dataset. Blocks. */
   Subject asNewItem(TriedItemFiles files) throws IOException;
 
-  /**
-   * A picture or a sound.
-   *
-   * @param file creates the file; called on a background thread
-   */
+  /** A picture or a sound. A background thread calls the supplier, which creates the file. */
   record FileItem(Supplier<byte[]> file) implements ModelQuestion {
     @Override
     public Prediction ask(ModelApi api, String runId) {

@@ -33,10 +33,7 @@ import org.kordamp.ikonli.material2.Material2AL;
 import org.kordamp.ikonli.material2.Material2MZ;
 import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
-/**
- * What leads from a model to a program: its files, its labels, and tokens. Use it on the JavaFX
- * thread.
- */
+/** What leads from a model to a program: its files, its labels, and tokens. */
 public final class ModelUseView extends ScrollPane {
   private final PageContext context;
   private final Translations texts;
@@ -49,11 +46,7 @@ public final class ModelUseView extends ScrollPane {
   private List<ModelRow> models = List.of();
   private String runId = "";
 
-  /**
-   * Creates the view.
-   *
-   * @param saveDialog asks for the file to write; null if the user cancels
-   */
+  /** The dialog asks for the file to write, and returns null if the user cancels. */
   public ModelUseView(
       PageContext context, Function<FileChooser, @Nullable File> saveDialog, Runnable saveReport) {
     this.context = context;

@@ -45,7 +45,7 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2AL;
 
-/** Creates, lists and revokes predict tokens. Use it on the JavaFX thread. */
+/** Creates, lists and revokes predict tokens. */
 final class PredictTokensView extends VBox {
   private final PageContext context;
   private final Translations texts;
@@ -93,7 +93,6 @@ final class PredictTokensView extends VBox {
     reload();
   }
 
-  /** Opens the view in a dialog. */
   static void open(PageContext context, Window owner, List<ModelRow> models) {
     Translations texts = context.texts();
     Dialog<ButtonType> dialog = new Dialog<>();
@@ -133,7 +132,7 @@ final class PredictTokensView extends VBox {
     return form;
   }
 
-  /** Shown while the token could ask a forecast. */
+  /** Returns a warning that is shown while the token could ask a forecast. */
   private Node historyWarning() {
     Node warning = ForecastNotices.historyWarning(texts, false);
     warning
@@ -149,7 +148,7 @@ final class PredictTokensView extends VBox {
     return warning;
   }
 
-  /** Null for all models. */
+  /** Returns the label to which the token is limited, or null for all models. */
   private @Nullable String label() {
     return scope.getSelectionModel().getSelectedIndex() > 0 ? scope.getValue() : null;
   }

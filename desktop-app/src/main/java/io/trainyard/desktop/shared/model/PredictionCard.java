@@ -35,7 +35,7 @@ import org.kordamp.ikonli.material2.Material2AL;
 
 /** Shows a model and its prediction for the current question. */
 final class PredictionCard extends VBox {
-  /** Leaves room for the similar training pictures. */
+  /** With only this many classes, there is room for the similar training pictures. */
   private static final int CLASSES_ABOVE_PICTURES = 4;
 
   /** Most answers come sooner, and a note that they are pending would only flicker. */
@@ -207,7 +207,7 @@ final class PredictionCard extends VBox {
     }
   }
 
-  /** The answer on the card belongs to the question before. */
+  /** Marks the prediction on the card as belonging to the previous question. */
   private void showPending() {
     source.setText(texts.get("models.asking"));
     body.getStyleClass().add("stale");

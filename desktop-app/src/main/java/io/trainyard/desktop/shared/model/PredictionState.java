@@ -18,7 +18,6 @@ sealed interface PredictionState {
         .toList();
   }
 
-  /** There is no question yet. */
   record NoQuestion() implements PredictionState {}
 
   /** The first prediction is running. */
@@ -26,6 +25,5 @@ sealed interface PredictionState {
 
   record Predicted(Prediction prediction) implements PredictionState {}
 
-  /** The prediction failed. */
   record Failed(Exception failure) implements PredictionState {}
 }

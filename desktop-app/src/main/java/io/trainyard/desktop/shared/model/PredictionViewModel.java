@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks one model and holds its latest prediction. Sends one request at a time; while it waits, it
- * keeps only the newest question. Use it on the JavaFX thread.
+ * keeps only the newest question.
  */
 final class PredictionViewModel {
   private final ModelApi api;
@@ -81,11 +81,7 @@ final class PredictionViewModel {
     return detailsFailure.getReadOnlyProperty();
   }
 
-  /**
-   * Loads the details.
-   *
-   * @param onEnd called when they are loaded or have failed to
-   */
+  /** Loads the details, and then runs {@code onEnd}, also after a failure. */
   void loadDetails(Runnable onEnd) {
     detailsFailure.set(Optional.empty());
     String run = runId();

@@ -19,9 +19,7 @@ import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
 
-/**
- * A share for each class as bars, in class order: its probability or accuracy. Shows at most ten.
- */
+/** A bar for each of at most ten classes, in class order: its probability or its accuracy. */
 final class ProbabilityBars extends GridPane {
   static final int MAX_CLASSES = 10;
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2MZ;
 
-/** Saves a finished model; each item says what its file is for. Use it on the JavaFX thread. */
+/** Saves a finished model; each item says what its file is for. */
 final class SaveModelMenu extends MenuButton {
   private final PageContext context;
   private final Translations texts;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The training pictures that are most like a predicted one. The master encodes the picture again,
- * so it sends one request at a time, for the newest picture. Use it on the JavaFX thread.
+ * so it sends one request at a time, for the newest picture.
  */
 final class SimilarPicturesViewModel {
   /** The pictures, or why there are none. */

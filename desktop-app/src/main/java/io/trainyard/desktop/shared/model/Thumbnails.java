@@ -18,7 +18,7 @@ import javafx.scene.image.Image;
 public final class Thumbnails {
   private static final int MAX_KEPT = 400;
 
-  /** Leaves threads for other tasks. */
+  /** This limit leaves threads for other tasks. */
   private static final int MAX_LOADING = 3;
 
   /** Twice the displayed size, for sharp pictures on high-resolution screens. */
@@ -49,7 +49,7 @@ public final class Thumbnails {
     return Objects.requireNonNull(images.get(file));
   }
 
-  /** The newest first: the user has scrolled past the others. */
+  /** Loads the newest request first, because the user has scrolled past the others. */
   private void loadNext() {
     wanted.retainAll(images.keySet());
     if (loading < MAX_LOADING && !wanted.isEmpty()) {

@@ -34,7 +34,7 @@ final class TriedModels implements Questions {
     this.tasks = tasks;
   }
 
-  /** In order of selection. */
+  /** Returns the models in the order in which they were selected. */
   ObservableList<PredictionViewModel> models() {
     return models;
   }

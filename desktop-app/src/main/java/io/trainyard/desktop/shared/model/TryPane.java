@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the user try a model on what fits its data: a picture, a text, a row, recordings or a whole
- * file. The page Compare shows several models in it side by side. Use it on the JavaFX thread.
+ * file. The page Compare shows several models in it side by side.
  */
 public final class TryPane extends HBox implements AutoCloseable {
   private final DatasetChanges changes;
@@ -36,12 +36,11 @@ public final class TryPane extends HBox implements AutoCloseable {
   private @Nullable ModelDetails shownInputs;
   private ItemInput input = Region::new;
 
-  /** Null while no files are answered. */
+  /** The files that are answered; null while there are none. */
   private @Nullable List<Path> files;
 
   private boolean filesWait;
 
-  /** Creates the pane without a model. */
   public TryPane(DatasetChanges changes) {
     this(changes, new ModelApi(changes.context().connection()));
   }

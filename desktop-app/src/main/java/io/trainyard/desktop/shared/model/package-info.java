@@ -1,4 +1,4 @@
-/** The tabs of a model that try it, and that save, label and share it. */
+/** Trying a model on items and files, and saving, labelling and serving it. */
 @NullMarked
 package io.trainyard.desktop.shared.model;
 

@@ -53,7 +53,7 @@ public record RunEntry(RunView run, @Nullable RunGroup group) {
     return group == null ? Optional.empty() : group.searchId();
   }
 
-  /** Null unless it is a search that has come to one. */
+  /** Returns the conclusion of a search; null for a run, and while the search has none. */
   public @Nullable SearchConclusion conclusion() {
     return group == null || group.search() == null ? null : group.search().conclusion();
   }

@@ -46,7 +46,7 @@ public record RunEntryTexts(Translations texts) {
     }
   }
 
-  /** The completed share, from 0 to 1: of the iterations of a run, or of the runs of a group. */
+  /** Returns the completed fraction of the iterations of a run, or of the runs of a group. */
   public double progress(RunEntry entry) {
     RunGroup group = entry.group();
     if (group == null) {

@@ -78,7 +78,7 @@ public sealed interface RunGrouping {
       return setting.id();
     }
 
-    /** Only the value: the button above the table names the setting. */
+    /** Returns only the value, because the button above the table names the setting. */
     @Override
     public String groupOf(RunView run) {
       return setting.textOf(run);

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Whether an uploaded table can be forecast, and the options that do so. */
 public final class ForecastChoice {
-  /** For irregular times, whose step only the reading as a forecast finds. */
+  /** The horizon for irregular times, whose step is known only once they are read as a forecast. */
   private static final Horizon GUESS = new Horizon(14, "step");
 
   private ForecastChoice() {}
@@ -46,7 +46,7 @@ public final class ForecastChoice {
             && label.names().stream().allMatch(name -> name.matches("[-+]?[\\d.,]+")));
   }
 
-  /** Counted rows need no label. */
+  /** Returns the options that forecast the number of rows, which needs no label. */
   public static UploadOptions counting(UploadOptions options, UploadPreview preview, int steps) {
     Map<String, String> fields = ofLabel(options, preview, steps).fields();
     fields.remove("label");
@@ -67,7 +67,7 @@ public final class ForecastChoice {
         .isPresent();
   }
 
-  /** Fourteen days are not fourteen months, so another step gets its usual horizon. */
+  /** Sets one option. Another time step gets its usual horizon: 14 days are not 14 months. */
   public static UploadOptions reading(
       UploadOptions options, UploadPreview preview, String field, String value) {
     Map<String, String> fields = options.fields();
@@ -100,7 +100,7 @@ public final class ForecastChoice {
     return UploadOptions.of(fields);
   }
 
-  /** Without a horizon, the columns of ids and times would ask for recordings. */
+  /** Removes the options of a forecast. Its columns of ids and times would ask for recordings. */
   public static UploadOptions without(UploadOptions options) {
     Map<String, String> fields = options.fields();
     if (options.series().wantsForecast()) {

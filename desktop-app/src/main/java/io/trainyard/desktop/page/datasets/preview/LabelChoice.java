@@ -139,7 +139,7 @@ final class LabelChoice extends HBox {
     return answers;
   }
 
-  /** Once it is a forecast, the card of the series has the choice between a sum and a count. */
+  /** Lists the forecasts on offer. Once one is chosen, the series card offers sum and count. */
   private List<Answer> forecasts(UploadPreview preview, String next) {
     Answer ofLabel =
         new Answer(null, /* counts= */ false, texts.get("datasets.predict.next", next));

@@ -186,7 +186,7 @@ final class SeriesCard extends VBox {
     }
   }
 
-  /** The first entry is empty, and takes the option back. */
+  /** Adds a box whose first entry is empty, and takes the option back. */
   private ComboBox<String> add(
       String field, String empty, Function<String, String> names, Consumer<String> action) {
     ComboBox<String> box = new ComboBox<>(FXCollections.observableArrayList(""));

@@ -18,11 +18,6 @@ public final class UploadPreviewView extends VBox {
   private final ColumnsCard columns;
   private final UploadSaveCard save;
 
-  /**
-   * Creates the view.
-   *
-   * @param discard discards the upload
-   */
   public UploadPreviewView(
       UploadPreviewViewModel viewModel,
       DatasetTexts datasetTexts,

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The preview of an upload and the changes that the user makes before saving it. Sends one request
- * at a time; a failed one leaves the preview as it is. Use it on the JavaFX thread.
+ * at a time; a failed one leaves the preview as it is.
  */
 public final class UploadPreviewViewModel {
   private final DatasetApi api;
@@ -81,18 +81,13 @@ public final class UploadPreviewViewModel {
     void uploadGone(String uploadId);
   }
 
-  /** The controls that can have an error. */
   public enum Control {
     NAME,
     COLUMN,
     SAVE
   }
 
-  /**
-   * An error to show beside a control.
-   *
-   * @param column the name of the column; empty for other controls
-   */
+  /** An error to show beside a control. The column is empty unless the control is a column. */
   public record ControlError(Control control, String column, String text) {
     public boolean isAt(ColumnPreview other) {
       return control == Control.COLUMN && column.equals(other.name());
@@ -252,7 +247,7 @@ public final class UploadPreviewViewModel {
     save(saved -> {});
   }
 
-  /** The same; afterwards passes on the name of the dataset. */
+  /** Saves the upload, and then passes on the name of the dataset. */
   public void save(Consumer<String> next) {
     String wanted = name.get().strip();
     boolean typed = nameTyped;
@@ -285,9 +280,7 @@ public final class UploadPreviewViewModel {
         .onEnd(() -> saving.set(false));
   }
 
-  /**
-   * The same file with another label is another dataset, and should not need another name typed.
-   */
+  /** Finds a free name, so that the same file with another label needs no new name typed. */
   private StoreAnswer saveUnderFreeName(StagedUpload now, String wanted) {
     try {
       return saveAs(now, wanted);

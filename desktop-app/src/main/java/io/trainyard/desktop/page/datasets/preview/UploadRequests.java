@@ -47,7 +47,7 @@ final class UploadRequests {
     waiting.removeIf(entry -> entry.isAbout(upload));
   }
 
-  /** Only for an action whose turn it is. */
+  /** Starts a request. Only an action that {@link #inTurn} runs may call it. */
   <T> RunningTask start(StagedUpload upload, BackgroundTask<T> task) {
     busy.set(true);
     RunningTask running =

@@ -25,11 +25,6 @@ final class UploadSaveCard extends TitledCard {
   private final TextField name = new TextField();
   private final Label notes = LabelFactory.wrapped("", "muted");
 
-  /**
-   * Creates the card.
-   *
-   * @param discard discards the upload
-   */
   UploadSaveCard(UploadPreviewViewModel viewModel, DatasetTexts datasetTexts, Runnable discard) {
     super(datasetTexts.texts().get("training.dataset"));
     this.datasetTexts = datasetTexts;

@@ -43,7 +43,7 @@ final class UploadWarnings extends VBox {
     Nodes.collapseIfHidden(this);
   }
 
-  /** The others only say how the files were read. */
+  /** Whether a warning needs a decision. The others only say how the files were read. */
   private static boolean isImportant(String sentence, UploadPreview preview) {
     return preview.dataWarnings().stream().anyMatch(warning -> warning.sentence().equals(sentence))
         || WarningRemedy.of(sentence, preview).isPresent();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param mends false if the data is handled well already, and the change only takes that back
  */
 public record WarningRemedy(String key, boolean mends, UnaryOperator<UploadOptions> change) {
-  /** Empty if no option helps. */
+  /** Returns nothing if no option helps. */
   public static Optional<WarningRemedy> of(String sentence, UploadPreview preview) {
     return ImportNote.find(sentence).flatMap(found -> of(found, sentence, preview));
   }

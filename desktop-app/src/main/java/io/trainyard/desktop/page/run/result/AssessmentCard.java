@@ -30,7 +30,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.VBox;
 
-/** Why a model errs: one tab for each part that its assessment has. Use it on the JavaFX thread. */
+/** Explains the mistakes of a model, with one tab for each part of its assessment. */
 final class AssessmentCard {
   private final Translations texts;
   private final ResultViewModel viewModel;

@@ -13,7 +13,7 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** Names with a bar and figures, below headings. Use it on the JavaFX thread. */
+/** Names with a bar and figures, below headings. */
 class BarList extends ScrollPane {
   private static final double NAME_WIDTH = 220;
 
@@ -31,7 +31,7 @@ class BarList extends ScrollPane {
     getStyleClass().add("facts-pane");
   }
 
-  /** Empties the list. */
+  /** Empties the list, and shows an explanation above it. */
   void begin(String text) {
     explanation.setText(text);
     grid.getChildren().clear();

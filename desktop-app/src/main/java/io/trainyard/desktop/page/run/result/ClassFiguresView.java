@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recall and precision of each class or tag, the lowest recall first. Items that are drawn, such as
- * photos, stand below their class. Use it on the JavaFX thread.
+ * photos, stand below their class.
  */
 final class ClassFiguresView extends BarList {
   private static final int MAX_CLASSES = 100;

@@ -15,8 +15,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
 
 /**
- * The confusion matrix: correct predictions in green, mistakes in red, stronger with their share of
- * the class. A click, or the arrow keys, select a cell. Use it on the JavaFX thread.
+ * The confusion matrix: correct predictions in green, mistakes in red, stronger with their fraction
+ * of the class. A click or the arrow keys select a cell.
  */
 final class ConfusionMatrixView extends Region {
   private static final int MAX_CLASSES = 30;

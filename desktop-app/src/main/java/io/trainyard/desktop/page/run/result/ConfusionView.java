@@ -19,7 +19,7 @@ import javafx.scene.layout.VBox;
 
 /**
  * The confusion matrix of a run, and beside it the items of the selected cell. It counts the items
- * of the verdict or, if the assessment has no matrix, the test items. Use it on the JavaFX thread.
+ * of the verdict or, if the assessment has no matrix, the test items.
  */
 final class ConfusionView extends HBox {
   private static final double MATRIX_WIDTH = 320;
@@ -55,7 +55,7 @@ final class ConfusionView extends HBox {
     matrix.colours(palette.colour("success"), palette.colour("danger"));
   }
 
-  /** Returns whether there is a matrix. */
+  /** Shows the matrix of a run, and returns whether there is one. */
   boolean show(RunView run, Assessment assessment) {
     Optional<List<List<Integer>>> ofVerdict = assessment.confusionMatrix();
     List<List<Integer>> counts = ofVerdict.orElse(Objects.requireNonNull(run.result()).confusion());

@@ -16,10 +16,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Tooltip;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Offers to fine-tune a model, with the expected time. It is hidden if the master cannot. Use it on
- * the JavaFX thread.
- */
+/** Offers to fine-tune a model, with the expected time. It is hidden if the master cannot. */
 final class FineTuneButton {
   private final PageContext context;
   private final Button button;

@@ -33,9 +33,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.material2.Material2MZ;
 
-/**
- * The forecast or the backtests of the series that the user chooses. Use it on the JavaFX thread.
- */
+/** The forecast or the backtests of the series that the user chooses. */
 final class ForecastView extends VBox {
   private static final double CHOICE_WIDTH = 220;
 
@@ -85,7 +83,7 @@ final class ForecastView extends VBox {
     return legend;
   }
 
-  /** For the title bar of the card. */
+  /** Returns the controls for the title bar of the card. */
   Node tools() {
     return tools;
   }

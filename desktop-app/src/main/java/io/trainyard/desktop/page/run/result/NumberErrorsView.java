@@ -16,7 +16,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** Plots predicted numbers against the true ones. Use it on the JavaFX thread. */
+/** Plots predicted numbers against the true ones. */
 final class NumberErrorsView extends HBox {
   private static final double FIGURES_WIDTH = 250;
 

@@ -12,10 +12,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The result of a run: the verdict with its findings, then the evidence. Use it on the JavaFX
- * thread.
- */
+/** The result of a run: the verdict with its findings, then the evidence. */
 public final class ResultView extends VBox {
   private static final double MIN_EVIDENCE_HEIGHT = 200;
 
@@ -28,11 +25,7 @@ public final class ResultView extends VBox {
   private final AssessmentCard evidence;
   private @Nullable RunView run;
 
-  /**
-   * Creates the view.
-   *
-   * @param addItems opens the place where the user adds items
-   */
+  /** {@code addItems} opens the place where the user adds items. */
   public ResultView(DatasetChanges changes, Runnable addItems) {
     this.context = changes.context();
     this.addItems = addItems;

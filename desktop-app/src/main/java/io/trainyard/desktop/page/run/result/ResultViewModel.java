@@ -24,12 +24,10 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The assessment of a run's model, and what the user does about it. Use it on the JavaFX thread.
- */
+/** The assessment of a run's model, and what the user does about it. */
 final class ResultViewModel {
 
-  /** A model without a threshold answers the more probable class. */
+  /** A model without a threshold predicts the more probable class. */
   static final double NO_THRESHOLD = 0.5;
 
   private final PageContext context;
@@ -47,7 +45,7 @@ final class ResultViewModel {
     this.context = context;
   }
 
-  /** Empty until it is loaded. */
+  /** The assessment is empty until it is loaded. */
   ReadOnlyObjectProperty<Optional<Assessment>> assessment() {
     return assessment.getReadOnlyProperty();
   }
@@ -62,7 +60,6 @@ final class ResultViewModel {
     return threshold.getReadOnlyProperty();
   }
 
-  /** Whether an action is in progress. */
   ReadOnlyBooleanProperty busy() {
     return busy.getReadOnlyProperty();
   }

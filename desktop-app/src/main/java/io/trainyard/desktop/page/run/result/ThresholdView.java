@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * For two classes: the ROC and the precision-recall curve, and a threshold that the user moves
- * along them and stores with the model. Use it on the JavaFX thread.
+ * along them and stores with the model.
  */
 final class ThresholdView extends HBox {
   private static final double CONTROLS_WIDTH = 260;

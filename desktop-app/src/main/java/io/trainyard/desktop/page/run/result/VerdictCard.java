@@ -25,7 +25,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** How good a model is, and what to do next. Use it on the JavaFX thread. */
+/** How good a model is, and what to do next. */
 final class VerdictCard extends VBox {
   private final Translations texts;
   private final EstimateTexts words;

@@ -1,4 +1,4 @@
-/** The part of a run's page that says how good its model is, and why it errs. */
+/** The part of a run's page that says how good its model is, and where it makes mistakes. */
 @NullMarked
 package io.trainyard.desktop.page.run.result;
 
