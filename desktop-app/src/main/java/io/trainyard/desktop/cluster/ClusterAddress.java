@@ -29,11 +29,7 @@ public record ClusterAddress(String name, List<URI> nodes, String token, @Nullab
     nodes = List.copyOf(nodes);
   }
 
-  /**
-   * The address of a saved cluster.
-   *
-   * @param home the data folder of this computer's cluster, which can also be a saved one
-   */
+  /** Takes the home because a saved cluster may be this computer's own. */
   public static ClusterAddress of(SavedCluster saved, TrainyardHome home) {
     return new ClusterAddress(
         saved.name(),

@@ -6,12 +6,7 @@ import java.time.Instant;
 /** The state of the connection to a cluster. */
 public sealed interface ConnectionState {
 
-  /**
-   * This computer is selected, and no master runs on it.
-   *
-   * @param topology what its home has
-   * @param starting whether a start is under way, which may first move the data
-   */
+  /** No master runs on this computer, which is selected. A start may be under way. */
   record NoCluster(Topology topology, boolean starting) implements ConnectionState {}
 
   /** A state of a selected cluster. */
@@ -23,7 +18,6 @@ public sealed interface ConnectionState {
 
   record Connected(String cluster, Instant since) implements OfCluster {}
 
-  /** The local cluster is shutting down. */
   record Stopping(String cluster) implements OfCluster {}
 
   /**

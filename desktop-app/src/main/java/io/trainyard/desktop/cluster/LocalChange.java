@@ -13,10 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param then runs on the JavaFX thread when Trainyard is ready again
  */
 public record LocalChange(String title, Work work, Runnable then) {
-  /** The work, which blocks. */
   @FunctionalInterface
   public interface Work {
-    /** Returns what to start afterwards. */
+    /** Does the work, which blocks, and returns what to start afterwards. */
     SupervisorOptions run(Download.Progress progress) throws IOException, InterruptedException;
   }
 

@@ -42,9 +42,7 @@ public final class LocalClusterControl {
   private final Map<String, String> environment;
   private final BlockingQueue<String> notes = new LinkedBlockingQueue<>();
 
-  /**
-   * Opens when the supervisor that this window launched last has answered; null before a launch.
-   */
+  /** Counts down when the supervisor that was launched last answers; null before a launch. */
   private volatile @Nullable CountDownLatch launch;
 
   private volatile @Nullable Boolean stopOnLeaving;
@@ -82,7 +80,7 @@ public final class LocalClusterControl {
     return taken;
   }
 
-  /** Returns nothing if the local cluster is not running. */
+  /** Returns nothing while the local cluster is stopped. */
   public Optional<LocalClusterStatus> status() throws IOException {
     return supervisor().status();
   }
@@ -92,9 +90,7 @@ public final class LocalClusterControl {
     return chosen() != StartIntent.CLUSTER && HomeMode.of(home.active()).topology().isEmbedded();
   }
 
-  /**
-   * Returns the mode that the command line chose, as in {@code trainyard --cluster box desktop}.
-   */
+  /** Returns the mode that the option {@code --cluster} of the command line chose. */
   private StartIntent chosen() {
     return switch (ClusterKind.chosenIn(environment).orElse(ClusterKind.COMPOSE)) {
       case BOX -> StartIntent.CLUSTER;

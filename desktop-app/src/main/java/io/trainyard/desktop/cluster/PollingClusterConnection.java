@@ -75,12 +75,7 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
   private @Nullable KafkaStatus kafka;
   private final DatasetNamesLoader datasetNames = new DatasetNamesLoader();
 
-  /**
-   * Creates the connection; {@link #start} begins polling.
-   *
-   * @param settings returns the settings with the selected cluster; called by the polling thread
-   * @param ui runs work on the JavaFX thread
-   */
+  /** {@link #start} begins polling. The polling thread calls {@code settings}. */
   public PollingClusterConnection(
       ClusterFinder discovery, Supplier<DesktopSettings> settings, Executor ui, Clock clock) {
     this.discovery = discovery;

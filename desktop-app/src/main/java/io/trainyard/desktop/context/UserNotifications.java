@@ -30,12 +30,7 @@ public interface UserNotifications {
   /** A button of a notification, such as Undo. */
   record Action(String label, Runnable run) {}
 
-  /**
-   * A notification.
-   *
-   * @param topic what it is about; never shown
-   * @param text one or more sentences; may be empty
-   */
+  /** A notification. Its topic is never shown, and its text may be empty. */
   record Notification(Kind kind, String topic, String title, String text, List<Action> actions) {
     public Notification {
       actions = List.copyOf(actions);

@@ -33,7 +33,6 @@ public final class PanelCard extends VBox {
     return this;
   }
 
-  /** Sets the content, which fills the card. */
   public PanelCard body(Node node) {
     VBox.setVgrow(node, Priority.ALWAYS);
     getChildren().setAll(head, node);

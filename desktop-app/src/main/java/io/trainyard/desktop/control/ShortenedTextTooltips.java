@@ -23,7 +23,6 @@ public final class ShortenedTextTooltips {
     tooltip.setMaxWidth(600);
   }
 
-  /** Watches all controls of a window. */
   public void follow(Scene window) {
     window.addEventFilter(MouseEvent.MOUSE_MOVED, moved);
   }

@@ -39,7 +39,6 @@ public final class StatePill extends Label {
     return pill;
   }
 
-  /** Shows the state of a run and its reason. */
   public void show(Translations texts, RunView run) {
     show(StatusTone.of(run), new RunTexts(texts).state(run));
     explain(ReasonTexts.of(texts, run));

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * @param ask returns the answers in the order of the files. It blocks
  */
 public record FileBatches(Function<List<Path>, List<ItemPrediction>> ask, Translations texts) {
-  /** Small enough that answers arrive steadily. */
+  /** A batch is small, so that predictions arrive steadily. */
   private static final int BATCH = 40;
 
   /**

@@ -9,17 +9,12 @@ public sealed interface GivenFiles {
   /** One file or folder, whose items the master reads and answers as a table. */
   record Whole(Path path) implements GivenFiles {}
 
-  /**
-   * Files with one item each.
-   *
-   * @param thumbnails whether the input card can show the files, as it does after a click
-   */
+  /** Files with one item each. With thumbnails, a click shows a file in the input card. */
   record Items(List<Path> files, boolean thumbnails) implements GivenFiles {}
 
   /** Nothing that the model takes. */
   record Unfit() implements GivenFiles {}
 
-  /** The paths of the files of one kind. */
   static List<Path> paths(List<FileToClassify> files, FileToClassify.Kind kind) {
     return files.stream().filter(file -> file.kind() == kind).map(FileToClassify::path).toList();
   }

@@ -5,7 +5,6 @@ import javafx.scene.Node;
 
 /** Draws one item of a dataset. */
 public interface ItemDrawing {
-  /** The height of each tile. */
   double TILE_HEIGHT = 56;
 
   /** The item for a line of samples, about twice as wide as high at most. */

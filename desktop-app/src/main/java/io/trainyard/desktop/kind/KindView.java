@@ -57,11 +57,7 @@ public interface KindView {
     return false;
   }
 
-  /**
-   * Draws a file that is one item; empty if the window cannot. Blocks.
-   *
-   * @param model a model that was trained on the dataset
-   */
+  /** Draws a file that is one item if it can, with a model of the dataset if needed. Blocks. */
   default Optional<ItemDrawing> preview(Path file, ModelsClient models, Optional<String> model)
       throws IOException {
     return Optional.empty();

@@ -13,7 +13,6 @@ public interface Questions {
   /** Asks about a row, or about the values of an item. */
   void askItem(ItemRequest item);
 
-  /** Removes the question and its answers. */
   void askNothing();
 
   /** Has the cluster decode a sound file for the model that is tried now. The function blocks. */

@@ -11,9 +11,9 @@ public record FeedStatus(Source source, long delayMillis) {
 
   public enum Source {
     NONE,
-    /** Directly from the Kafka brokers. */
+    /** The metrics come directly from the Kafka brokers. */
     KAFKA,
-    /** From the master, because no broker is reachable. */
+    /** The metrics come from the master, because no broker is reachable. */
     SSE
   }
 }

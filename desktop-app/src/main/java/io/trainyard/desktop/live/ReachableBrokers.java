@@ -8,11 +8,8 @@ final class ReachableBrokers {
   private ReachableBrokers() {}
 
   /**
-   * Removes loopback addresses if the master is on another computer, because here they would lead
-   * to other programs.
-   *
-   * @param brokers addresses as {@code host:port}
-   * @param master the URL that reaches the master from here
+   * Removes loopback addresses ({@code host:port}) if the master is on another computer, because
+   * here they would lead to other programs.
    */
   static List<String> fromHere(List<String> brokers, URI master) {
     return isLoopback(master.getHost())

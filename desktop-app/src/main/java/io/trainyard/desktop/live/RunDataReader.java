@@ -12,11 +12,7 @@ interface RunDataReader extends AutoCloseable {
 
   record Batch(List<Metric> metrics, List<LogLine> logs) {}
 
-  /**
-   * The brokers, and the offsets from which to read the records of a run.
-   *
-   * @param login the settings with which Kafka clients log in to the brokers
-   */
+  /** The brokers, the settings to log in to them, and the offsets of a run's records. */
   record Location(
       List<String> brokers,
       Map<String, String> login,

@@ -124,7 +124,6 @@ public final class LogCard {
     refresh();
   }
 
-  /** Shows new lines, if there are any. */
   public void refresh() {
     if (buffer.version() != version && searching == null) {
       startSearch();

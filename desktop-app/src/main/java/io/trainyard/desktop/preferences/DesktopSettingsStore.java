@@ -117,13 +117,7 @@ public final class DesktopSettingsStore {
     }
   }
 
-  /**
-   * Reads what a page remembers.
-   *
-   * @param name a unique name, such as {@code runs.columns}
-   * @param type a record that Jackson can read
-   * @param fallback the result if nothing valid is stored
-   */
+  /** Reads what a page remembers under a name, or the fallback if nothing valid is stored. */
   public <T> T view(String name, Class<T> type, T fallback) {
     JsonNode view = settings.get().views().get(name);
     if (view == null) {

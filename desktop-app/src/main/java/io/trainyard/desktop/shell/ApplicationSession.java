@@ -50,7 +50,6 @@ record ApplicationSession(
         .orElseGet(() -> !DesktopSettingsStore.selectsSavedCluster(home.folder().resolve(FILE)));
   }
 
-  /** Opens the home folder that the environment selects. */
   static ApplicationSession open(
       Map<String, String> environment, LocalClusterControl localCluster, Consumer<String> browser) {
     TrainyardHome home = TrainyardHome.open(environment);

@@ -170,11 +170,7 @@ final class QuickSearch {
         .toLowerCase(Locale.ROOT);
   }
 
-  /**
-   * The first runs that match, in the given order; a run with exactly this name comes first.
-   *
-   * @param part in lower case
-   */
+  /** Returns the first runs that match a lower-case text, and an exact match before all others. */
   static List<RunView> matching(List<RunView> runs, String part) {
     return runs.stream()
         .filter(run -> fits(run, part))

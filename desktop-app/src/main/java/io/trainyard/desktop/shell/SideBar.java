@@ -93,7 +93,6 @@ final class SideBar extends VBox implements AutoCloseable {
     return card;
   }
 
-  /** Marks the page that is shown. */
   void choose(PageName name) {
     Objects.requireNonNull(items.get(name)).setSelected(true);
   }

@@ -55,12 +55,7 @@ final class TopBar extends HBox {
     inside.prefWidthProperty().bind(search.widthProperty().subtract(24));
   }
 
-  /**
-   * Shows the title of the page.
-   *
-   * @param visible whether the page itself is shown. Without a cluster, something else is shown
-   *     instead, and the page's state and actions would be wrong
-   */
+  /** Shows the title of a page, but its state and actions only while the page is visible. */
   void show(Page page, boolean visible) {
     title.textProperty().bind(page.title());
     getChildren().setAll(title);

@@ -173,9 +173,7 @@ final class WelcomePanel extends ScrollPane {
     arrange();
   }
 
-  /**
-   * Shows the latest line of Compose, because the services report nothing before they are ready.
-   */
+  /** Shows the latest line of Compose, as the services report nothing before they are ready. */
   void startContainers() {
     showProgress();
     Consumer<String> lastLine = progress.showOutput();

@@ -22,9 +22,7 @@ final class WindowBoundsMemory {
   private static final double DEFAULT_HEIGHT = 800;
   private static final double MIN_VISIBLE = 80;
 
-  /**
-   * This is longer than a window manager needs for the frame, and too short for a user to resize.
-   */
+  /** In this time a window manager adds the frame, but a user does not resize the window. */
   private static final Duration FRAME_TIME = Duration.millis(400);
 
   private final Stage stage;

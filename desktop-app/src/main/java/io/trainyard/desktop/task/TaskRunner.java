@@ -26,7 +26,6 @@ public final class TaskRunner implements AutoCloseable {
   private final ObservableList<RunningTask> shown =
       FXCollections.unmodifiableObservableList(listed);
 
-  /** {@code ui} runs work on the JavaFX thread. */
   public TaskRunner(Executor ui) {
     this(ui, Executors.newFixedThreadPool(THREADS, TaskRunner::thread));
   }
@@ -45,7 +44,7 @@ public final class TaskRunner implements AutoCloseable {
     return shown;
   }
 
-  /** Runs work on the JavaFX thread. */
+  /** Returns the executor of the JavaFX thread. */
   public Executor ui() {
     return ui;
   }

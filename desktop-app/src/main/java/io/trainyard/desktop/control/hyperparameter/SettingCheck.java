@@ -11,13 +11,7 @@ import java.util.stream.Stream;
 public final class SettingCheck {
   private SettingCheck() {}
 
-  /**
-   * An invalid or unusual value.
-   *
-   * @param key resource bundle key of the message
-   * @param arguments the arguments of the message
-   * @param blocking whether the value cannot be used
-   */
+  /** The message about an invalid value, which is blocking, or about an unusual one. */
   public record Fault(String key, List<Object> arguments, boolean blocking) {
     public Fault {
       arguments = List.copyOf(arguments);
@@ -66,7 +60,6 @@ public final class SettingCheck {
         : Optional.empty();
   }
 
-  /** A fault that prevents the use of the value. */
   public static Fault blocking(String key, Object... arguments) {
     return new Fault(key, List.of(arguments), true);
   }

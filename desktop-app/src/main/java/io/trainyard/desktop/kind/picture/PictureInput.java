@@ -72,7 +72,7 @@ final class PictureInput implements ItemInput {
     }
   }
 
-  /** JavaFX draws fewer formats than models take. */
+  /** Accepts only what the window can draw, which is fewer formats than models take. */
   @Override
   public boolean canShow(Path file) {
     String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);

@@ -35,11 +35,7 @@ final class ClipPlayer {
     return device;
   }
 
-  /**
-   * Stops the clip before, and plays this one.
-   *
-   * @param onEnd called once, on the JavaFX thread; at once if the clip is stopped
-   */
+  /** Stops the clip before, and plays this one. {@code onEnd} runs once, on the JavaFX thread. */
   void play(float[] samples, Consumer<Ending> onEnd) {
     stop();
     AtomicBoolean wanted = new AtomicBoolean(true);

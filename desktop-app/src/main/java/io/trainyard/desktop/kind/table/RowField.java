@@ -36,7 +36,6 @@ final class RowField {
   private final Control control;
   private final Label note = LabelFactory.optional("field-hint");
 
-  /** Creates the field with the column's example. */
   RowField(InputColumn input, Translations texts, Runnable onChange) {
     this.name = input.name();
     this.example = input.example();

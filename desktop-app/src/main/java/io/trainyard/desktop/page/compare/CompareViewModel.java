@@ -72,7 +72,7 @@ public final class CompareViewModel implements AutoCloseable {
     show(selectedIds.stream().filter(id -> !id.equals(runId)).toList());
   }
 
-  /** The runs that can be added, newest first. */
+  /** Returns the runs that can be added, newest first. */
   public List<RunView> addableRuns() {
     if (selectedIds.size() >= Comparison.MAX_RUNS) {
       return List.of();

@@ -18,11 +18,7 @@ import java.util.stream.Collectors;
  */
 record SteeringTexts(Translations texts) {
 
-  /**
-   * Replaces the English texts.
-   *
-   * @param find loads a run by its id; called only if the runs differ in their changes
-   */
+  /** Replaces the English texts. It loads runs with {@code find} only if their changes differ. */
   Comparison translated(Comparison comparison, Function<String, RunView> find) {
     List<Setting> settings =
         comparison.differing().stream()

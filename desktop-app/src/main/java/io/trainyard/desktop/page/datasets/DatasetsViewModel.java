@@ -286,7 +286,6 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
     return Optional.ofNullable(options.get(uploadId));
   }
 
-  /** Lists a new or changed upload. */
   @Override
   public DatasetEntry uploadChanged(StagedUpload staged, UploadOptions readWith) {
     options.put(staged.id(), readWith);

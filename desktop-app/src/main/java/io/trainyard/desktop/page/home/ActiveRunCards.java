@@ -57,7 +57,6 @@ final class ActiveRunCards extends VBox {
     Nodes.setIfChanged(cards.getChildren(), List.copyOf(shown.values()));
   }
 
-  /** Shows the latest metrics. */
   void draw() {
     shown.values().forEach(RunCard::draw);
   }

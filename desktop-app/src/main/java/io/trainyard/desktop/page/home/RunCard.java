@@ -96,7 +96,6 @@ final class RunCard extends VBox {
     draw();
   }
 
-  /** Shows the latest metrics. */
   void draw() {
     LocalFormats formats = texts.formats();
     curve.show(metrics.trainingLoss().outline());

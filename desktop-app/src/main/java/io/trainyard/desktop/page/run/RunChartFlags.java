@@ -60,7 +60,6 @@ record RunChartFlags(Translations texts) {
     }
   }
 
-  /** The value before this change. */
   private static double before(RunView run, Steering steering) {
     double value =
         steering.key() == SteerKey.LEARNING_RATE

@@ -123,7 +123,6 @@ final class RunChartsView extends HBox implements AutoCloseable {
     }
   }
 
-  /** Switches to another run. */
   void show(RunTelemetry telemetry, RunView run) {
     log.show(telemetry.logBuffer());
     long origin = ComparisonCharts.origin(run);

@@ -65,7 +65,6 @@ public final class RunViewModel implements AutoCloseable {
     return title.getReadOnlyProperty();
   }
 
-  /** Switches to another run. */
   public void show(String id) {
     if (id.equals(runId)) {
       return;
@@ -138,7 +137,6 @@ public final class RunViewModel implements AutoCloseable {
     }
   }
 
-  /** Loads again if the run changed during the load. */
   private void reloadIfChanged(@Nullable RunView from) {
     RunView newest = summary;
     if (newest != null && !newest.equals(from)) {

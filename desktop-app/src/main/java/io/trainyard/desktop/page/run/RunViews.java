@@ -78,9 +78,7 @@ final class RunViews extends VBox implements AutoCloseable {
     show(null, null);
   }
 
-  /**
-   * Hidden views keep their size, so that the charts can be exported while another one is shown.
-   */
+  /** Adds a tab. A hidden view keeps its size, so that its charts can still be exported. */
   private ToggleButton add(String id, String title, Node view) {
     ToggleButton tab = tabs.add(title, () -> {});
     tab.setId(id);

@@ -45,11 +45,7 @@ final class ChartedRuns {
     return runs;
   }
 
-  /**
-   * Chooses the runs again after a change of the table. A run that stays keeps its colour.
-   *
-   * @param inTable its runs in their order; a stream, because the first ones usually suffice
-   */
+  /** Chooses again among the table's runs, in their order. A run that stays keeps its colour. */
   void update(Supplier<Stream<RunView>> inTable) {
     listed = inTable;
     List<String> wanted = new ArrayList<>();

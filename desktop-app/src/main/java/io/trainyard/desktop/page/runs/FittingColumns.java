@@ -32,7 +32,7 @@ final class FittingColumns {
         .forEach(column -> column.visibleProperty().addListener((o, before, now) -> fit()));
   }
 
-  /** The user has shown or hidden a column. */
+  /** Notes that the user has shown or hidden a column. */
   void chosen(TableColumn<RunRow, ?> column) {
     automatic.remove(column.getId());
     wanted.add(column.getId());

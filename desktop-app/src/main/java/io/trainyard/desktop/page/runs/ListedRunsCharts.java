@@ -97,12 +97,7 @@ final class ListedRunsCharts implements AutoCloseable {
     refresh();
   }
 
-  /**
-   * Updates the charts after a change of the table.
-   *
-   * @param inTable the runs of its rows, in their order
-   * @param all all runs that match the filter, also those in groups
-   */
+  /** Takes the runs of the table's rows in order, and all matching runs, also those in groups. */
   void show(Supplier<Stream<RunView>> inTable, List<RunView> all) {
     matching = all;
     charted.update(() -> inTable.get().filter(run -> run.startedAt() != null));

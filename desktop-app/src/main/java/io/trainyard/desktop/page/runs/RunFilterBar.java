@@ -33,12 +33,7 @@ final class RunFilterBar extends FlowPane {
   private final MenuButton archived;
   private RunFilter filter = RunFilter.ALL;
 
-  /**
-   * Creates the bar without any filter.
-   *
-   * @param snapshot supplies the datasets and tags to choose from
-   * @param onChange called with each new filter
-   */
+  /** The snapshot has the datasets and tags to choose from. */
   RunFilterBar(
       Translations texts, Supplier<ClusterSnapshot> snapshot, Consumer<RunFilter> onChange) {
     super(6, 6);

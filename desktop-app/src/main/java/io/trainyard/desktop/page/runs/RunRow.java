@@ -38,12 +38,7 @@ final class RunRow {
     return entry.get().run();
   }
 
-  /**
-   * Shows the newest data.
-   *
-   * @param group the row of the unfolded group to which the run belongs; null if it has none
-   * @return whether anything changed
-   */
+  /** Shows the newest data, below the row of its group if any. Returns whether it changed. */
   boolean update(RunEntry newer, @Nullable RunRow group) {
     boolean changed = groupRow != group || !shows(newer);
     groupRow = group;

@@ -48,7 +48,6 @@ final class RunRows {
     this.datasets = datasets;
   }
 
-  /** The rows in the order of {@link #sortBy}. */
   ObservableList<RunRow> shown() {
     return shown;
   }

@@ -74,12 +74,7 @@ public final class RunsPage extends Page {
   private final VBox node = new VBox();
   private final ChangeListener<ClusterSnapshot> clusterListener = (o, before, now) -> show(now);
 
-  /**
-   * What desktop.json remembers besides the layout of the table.
-   *
-   * @param groupedBy id of the grouping
-   * @param charts whether the charts are visible
-   */
+  /** The id of the grouping and whether the charts are visible, as desktop.json has them. */
   public record SavedView(String groupedBy, boolean charts) {}
 
   public RunsPage(PageContext context) {

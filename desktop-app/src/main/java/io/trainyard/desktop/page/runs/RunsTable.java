@@ -63,12 +63,7 @@ final class RunsTable extends TableView<RunRow> {
     return getSelectionModel().getSelectedItems();
   }
 
-  /**
-   * Makes the rows react to the mouse.
-   *
-   * @param open called with a row that was clicked without a key
-   * @param menu creates the context menu of a row
-   */
+  /** Lets a plain click open a row, and gives each row a context menu. */
   void enableRows(Consumer<RunRow> open, Function<RunRow, List<MenuItem>> menu) {
     setRowFactory(view -> row(open, menu));
   }

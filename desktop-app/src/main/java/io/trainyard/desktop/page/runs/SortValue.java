@@ -15,7 +15,6 @@ record SortValue(double number, @Nullable Score score, String text)
     return new SortValue(0, score, "");
   }
 
-  /** Ignores case. */
   static SortValue ofText(String text) {
     return new SortValue(0, null, text.toLowerCase(Locale.ROOT));
   }

@@ -26,12 +26,7 @@ final class TableWithCharts extends SplitPane implements AutoCloseable {
   private final Runnable onChange;
   private final ToggleButton button;
 
-  /**
-   * Creates the table without charts.
-   *
-   * @param matching supplies all runs that match the filter, also those in groups
-   * @param onChange called when the user shows or hides the charts
-   */
+  /** {@code matching} includes the runs in groups. {@code onChange} follows each toggle. */
   TableWithCharts(
       Translations texts,
       TableView<RunRow> table,
@@ -86,7 +81,6 @@ final class TableWithCharts extends SplitPane implements AutoCloseable {
     charts.arrange(!wide);
   }
 
-  /** Updates the charts after a change of the table. */
   void update() {
     if (button.isSelected()) {
       charts.show(() -> table.getItems().stream().map(RunRow::run), matching.get());

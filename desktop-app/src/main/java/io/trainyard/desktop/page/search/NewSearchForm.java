@@ -190,7 +190,6 @@ final class NewSearchForm extends ScrollPane {
     return form.reasonAgainst(type).flatMap(known -> ReasonTexts.of(texts, known));
   }
 
-  /** Asks which model types suit the chosen dataset. */
   private void loadSuitableModels() {
     String chosen = form.dataset().get();
     selection.changed();

@@ -100,7 +100,6 @@ final class NewSearchViewModel {
     check();
   }
 
-  /** Whether a model type does not suit the dataset. */
   boolean isUnsuitable(ModelOption type) {
     return !suitable.offers(type) || reasonAgainst(type).isPresent();
   }

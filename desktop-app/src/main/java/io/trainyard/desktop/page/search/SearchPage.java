@@ -153,7 +153,7 @@ public final class SearchPage extends Page {
     }
   }
 
-  /** Called about once a second. */
+  /** Runs about once a second. */
   private void clusterChanged() {
     form.clusterChanged();
     SearchView opened = viewModel.opened().get();

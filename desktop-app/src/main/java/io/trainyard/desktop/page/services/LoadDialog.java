@@ -107,9 +107,7 @@ final class LoadDialog {
     }
   }
 
-  /**
-   * Time is counted from the newest sample, because the master's clock may differ from this one.
-   */
+  /** Counts time from the newest sample, because the master's clock may differ from ours. */
   private Optional<PlainChart> chart(
       String key, List<Sample> samples, Function<Sample, @Nullable Number> figure, double factor) {
     List<Point2D> points = new ArrayList<>();

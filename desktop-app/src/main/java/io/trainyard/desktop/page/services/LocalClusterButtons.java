@@ -52,12 +52,7 @@ final class LocalClusterButtons {
     return List.of(workers, stop, useThisComputer);
   }
 
-  /**
-   * Shows the buttons that apply.
-   *
-   * @param now status of the local cluster; null while it is not running
-   * @param silentElsewhere whether the selected cluster is another one and does not respond
-   */
+  /** Shows the buttons that apply. The status is null while the local cluster is stopped. */
   void show(@Nullable LocalClusterStatus now, boolean silentElsewhere) {
     status = now;
     Nodes.setShown(useThisComputer, silentElsewhere);

@@ -22,12 +22,7 @@ final class MonitoringPages {
 
   private MonitoringPages() {}
 
-  /**
-   * A known monitoring tool.
-   *
-   * @param path health path that needs no password
-   * @param marker text in its response, ignoring case; tells it from other programs on that port
-   */
+  /** A tool's health path needs no password. The marker in its response identifies the tool. */
   private record KnownTool(String name, int port, String path, String marker) {}
 
   record MonitoringPage(String name, URI address) {}

@@ -28,7 +28,6 @@ public final class StoppedCard {
     card = new TitledCard("", text, start);
   }
 
-  /** The card for a home that has this topology. */
   public TitledCard node(Topology home) {
     if (home.isJoined()) {
       card.setTitle(texts.get("welcome.paused"));

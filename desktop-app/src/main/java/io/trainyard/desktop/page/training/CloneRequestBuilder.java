@@ -17,10 +17,8 @@ final class CloneRequestBuilder {
   private CloneRequestBuilder() {}
 
   /**
-   * Contains only changed settings. Without a dataset, the clone uses exactly the data of its
-   * parent run, even if another dataset has that name now.
-   *
-   * @param parentDataset the name by which the form lists the parent's dataset
+   * Returns a request with only the changed settings. If the dataset is unchanged, the clone uses
+   * exactly its parent's data, even if another dataset has that name now.
    */
   static CloneRequest of(
       RunView parent, String parentDataset, ModelType model, TaskRequest request) {

@@ -36,12 +36,7 @@ final class NetworkDiagram {
 
   private NetworkDiagram() {}
 
-  /**
-   * Draws a network.
-   *
-   * @param units of each hidden layer
-   * @param filters of each convolution; empty if the model type has none
-   */
+  /** Draws a network from the units of its hidden layers and the filters of its convolutions. */
   static Node of(ModelOption model, List<Integer> units, List<Integer> filters) {
     Group picture =
         model.pretrained()
@@ -70,7 +65,7 @@ final class NetworkDiagram {
     return (int) Math.max(1, Math.min(INPUT_DOTS, Math.ceil(bits / 2)));
   }
 
-  /** CNN: an image, feature maps that become smaller, dense layers and the output. */
+  /** Draws a CNN: an image, feature maps that become smaller, dense layers and the output. */
   private static Group convolutions(List<Integer> filters, List<Integer> units) {
     double scale = Math.min(1, WIDTH / drawConvolutions(new Group(), filters, units, 1));
     Group group = new Group();
@@ -142,7 +137,7 @@ final class NetworkDiagram {
     return group;
   }
 
-  /** MLP: fully connected layers. */
+  /** Draws an MLP as fully connected layers. */
   private static Group layers(List<Integer> units, double width) {
     List<Integer> layers = new ArrayList<>(List.of(INPUT_DOTS));
     units.forEach(count -> layers.add(dots(count)));
@@ -179,7 +174,7 @@ final class NetworkDiagram {
     return heights;
   }
 
-  /** LSTM: a chain of cells for each layer, with inputs and outputs. */
+  /** Draws an LSTM as a chain of cells for each layer, with inputs and outputs. */
   private static Group cells(List<Integer> units) {
     Group group = new Group();
     int layers = units.size();

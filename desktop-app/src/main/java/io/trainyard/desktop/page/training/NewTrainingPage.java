@@ -245,7 +245,6 @@ public final class NewTrainingPage extends Page {
     updateButtons();
   }
 
-  /** Selects a dataset for a new training. */
   public void trainOn(String datasetName) {
     form.forgetParent();
     dataset.select(datasetName);

@@ -219,7 +219,7 @@ final class NewTrainingViewModel {
     tags.set(String.join(", ", run.tags()));
   }
 
-  /** The run to clone, if any. */
+  /** Returns the run to clone, if any. */
   Optional<RunView> parent() {
     return Optional.ofNullable(parent);
   }

@@ -68,7 +68,6 @@ final class StartColumn extends VBox {
     race.setVisible(racers > 1);
   }
 
-  /** An empty text takes no room. */
   void showProblem(String text) {
     problem.setText(text);
   }

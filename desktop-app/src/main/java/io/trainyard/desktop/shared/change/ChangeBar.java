@@ -44,11 +44,8 @@ public final class ChangeBar extends VBox {
   private final Button train;
 
   /**
-   * Creates the bar.
-   *
-   * @param page in which Ctrl+Z is Undo
-   * @param savesOnly whether it offers to save without training. The page of a model would then go
-   *     on showing the earlier version
+   * Ctrl+Z is Undo within the page. With {@code savesOnly}, the bar also offers to save without
+   * training, after which the page of a model would still show the earlier version.
    */
   public ChangeBar(DatasetChanges changes, Node page, boolean savesOnly) {
     this.savesOnly = savesOnly;

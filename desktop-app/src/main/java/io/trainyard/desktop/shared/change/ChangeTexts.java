@@ -55,9 +55,7 @@ record ChangeTexts(Translations texts) {
   }
 
   /**
-   * Names the keys that decide about an item.
-   *
-   * @param others the text keys of those that are no digits
+   * Names the keys that decide about an item: the digits, and others by the keys of their texts.
    */
   String keys(Map<String, String> byDigit, Stream<String> others) {
     Stream<String> digits =

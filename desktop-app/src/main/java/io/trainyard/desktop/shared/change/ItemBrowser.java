@@ -91,10 +91,8 @@ public final class ItemBrowser extends VBox {
   }
 
   /**
-   * Switches to a dataset by its id; an empty one shows nothing.
-   *
-   * @param classes those to filter by
-   * @param first the user can change it, unless it names an answer
+   * Switches to a dataset by its id; an empty one shows nothing. The user can change the first
+   * filter, unless it names an answer.
    */
   public void show(String id, List<String> classes, ItemFilter first) {
     show(id, classes, first, filter -> PagedItems.firstPage(context, id, filter));

@@ -14,7 +14,7 @@ interface ItemSource {
     return false;
   }
 
-  /** Empty while it is loaded. */
+  /** Returns nothing while the item is still loading. */
   Optional<ListedItem> at(int index);
 
   /** Passes on the items at these indices, which may have to be loaded first. */
@@ -22,7 +22,6 @@ interface ItemSource {
     then.accept(chosen.stream().mapToObj(at -> at(at).orElseThrow().review()).toList());
   }
 
-  /** Items that are all in memory. */
   record Loaded(List<ListedItem> items) implements ItemSource {
     @Override
     public int size() {

@@ -27,7 +27,6 @@ record ItemViews(Translations texts) {
   private static final int LETTERS_OF_LINE = 50;
   private static final double LETTER_WIDTH = 7.4;
 
-  /** A column of a gallery. */
   record Column(String title, double width, Function<ListedItem, Node> content) {}
 
   Column tile() {

@@ -100,7 +100,6 @@ public final class NewItemsCard extends VBox {
     getChildren().addAll(tools, limit, hint, progress, list, invitation);
   }
 
-  /** Tells the card whether the user can see it. */
   public void setActive(boolean active) {
     viewModel.setActive(active);
   }

@@ -37,12 +37,7 @@ import java.util.stream.IntStream;
 record Proposer(ModelsClient models, String runId, DatasetView dataset, Translations texts) {
   private static final int TEXT_BYTES = 1000;
 
-  /**
-   * What a file contains.
-   *
-   * @param labelled how many of its rows have their own label
-   * @param items those without a label
-   */
+  /** What a file contains: the number of rows with their own label, and the items without one. */
   record Content(int labelled, List<NewItem> items) {
     /** Why the model could not read the file. */
     Optional<String> error() {

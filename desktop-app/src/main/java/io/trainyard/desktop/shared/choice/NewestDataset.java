@@ -10,9 +10,7 @@ import java.util.Optional;
 public final class NewestDataset {
   private String proposed = "";
 
-  /**
-   * The name to select; empty if the user has no dataset, or has added none since the last call.
-   */
+  /** Returns the name to select, unless the user has added no dataset since the last call. */
   public Optional<String> next(List<DatasetView> stored) {
     Optional<DatasetView> newest =
         stored.stream()

@@ -21,7 +21,6 @@ public enum RunCommand {
   EXPORT,
   REMOVE;
 
-  /** The resource bundle key of the menu text. */
   public String key() {
     return "runs.command." + name().toLowerCase(Locale.ROOT);
   }

@@ -104,7 +104,6 @@ record RunDialogs(Translations texts) {
         .bind(wrong.textProperty().isNotEmpty());
   }
 
-  /** Asks for name, tags and notes. */
   void edit(@Nullable Window over, RunView run, Consumer<AnnotateRequest> then) {
     TextField name = new TextField(Objects.requireNonNullElse(run.name(), ""));
     TextField tags = new TextField(String.join(", ", run.tags()));

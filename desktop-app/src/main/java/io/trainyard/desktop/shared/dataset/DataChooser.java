@@ -18,7 +18,6 @@ public record DataChooser(PageContext context) {
           .map(ending -> "*." + ending)
           .toList();
 
-  /** Opens a dialog above the window of the node. */
   public void pickFiles(Node owner) {
     Translations texts = context.texts();
     FileChooser chooser = FileChoosers.file(texts.get("datasets.pick"));

@@ -51,11 +51,7 @@ public sealed interface DatasetEntry {
     }
   }
 
-  /**
-   * An upload from this window that was refused or did not arrive.
-   *
-   * @param dataset what was uploaded; null if the files could not be read
-   */
+  /** A failed upload from this window. Its dataset is null if the files could not be read. */
   record Failed(String name, Exception failure, @Nullable NewDataset dataset)
       implements DatasetEntry {
 

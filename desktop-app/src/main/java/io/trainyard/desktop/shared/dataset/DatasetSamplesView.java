@@ -33,12 +33,7 @@ final class DatasetSamplesView extends VBox {
     this.texts = texts;
   }
 
-  /**
-   * Shows the samples.
-   *
-   * @param label the name of the column to predict
-   * @param classes empty if the label is a number or tags
-   */
+  /** Takes the name of the label column, and no classes if the label is a number or tags. */
   void show(
       List<String> columns, List<ItemSample> samples, String label, List<ClassCount> classes) {
     if (!KindViews.areDrawn(samples)) {

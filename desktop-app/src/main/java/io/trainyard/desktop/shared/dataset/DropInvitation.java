@@ -54,7 +54,7 @@ public final class DropInvitation extends VBox {
     setMinHeight(USE_PREF_SIZE);
   }
 
-  /** Leaves the room to the user's models. */
+  /** Hides the parts for newcomers, to leave the room to the user's models. */
   public void setCompact(boolean compact) {
     forNewcomers.forEach(part -> Nodes.setShown(part, !compact));
   }

@@ -28,12 +28,6 @@ final class FileAnswers {
   private final StackPane node = new StackPane();
   private @Nullable RunningTask recognising;
 
-  /**
-   * Creates the cards.
-   *
-   * @param openPicture receives the picture that the user clicks
-   * @param close called when the user closes the answers
-   */
   FileAnswers(PageContext context, ModelApi api, Consumer<Path> openPicture, Runnable close) {
     this.context = context;
     this.texts = context.texts();
@@ -45,7 +39,7 @@ final class FileAnswers {
     HBox.setHgrow(node, Priority.ALWAYS);
   }
 
-  /** Empty if no files are answered. */
+  /** Returns nothing while no files are answered. */
   Optional<Node> shown() {
     return node.getChildren().isEmpty() ? Optional.empty() : Optional.of(node);
   }

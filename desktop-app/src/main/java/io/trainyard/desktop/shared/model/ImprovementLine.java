@@ -48,11 +48,7 @@ public final class ImprovementLine extends VBox {
     getChildren().clear();
   }
 
-  /**
-   * Loads the answer for the model of a run.
-   *
-   * @param since the earlier run; the master chooses one if it is empty
-   */
+  /** Compares a run with an earlier one, which the master chooses if {@code since} is empty. */
   public void show(String runId, Optional<String> since) {
     List<Optional<String>> question = List.of(Optional.of(runId), since);
     if (question.equals(asked)) {

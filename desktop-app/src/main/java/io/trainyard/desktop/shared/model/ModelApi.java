@@ -55,11 +55,7 @@ public class ModelApi {
         .predictions();
   }
 
-  /**
-   * Answers the rows or recordings of a file, and saves them as CSV.
-   *
-   * @return notes about the whole file
-   */
+  /** Saves the predictions for the items of a file as CSV, and returns notes about the file. */
   List<String> predictFile(String runId, Path file, Path answers, TransferProgress progress) {
     return models()
         .withRemarks()

@@ -36,7 +36,6 @@ record ModelDetails(@Nullable ModelInputs inputs, List<ClassAccuracy> classes) {
     return preparation != null && preparation.containsHistory();
   }
 
-  /** Whether one item can be given to both models. */
   boolean takesSameInputs(ModelDetails other) {
     return items().sameAs(other.items());
   }

@@ -56,12 +56,7 @@ final class PredictionCard extends VBox {
   private final VBox similar = new VBox();
   private final Button retry;
 
-  /**
-   * Creates the card.
-   *
-   * @param position position among the cards from 0; selects the colour
-   * @param close removes the card; null if it is the only one
-   */
+  /** The position, from 0, selects the colour. {@code close} is null for the only card. */
   PredictionCard(
       PredictionViewModel prediction, int position, Translations texts, @Nullable Runnable close) {
     this.prediction = prediction;

@@ -44,9 +44,7 @@ final class TriedModels implements Questions {
     return inputs.getReadOnlyProperty();
   }
 
-  /**
-   * Tries the last {@value #MAX_MODELS} of these models. Those tried already keep their answers.
-   */
+  /** Tries the last {@value #MAX_MODELS} models. Those tried already keep their answers. */
   void show(List<ModelRow> rows) {
     List<PredictionViewModel> next =
         rows.stream().skip(Math.max(0, rows.size() - MAX_MODELS)).map(this::updated).toList();

@@ -18,12 +18,7 @@ public sealed interface RunGrouping {
   /** The id of the group of a run; null if the run has its own row. */
   @Nullable String groupOf(RunView run);
 
-  /**
-   * What the rows show: single runs, then groups.
-   *
-   * @param searches all known searches by their ids
-   * @param openGroups the ids of the groups whose runs are visible
-   */
+  /** Returns the entries of the rows: single runs, then groups. Open groups show their runs. */
   default List<RunEntry> entries(
       List<RunView> runs, Map<String, SearchView> searches, Set<String> openGroups) {
     List<RunEntry> entries = new ArrayList<>();

@@ -134,7 +134,6 @@ public final class UploadPreviewViewModel {
     upload.set(Optional.of(next));
   }
 
-  /** Uses a column in another way. */
   public void use(ColumnPreview column, ColumnRole use) {
     if (ColumnRole.of(column) != use) {
       change(column.name(), preview -> ColumnChoice.with(options, preview, column.name(), use));
@@ -192,7 +191,6 @@ public final class UploadPreviewViewModel {
     readAgain(now, next, column, () -> earlier.push(before));
   }
 
-  /** Takes back the last change. */
   public void undo() {
     whileShown(
         now -> {

@@ -12,7 +12,7 @@ import java.util.List;
 final class ImportanceView extends BarList {
   private static final int MAX_COLUMNS = 100;
 
-  /** A few shuffles support no more. */
+  /** The importance comes from only a few shuffles, so further digits would be noise. */
   private static final MathContext DIGITS = new MathContext(2);
 
   private final Translations texts;

@@ -45,7 +45,6 @@ final class ResultViewModel {
     this.context = context;
   }
 
-  /** The assessment is empty until it is loaded. */
   ReadOnlyObjectProperty<Optional<Assessment>> assessment() {
     return assessment.getReadOnlyProperty();
   }
