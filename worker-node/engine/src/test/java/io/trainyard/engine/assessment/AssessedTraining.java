@@ -105,7 +105,8 @@ record AssessedTraining(
   /** The score of the model on other items. */
   double score(List<AssessmentItemReader.Item> items) {
     double error =
-        SampleMean.errorOf(new ItemPredictor(training).score(training.model().networks(), items)).value();
+        SampleMean.errorOf(new ItemPredictor(training).score(training.model().networks(), items))
+            .value();
     return estimate().score().metric().isShare() ? 1 - error : error;
   }
 

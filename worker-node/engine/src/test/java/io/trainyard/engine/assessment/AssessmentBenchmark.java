@@ -151,7 +151,8 @@ final class AssessmentBenchmark {
     return items.stream().map(AssessmentItemReader.Item::position).collect(Collectors.toSet());
   }
 
-  private AssessedTraining train(Function<String, List<AssessmentItemReader.Item>> splits) throws IOException {
+  private AssessedTraining train(Function<String, List<AssessmentItemReader.Item>> splits)
+      throws IOException {
     List<String> classes = table.balance().names();
     List<Integer> shape = table.training().itemShape().dimensions();
     Hyperparameters settings =

@@ -10,9 +10,9 @@ import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.ClassificationTarget;
-import io.trainyard.engine.targets.Scorer;
-import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.ItemPosition;
+import io.trainyard.engine.targets.ScoredPrediction;
+import io.trainyard.engine.targets.Scorer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -48,7 +48,10 @@ class ThresholdedAssessmentTest {
           List.of(),
           List.of(),
           ItemPage.of(
-              JUDGE.worstMistakes(judged).map(answer -> JUDGE.describe(answer, List.of())).toList()),
+              JUDGE
+                  .worstMistakes(judged)
+                  .map(answer -> JUDGE.describe(answer, List.of()))
+                  .toList()),
           ItemPage.EMPTY,
           List.of());
 
@@ -66,7 +69,8 @@ class ThresholdedAssessmentTest {
                             item.predictedValues(),
                             probabilities ? (ScoredPrediction.ClassPrediction) item : null))
                 .toList());
-    return new ThresholdedAssessment(stored, Optional.of(StoredPredictions.read(answers.bytes())), threshold)
+    return new ThresholdedAssessment(
+            stored, Optional.of(StoredPredictions.read(answers.bytes())), threshold)
         .assessment()
         .withVerdict();
   }

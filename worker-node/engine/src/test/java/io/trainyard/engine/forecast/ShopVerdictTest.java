@@ -229,7 +229,8 @@ class ShopVerdictTest {
     List<Backtest> measuring = backtests(model, all.subList(0, 18), LEVEL);
     List<Double> margins = new ConformalIntervals(model).fitMargins(measuring);
     double share = new HorizonTotals(model).fitWidthFraction(measuring, margins);
-    HorizonTotals totals = new HorizonTotals(model.withBlend(new ForecastBlend(Map.of(), margins, share)));
+    HorizonTotals totals =
+        new HorizonTotals(model.withBlend(new ForecastBlend(Map.of(), margins, share)));
 
     List<Boolean> held = new ArrayList<>();
     for (Backtest test : backtests(model, all.subList(18, 36), LEVEL)) {
@@ -237,7 +238,8 @@ class ShopVerdictTest {
           totals
               .of(
                   test.past(),
-                  new ConformalIntervals(model).predictionIntervals(test.mean(), test.past(), margins))
+                  new ConformalIntervals(model)
+                      .predictionIntervals(test.mean(), test.past(), margins))
               .number();
       double actual = Arrays.stream(test.actual()).sum();
       held.add(total.low() <= actual && actual <= total.high());
@@ -256,7 +258,8 @@ class ShopVerdictTest {
         new ConformalIntervals(model(List.of(past), ReadingOptions.Combine.SUM));
 
     List<PredictedNumber> steps =
-        margins.predictionIntervals(LEVEL.forecast(List.of(past)).get(0), past, margins.defaultMargins());
+        margins.predictionIntervals(
+            LEVEL.forecast(List.of(past)).get(0), past, margins.defaultMargins());
 
     assertThat(IntStream.range(0, HORIZON).filter(i -> steps.get(i).high() == 0))
         .containsExactly(3, 10);
@@ -287,13 +290,15 @@ class ShopVerdictTest {
 
   private static Optional<Shock> shock(Series series) {
     BacktestMetrics verdict = verdict(ReadingOptions.Combine.MEAN, MEDIAN, series);
-    return Shock.among(new ConformalIntervals(verdict.model()).meanResidualByOrigin(verdict.backtests()));
+    return Shock.among(
+        new ConformalIntervals(verdict.model()).meanResidualByOrigin(verdict.backtests()));
   }
 
   private static double firstWidth(Series series, Shock shock) {
     BacktestMetrics verdict = verdict(ReadingOptions.Combine.MEAN, MEDIAN, series);
     ConformalIntervals margins = new ConformalIntervals(verdict.model());
-    return margins.halfWidths(series, margins.fitMargins(shock.removedFrom(verdict.backtests())))[0];
+    return margins
+        .halfWidths(series, margins.fitMargins(shock.removedFrom(verdict.backtests())))[0];
   }
 
   @ParameterizedTest

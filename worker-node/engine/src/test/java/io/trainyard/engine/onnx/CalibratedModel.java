@@ -64,7 +64,8 @@ record CalibratedModel(TrainedModel model, ModelParameters parameters) {
             rest);
     List<HeldOutPrediction> heldOut =
         Collections.nCopies(
-            8, new HeldOutPrediction(Split.VALIDATION, 0, new double[] {0}, new float[] {0.7f, 0.3f}));
+            8,
+            new HeldOutPrediction(Split.VALIDATION, 0, new double[] {0}, new float[] {0.7f, 0.3f}));
     Path file = folder.resolve("model.zip");
     TestModels.write(ModelCalibrator.calibrate(both, job, heldOut, () -> {}), file);
     return new CalibratedModel(ModelFile.readForPrediction(file), ModelFile.readParameters(file));

@@ -105,7 +105,8 @@ class TagModelTest {
 
   private static String predict(TrainedModel model, float size) {
     float[] answer = model.predict(List.of(new float[] {size}))[0];
-    return MultiLabelTarget.prediction(answer, model.provenance().labels(), model.provenance().calibration())
+    return MultiLabelTarget.prediction(
+            answer, model.provenance().labels(), model.provenance().calibration())
         .text();
   }
 

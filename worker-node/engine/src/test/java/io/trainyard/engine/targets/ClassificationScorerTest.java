@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClassificationScorerTest {
   private static final int ITEMS = 2000;
-  private static final Scorer JUDGE = new ClassificationScorer(List.of("no", "yes"), UnaryOperator.identity());
+  private static final Scorer JUDGE =
+      new ClassificationScorer(List.of("no", "yes"), UnaryOperator.identity());
 
   @ParameterizedTest
   @CsvSource({"1, 0", "2.5, 0", "2.5, -3", "2, 1"})

@@ -43,6 +43,7 @@ class RegressionScorerTest {
   }
 
   private static ScoredPrediction offBy(int index, double residual) {
-    return new ScoredPrediction.NumberPrediction(new ItemPosition(Split.TEST, index), residual, 0, residual);
+    return new ScoredPrediction.NumberPrediction(
+        new ItemPosition(Split.TEST, index), residual, 0, residual);
   }
 }

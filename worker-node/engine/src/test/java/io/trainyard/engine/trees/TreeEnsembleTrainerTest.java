@@ -79,13 +79,15 @@ class TreeEnsembleTrainerTest {
   void oneRowGivesValidTrees(TreeKind kind) throws IOException {
     TreeEnsemble trees = grow(kind, 2, table(1, 2, row -> 0), false);
 
-    assertThat(TreeEnsemble.read(trees.bytes(), INPUTS, 2).predict(row(), 0)[0]).isGreaterThan(0.5f);
+    assertThat(TreeEnsemble.read(trees.bytes(), INPUTS, 2).predict(row(), 0)[0])
+        .isGreaterThan(0.5f);
   }
 
   @Test
   void stopsBetweenTwoTrees() throws IOException {
     AtomicInteger asked = new AtomicInteger();
-    TreeEnsembleTrainer grower = new TreeEnsembleTrainer(INPUTS, new ClassificationTarget(2), 1, false);
+    TreeEnsembleTrainer grower =
+        new TreeEnsembleTrainer(INPUTS, new ClassificationTarget(2), 1, false);
     SplitData table = table(50, 2, row -> random.nextInt(2));
 
     assertThat(grower.train(TreeKind.BOOSTED, table, 1, () -> asked.incrementAndGet() >= 20))
@@ -95,7 +97,8 @@ class TreeEnsembleTrainerTest {
 
   private static TreeEnsemble grow(TreeKind kind, int classes, SplitData table, boolean balanced)
       throws IOException {
-    TreeEnsembleTrainer grower = new TreeEnsembleTrainer(INPUTS, new ClassificationTarget(classes), 1, balanced);
+    TreeEnsembleTrainer grower =
+        new TreeEnsembleTrainer(INPUTS, new ClassificationTarget(classes), 1, balanced);
     return grower.train(kind, table, 1, () -> false).orElseThrow();
   }
 

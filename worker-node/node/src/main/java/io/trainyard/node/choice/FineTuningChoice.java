@@ -88,7 +88,8 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
       throw refusal(CodedReason.of(ReasonCode.FINE_TUNING_TOO_MANY_ITEMS, MAX_ITEMS));
     }
     if (!canCompare(data)) {
-      throw refusal(CodedReason.of(ReasonCode.FINE_TUNING_TOO_FEW_ITEMS, PairedComparison.MIN_ITEMS));
+      throw refusal(
+          CodedReason.of(ReasonCode.FINE_TUNING_TOO_FEW_ITEMS, PairedComparison.MIN_ITEMS));
     }
     for (HyperparameterDefinition<?> setting : EXCLUDED) {
       if (DatasetCompatibility.isChosen(spec, setting)) {

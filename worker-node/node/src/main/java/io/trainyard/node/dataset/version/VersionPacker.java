@@ -203,7 +203,8 @@ record VersionPacker(
         switch (texts.kind()) {
           case CLASSES -> new ClassificationTarget(first.classes(), 0);
           case TAGS -> new MultiLabelTarget(first.classes());
-          case NUMBER -> new RegressionTarget(Objects.requireNonNull(NumberLabel.of(first.preparation())));
+          case NUMBER ->
+              new RegressionTarget(Objects.requireNonNull(NumberLabel.of(first.preparation())));
         };
     int[] strata = target.strata(plan.parent().count(), labels);
     if (texts.kind() == LabelKind.TAGS
