@@ -232,7 +232,7 @@ final class QuickSearch {
       return LabelFactory.line(
           10,
           LabelFactory.strong(searchResult.title()),
-          LabelFactory.caption(new RunTexts(texts).model(run) + "  ·  " + datasetOf(run)),
+          LabelFactory.caption(texts.modelNames().of(run) + "  ·  " + datasetOf(run)),
           LabelFactory.spacer(),
           StatePill.of(texts, run));
     }

@@ -56,12 +56,12 @@ public record EstimateTexts(Translations texts) {
 
   /** How good the network and the trees are alone; empty without trees. */
   public Optional<String> members(Assessment assessment) {
-    return new MemberSentence(texts.sentences(), texts.locale()).of(assessment);
+    return new MemberSentence(texts.sentences()).of(assessment);
   }
 
   /** "91 % (86 to 95)", for tables. */
   public String brief(Estimate estimate) {
-    return words("verdict.brief.", estimate) + verdict().inUse(estimate);
+    return verdict().withInterval(estimate) + verdict().inUse(estimate);
   }
 
   /** "91 %" or "12,400", below a heading that names the metric. */
@@ -77,7 +77,7 @@ public record EstimateTexts(Translations texts) {
 
   private String rounded(Estimate estimate, BigDecimal figure) {
     String text = RoundedEstimate.text(figure, texts.locale());
-    return estimate.score().metric().isShare() ? texts.get("format.percent", text) : text;
+    return estimate.score().metric().isShare() ? text + " %" : text;
   }
 
   /** The heading of a column with {@link #figure}s of classes and numbers. */
@@ -102,9 +102,7 @@ public record EstimateTexts(Translations texts) {
 
   /** The rounded estimate, or else the test score. */
   public String figure(@Nullable Estimate estimate, @Nullable Score tested) {
-    return estimate == null
-        ? ScoreTexts.usual(texts).value(tested)
-        : verdict().rareFigure(estimate).orElse(words("verdict.figure.", estimate.current()));
+    return estimate == null ? ScoreTexts.usual(texts).value(tested) : verdict().figure(estimate);
   }
 
   /** An outcome that this version does not know stays in English. */
@@ -135,11 +133,11 @@ public record EstimateTexts(Translations texts) {
   }
 
   public SeriesSentences series() {
-    return new SeriesSentences(texts.sentences(), texts.locale());
+    return new SeriesSentences(texts.sentences());
   }
 
   public VerdictSentences verdict() {
-    return new VerdictSentences(texts.sentences(), texts.locale());
+    return new VerdictSentences(texts.sentences());
   }
 
   /** A finding that this version does not know stays in English. */

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.text;
 
+import io.trainyard.contract.internal.facts.RunFacts;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterType;
@@ -24,14 +25,7 @@ public record HyperparameterTexts(Translations texts) {
 
   /** A value as users read it. Except for switches, {@link #parse} reads it, too. */
   public String value(Object value) {
-    if (value instanceof Boolean on) {
-      return texts.get(on ? "hyperparameter.on" : "hyperparameter.off");
-    } else if (value instanceof Double number) {
-      return texts.formats().shortest(number);
-    } else if (value instanceof List<?> several) {
-      return several.stream().map(this::value).collect(Collectors.joining(", "));
-    }
-    return value.toString();
+    return RunFacts.settingValue(value, texts.sentences());
   }
 
   /** Names and values in one line, such as "Units 64, 32 · Dropout 0.2". */

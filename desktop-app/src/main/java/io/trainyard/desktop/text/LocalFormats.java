@@ -1,9 +1,6 @@
 package io.trainyard.desktop.text;
 
-import io.trainyard.contract.codec.Words;
-import java.math.BigDecimal;
-import java.text.DecimalFormatSymbols;
-import java.text.NumberFormat;
+import io.trainyard.contract.internal.text.NumberFormats;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -11,35 +8,30 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 
-/** Formats numbers, times and sizes in one language. Thread-safe. */
-public record LocalFormats(Translations texts) {
+/** Adds the window's formats of times to those of numbers. Thread-safe. */
+public final class LocalFormats extends NumberFormats {
   /** The text for a missing value. */
   public static final String NONE = "–";
-
-  private static final long KILO = 1000;
-  private static final long MEGA = KILO * KILO;
-  private static final long GIGA = KILO * MEGA;
 
   private static final double SMALL_LOSS = 0.01;
   private static final int MAX_DECIMALS = 6;
   private static final int MAX_MINUTES = 90;
 
-  public String integer(long number) {
-    return NumberFormat.getIntegerInstance(texts.locale()).format(number);
+  private final Translations texts;
+
+  LocalFormats(Translations texts) {
+    super(texts.locale());
+    this.texts = texts;
   }
 
-  /** With a fixed number of decimals; NaN and infinity become a dash. */
-  public String fixed(double number, int digits) {
-    if (!Double.isFinite(number)) {
-      return NONE;
-    }
-    NumberFormat format = NumberFormat.getNumberInstance(texts.locale());
-    format.setMinimumFractionDigits(digits);
-    format.setMaximumFractionDigits(digits);
-    return format.format(number);
+  /** NaN and infinity become a dash. */
+  @Override
+  public String fixed(double number, int decimals) {
+    return Double.isFinite(number) ? super.fixed(number, decimals) : NONE;
   }
 
-  /** A loss with three decimals, with one from 10 on, or with two digits after the zeros. */
+  /** Is short, for key figures: three decimals, one from 10 on, or two digits after the zeros. */
+  @Override
   public String loss(double loss) {
     double size = Math.abs(loss);
     if (size > 0 && size < SMALL_LOSS) {
@@ -47,17 +39,6 @@ public record LocalFormats(Translations texts) {
       return fixed(loss, Math.min(MAX_DECIMALS, zeros + 2));
     }
     return fixed(loss, size < 10 ? 3 : 1);
-  }
-
-  /** A fraction from 0 to 1 as a percentage without decimals. */
-  public String percent(double share) {
-    return texts.get("format.percent", integer(Math.round(share * 100)));
-  }
-
-  /** All digits of a number, such as a learning rate, in the form that {@link #parse} reads. */
-  public String shortest(double number) {
-    char point = DecimalFormatSymbols.getInstance(texts.locale()).getDecimalSeparator();
-    return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString().replace('.', point);
   }
 
   /**
@@ -71,17 +52,6 @@ public record LocalFormats(Translations texts) {
 
   public String millis(double millis) {
     return texts.get("format.millis", fixed(millis, millis < 1 ? 1 : 0));
-  }
-
-  public String bytes(long bytes) {
-    if (bytes < KILO) {
-      return texts.get("format.bytes", integer(bytes));
-    } else if (bytes < MEGA) {
-      return texts.get("format.kilobytes", integer(bytes / KILO));
-    } else if (bytes < GIGA) {
-      return texts.get("format.megabytes", fixed(bytes / (double) MEGA, 1));
-    }
-    return texts.get("format.gigabytes", fixed(bytes / (double) GIGA, 1));
   }
 
   /** The two largest units of a duration. Something that took less than a second took time, too. */
@@ -127,13 +97,6 @@ public record LocalFormats(Translations texts) {
 
   private static String pad(long number) {
     return number < 10 ? "0" + number : Long.toString(number);
-  }
-
-  /** A value in the unit of a label, with all whole digits and at least four. */
-  public String amount(double value) {
-    return Math.abs(value) >= KILO || !Double.isFinite(value)
-        ? fixed(value, 0)
-        : shortest(Double.parseDouble(Words.number(value, 4)));
   }
 
   /** Words an estimated time no more exactly than it is known. */

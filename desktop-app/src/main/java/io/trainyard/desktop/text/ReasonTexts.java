@@ -3,6 +3,7 @@ package io.trainyard.desktop.text;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.dataset.AllowedChanges;
 import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.internal.facts.RunFacts;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.RunView;
@@ -85,7 +86,7 @@ public final class ReasonTexts {
 
   /** What the master has chosen for a dataset, why, and how long encoding takes. */
   public static String of(Translations texts, ModelChoice choice) {
-    return sentences(texts, choice.codedReasons(), choice.reason());
+    return RunFacts.choice(choice, texts.sentences());
   }
 
   private static String sentences(

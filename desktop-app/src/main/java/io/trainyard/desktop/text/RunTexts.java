@@ -1,9 +1,7 @@
 package io.trainyard.desktop.text;
 
 import io.trainyard.client.DatasetNames;
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.AttemptView;
-import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
@@ -31,29 +29,6 @@ public record RunTexts(Translations texts) {
     }
     String start = DatasetNames.isId(dataset) ? "" : dataset + "-";
     return start + model.name().toLowerCase(Locale.ROOT) + "-" + shortId(runId);
-  }
-
-  /** The model type and its encoder or trees, such as "MLP · resnet18". */
-  public String model(RunView run) {
-    return withTrees(
-        model(run.model(), encoder(run.hyperparameters(), run.hasAdapters())), run.hasTrees());
-  }
-
-  /** Such as "minilm + LoRA", the name of its adapters; null without an encoder. */
-  public static @Nullable String encoder(Hyperparameters settings, boolean adapters) {
-    return Encoder.of(settings)
-        .map(encoder -> encoder.key() + (adapters ? " + LoRA" : ""))
-        .orElse(null);
-  }
-
-  /** The type and the key of an encoder, which is null for a model from scratch. */
-  public static String model(ModelType type, @Nullable String encoder) {
-    return encoder == null ? type.name() : type.name() + " · " + encoder;
-  }
-
-  /** "MLP + trees" if there are any. */
-  public String withTrees(String network, boolean trees) {
-    return trees ? texts.get("runs.withTrees", network) : network;
   }
 
   public static String shortId(String id) {

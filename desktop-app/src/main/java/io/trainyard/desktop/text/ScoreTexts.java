@@ -16,16 +16,8 @@ public record ScoreTexts(Translations texts, ScoreMetric metric) {
     return texts.get("score." + metric.word() + "." + key, arguments);
   }
 
-  /** The only format of a measured score, such as "97.47 %"; that of the command line, too. */
   public String value(double value) {
-    if (!Double.isFinite(value)) {
-      return LocalFormats.NONE;
-    }
-    return switch (metric) {
-      case ACCURACY, F1 -> texts.get("format.percent", texts.formats().fixed(100 * value, 2));
-      case LOSS -> texts.formats().loss(value);
-      case ERROR -> texts.formats().amount(value);
-    };
+    return Double.isFinite(value) ? texts.formats().score(metric.of(value)) : LocalFormats.NONE;
   }
 
   /** A score of another metric is named, because its heading does not fit it. */

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.text;
 
+import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.Sentences;
 import java.text.MessageFormat;
 import java.util.Locale;
@@ -81,5 +82,9 @@ public final class Translations {
 
   public ImportNoteTexts importNotes() {
     return new ImportNoteTexts(this);
+  }
+
+  public ModelNames modelNames() {
+    return new ModelNames(sentences);
   }
 }

@@ -117,7 +117,7 @@ class RunTextsTest {
             json ->
                 json.put("model", "MLP").withObjectProperty("hyperparameters").put("trees", true));
 
-    assertThat(german.model(run)).isEqualTo("MLP + Bäume");
-    assertThat(german.model(RUN)).isEqualTo(RUN.model().name());
+    assertThat(german.texts().modelNames().of(run)).isEqualTo("MLP + Bäume");
+    assertThat(german.texts().modelNames().of(RUN)).isEqualTo(RUN.model().name());
   }
 }

@@ -65,9 +65,9 @@ class ClientCommandsTest {
     assertThat(cluster.run("show", "last")).isZero();
 
     assertThat(cluster.out())
-        .contains("DIVERGED: The loss became infinite?[2J at iteration 7.")
+        .contains("FAILED: The loss became infinite?[2J at iteration 7.", "error       DIVERGED")
         .contains("2026-11-23 20:57:00 (3 min ago)")
-        .contains("2 epochs, batch size 128, learning rate 0.001, seed 42");
+        .contains("epochs 2; batch size 128; learning rate 0.001; seed 42");
   }
 
   @Test
@@ -79,7 +79,7 @@ class ClientCommandsTest {
 
     assertThat(cluster.lines())
         .contains(
-            "also        dropout 0.2; patience 1",
+            "settings    epochs 20; batch size 128; learning rate 0.001; seed 42; dropout 0.2; optimizer adam; patience 1",
             "epochs      stopped early after epoch 2 of 20 and kept the network of epoch 1",
             "validation  98.60 % after the best epoch, 1");
   }

@@ -65,7 +65,7 @@ class DatasetsByIdTest {
 
     assertThat(cluster.run("show", byId(Route.RUN).path("runId").asText())).isZero();
 
-    assertThat(cluster.lines()).contains("dataset     mnist (" + ID + ")");
+    assertThat(cluster.lines()).contains("dataset     mnist", "dataset id  " + ID);
   }
 
   @Test

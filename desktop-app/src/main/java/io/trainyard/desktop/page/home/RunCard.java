@@ -69,7 +69,7 @@ final class RunCard extends VBox {
     ModelTypeColour.mark(this, run.model());
     name.setMinWidth(40);
     name.setWrapText(true);
-    Label model = LabelFactory.caption(new RunTexts(texts).model(run));
+    Label model = LabelFactory.caption(texts.modelNames().of(run));
     model.setMinWidth(TYPE_WIDTH);
     HBox head = LabelFactory.line(8, name, model, LabelFactory.spacer(), state);
     progress.setAlignment(Pos.CENTER_RIGHT);

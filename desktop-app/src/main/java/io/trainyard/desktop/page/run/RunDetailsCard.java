@@ -1,14 +1,10 @@
 package io.trainyard.desktop.page.run;
 
+import io.trainyard.contract.internal.facts.Fact;
+import io.trainyard.contract.internal.facts.RunFacts;
 import io.trainyard.contract.run.AttemptView;
-import io.trainyard.contract.run.Checkpoint;
-import io.trainyard.contract.run.Lineage;
-import io.trainyard.contract.run.ModelChoice;
-import io.trainyard.contract.run.Origin;
-import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.run.SteerKey;
-import io.trainyard.contract.run.Steering;
+import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.LabelFactory;
@@ -16,19 +12,17 @@ import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.log.LogCard;
 import io.trainyard.desktop.text.LocalFormats;
-import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.control.Tooltip;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
-import javafx.scene.layout.Region;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /**
@@ -36,21 +30,18 @@ import javafx.scene.layout.VBox;
  * JavaFX thread.
  */
 final class RunDetailsCard {
-  private static final double FACT_WIDTH = 340;
+  private static final double LABEL_WIDTH = 130;
+  private static final double GAP = 32;
 
   private final PageContext context;
   private final Translations texts;
-  private final FlowPane configuration = new FlowPane(48, 9);
-  private final Label modelChoice = LabelFactory.optional("muted");
+  private final HBox configuration = new HBox(GAP);
   private final VBox attempts = new VBox();
   private final LogCard log;
 
   private final CardTabs choice = new CardTabs();
 
   private final PanelCard card;
-
-  /** A name and its value. */
-  private record Fact(String name, String value) {}
 
   /**
    * Creates the card.
@@ -62,7 +53,7 @@ final class RunDetailsCard {
     this.context = context;
     this.texts = context.texts();
     this.card = new PanelCard(choice);
-    Node settings = scrolled(new VBox(12, modelChoice, configuration));
+    Node settings = scrolled(new VBox(configuration));
     Node attemptsPane = scrolled(attempts);
     choice.add(texts.get("run.log"), () -> show(log.lines(), log.tools()));
     choice.add(texts.get("run.configuration"), () -> show(settings, List.of()));
@@ -88,106 +79,62 @@ final class RunDetailsCard {
 
   void show(RunView run) {
     log.setLive(!run.state().isTerminal());
-    configuration.getChildren().setAll(facts(run).stream().map(this::row).toList());
-    ModelChoice why = run.choice();
-    modelChoice.setText(why == null ? "" : ReasonTexts.of(texts, why));
-
-    attempts.getChildren().setAll(attemptRows(run));
+    ClusterSnapshot cluster = context.snapshot();
+    RunFacts facts =
+        new RunFacts(
+            run,
+            texts.sentences(),
+            texts.formats()::dayAndTime,
+            cluster.datasets().of(run),
+            null,
+            cluster.lostWorkers());
+    List<Node> groups =
+        Stream.of(RunFacts.Group.values())
+            .filter(group -> !facts.of(group).isEmpty())
+            .map(group -> group(facts.title(group), facts.of(group)))
+            .toList();
+    int half = groups.size() / 2;
+    configuration
+        .getChildren()
+        .setAll(column(groups.subList(0, half)), column(groups.subList(half, groups.size())));
+    attempts
+        .getChildren()
+        .setAll(run.attempts().stream().map(attempt -> row(fact(run, attempt))).toList());
+    if (run.attempts().isEmpty()) {
+      attempts.getChildren().add(LabelFactory.placeholder(texts.get("run.attempts.empty")));
+    }
   }
 
-  private List<Fact> facts(RunView run) {
-    LocalFormats formats = texts.formats();
-    List<Fact> facts = new ArrayList<>();
-    String dataset = context.snapshot().datasets().of(run);
-    fact(facts, "model", new RunTexts(texts).model(run));
-    fact(facts, "dataset", dataset);
-    HyperparameterFacts.of(texts, run).forEach((name, value) -> facts.add(new Fact(name, value)));
-    WorkerFacts workers = new WorkerFacts(texts, run, context.snapshot().lostWorkers());
-    workers.workers().ifPresent(text -> fact(facts, "workers", text));
-    workers.threads().ifPresent(text -> fact(facts, "threads", text));
-    workers.speeds().forEach((worker, speed) -> facts.add(new Fact(worker, speed)));
-    workers.computers().forEach((computer, work) -> facts.add(new Fact(computer, work)));
-    workers.exchange().ifPresent(text -> fact(facts, "exchange", text));
-    run.steering().forEach(steering -> facts.add(steered(steering)));
-    RunResult result = run.result();
-    if (result != null) {
-      Integer best = result.bestEpoch();
-      int folds = run.hyperparameters().folds();
-      if (best != null) {
-        fact(facts, folds > 1 ? "meanBestEpoch" : "bestEpoch", Integer.toString(best));
-      }
-      fact(
-          facts,
-          "parameters",
-          (folds > 1 ? folds + " × " : "") + formats.integer(result.parameters()));
-      fact(facts, "weights", "sha256 " + result.modelId().substring(0, 8) + "…");
-      fact(facts, "size", formats.bytes(result.modelBytes()));
-    }
-    Checkpoint checkpoint = run.checkpoint();
-    if (checkpoint != null) {
-      fact(facts, "checkpoint", formats.integer(checkpoint.iteration()));
-    }
-    Lineage parent = run.parent();
-    if (parent != null) {
-      String kind = texts.of("run.parent.", parent.kind());
-      fact(facts, "parent", kind + " " + parent.runId());
-    }
-    Origin origin = run.origin();
-    if (origin != null) {
-      fact(facts, "imported", origin.cluster() + ", " + formats.dayAndTime(origin.exportedAt()));
-    }
-    fact(facts, "id", run.runId());
-    fact(facts, "submitted", formats.dayAndTime(run.submittedAt()));
-    if (!run.tags().isEmpty()) {
-      fact(facts, "tags", String.join(", ", run.tags()));
-    }
-    return facts;
+  /** Columns with the same preferred width share the card evenly. */
+  private static Node column(List<Node> groups) {
+    VBox column = new VBox(16, groups.toArray(Node[]::new));
+    column.setPrefWidth(2 * LABEL_WIDTH);
+    HBox.setHgrow(column, Priority.ALWAYS);
+    return column;
   }
 
-  private Fact steered(Steering steering) {
-    String key = steering.key() == SteerKey.LEARNING_RATE ? "learningRate" : "epochs";
-    String value = texts.formats().shortest(steering.value());
-    Long after = steering.iteration();
-    return new Fact(
-        texts.get("run.fact.steered." + key),
-        after == null
-            ? texts.get("run.fact.notApplied", value)
-            : texts.get("run.fact.applied", value, texts.formats().integer(after)));
+  private static Node group(String title, List<Fact> facts) {
+    VBox group = new VBox(5, LabelFactory.of(title, "medium"));
+    facts.forEach(fact -> group.getChildren().add(row(fact)));
+    return group;
   }
 
-  private void fact(List<Fact> facts, String key, String value) {
-    facts.add(new Fact(texts.get("run.fact." + key), value));
-  }
-
-  private List<Node> attemptRows(RunView run) {
-    List<Node> rows = new ArrayList<>();
-    for (AttemptView attempt : run.attempts()) {
-      String worker = attempt.worker() == null ? LocalFormats.NONE : attempt.worker();
-      rows.add(
-          row(new Fact(texts.get("run.attempt", attempt.number(), worker), outcome(run, attempt))));
-    }
-    if (rows.isEmpty()) {
-      rows.add(LabelFactory.placeholder(texts.get("run.attempts.empty")));
-    }
-    return rows;
-  }
-
-  private String outcome(RunView run, AttemptView attempt) {
+  private Fact fact(RunView run, AttemptView attempt) {
+    String worker = Objects.requireNonNullElse(attempt.worker(), LocalFormats.NONE);
+    String outcome = new RunTexts(texts).outcome(run, attempt);
     Long from = attempt.resumedFrom();
-    String word = new RunTexts(texts).outcome(run, attempt);
-    return from == null || from == 0
-        ? word
-        : texts.get("run.attempt.from", word, texts.formats().integer(from));
+    return new Fact(
+        texts.get("run.attempt", attempt.number(), worker),
+        from == null || from == 0
+            ? outcome
+            : texts.get("run.attempt.from", outcome, texts.formats().integer(from)));
   }
 
-  private Node row(Fact fact) {
-    Label name = LabelFactory.of(fact.name(), "fact-name");
-    name.setMinWidth(Region.USE_PREF_SIZE);
-
-    Label value = LabelFactory.of(fact.value(), "fact-value");
-    value.setTooltip(new Tooltip(fact.value()));
-    HBox row = new HBox(name, LabelFactory.spacer(), value);
-    row.setPrefWidth(FACT_WIDTH);
+  private static Node row(Fact fact) {
+    Label name = LabelFactory.wrapped(fact.label(), "fact-name");
+    name.setMinWidth(LABEL_WIDTH);
+    name.setPrefWidth(LABEL_WIDTH);
+    HBox row = new HBox(name, LabelFactory.wrapped(fact.value(), "fact-value"));
     row.getStyleClass().add("fact");
     return row;
   }

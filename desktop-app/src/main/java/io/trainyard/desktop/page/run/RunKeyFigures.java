@@ -1,10 +1,12 @@
 package io.trainyard.desktop.page.run;
 
 import io.trainyard.client.compare.EarlyStopping;
+import io.trainyard.contract.internal.facts.WorkerSentences;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.chart.PointSeries.Extremes;
@@ -178,12 +180,13 @@ record RunKeyFigures(
     Metric.Iteration newest = telemetry.newest();
     Integer shares = newest == null ? null : newest.workers();
     // A metric counts the shares of a batch, which stay when a worker is lost.
-    int workers =
-        shares == null
-            ? 1
-            : new WorkerFacts(texts, run, lostWorkers)
-                .presentCount()
-                .orElseGet(() -> run.state().isTerminal() ? shares : 1);
+    RunWorkers now = run.progress() == null ? null : run.progress().workers();
+    int workers = 1;
+    if (shares != null && now != null) {
+      workers = new WorkerSentences(texts.sentences(), lostWorkers).presentCount(now);
+    } else if (shares != null && run.state().isTerminal()) {
+      workers = shares;
+    }
     return workers == 1
         ? texts.get("run.figure.peak", highest)
         : texts.get("run.figure.workers", workers, highest);

@@ -91,7 +91,7 @@ record RunMeasure(
             speed -> formats.integer(Math.round(speed)),
             Comparator.reverseOrder()),
         new RunMeasure(
-            texts.get("run.fact.parameters"),
+            texts.get("runs.parameters"),
             RunResult::parameters,
             count -> formats.integer(Math.round(count)),
             Comparator.reverseOrder()));

@@ -13,7 +13,6 @@ import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ReasonTexts;
-import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,7 +73,7 @@ final class RunsTableColumns {
     columns.add(score());
     columns.add(lossCurve());
     columns.add(number("progress", 78, entryTexts::progress, entryTexts::progressText));
-    columns.add(common("model", 160, new RunTexts(texts)::model, ""));
+    columns.add(common("model", 160, texts.modelNames()::of, ""));
     columns.add(common("dataset", 140, this::dataset, ""));
     columns.add(
         common(

@@ -18,7 +18,6 @@ import io.trainyard.desktop.shared.choice.NewestDataset;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.ReasonTexts;
-import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -233,7 +232,9 @@ final class NewSearchForm extends ScrollPane {
   private String modelKind() {
     ModelOption chosen = form.model().get();
     return chosen.pretrained()
-        ? form.encoder().map(encoder -> RunTexts.model(chosen.type(), encoder.key())).orElse("")
+        ? form.encoder()
+            .map(encoder -> texts.modelNames().of(chosen.type(), encoder.key(), false, false))
+            .orElse("")
         : chosen.type().label(texts.locale());
   }
 

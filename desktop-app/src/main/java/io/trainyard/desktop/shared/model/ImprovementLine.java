@@ -78,7 +78,7 @@ public final class ImprovementLine extends VBox {
       return Optional.empty();
     }
     Translations texts = context.texts();
-    ImprovementSentences words = new ImprovementSentences(texts.sentences(), texts.locale());
+    ImprovementSentences words = new ImprovementSentences(texts.sentences());
     String tone =
         switch (it.outcome()) {
           case Improvement.BETTER -> "success-text";

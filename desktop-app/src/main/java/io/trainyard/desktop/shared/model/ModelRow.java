@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.model;
 
+import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.ModelType;
@@ -31,6 +32,7 @@ record ModelRow(
     String name,
     ModelType kind,
     @Nullable String encoder,
+    boolean adapters,
     boolean trees,
     @Nullable String modelId,
     @Nullable Score score,
@@ -53,7 +55,7 @@ record ModelRow(
 
   /** The model type and its encoder or trees. */
   String kindText(Translations texts) {
-    return new RunTexts(texts).withTrees(RunTexts.model(kind, encoder), trees);
+    return texts.modelNames().of(kind, encoder, adapters, trees);
   }
 
   /** The model of a run, or its newest checkpoint; empty if it has neither. */
@@ -67,7 +69,8 @@ record ModelRow(
             run.runId(),
             RunTexts.name(run),
             run.model(),
-            RunTexts.encoder(run.hyperparameters(), run.hasAdapters()),
+            ModelNames.encoderOf(run.hyperparameters()),
+            run.hasAdapters(),
             run.hasTrees(),
             result.modelId(),
             result.testScore(),
@@ -83,7 +86,8 @@ record ModelRow(
         model.runId(),
         RunTexts.name(model.runName(), model.dataset(), model.model(), model.runId()),
         model.model(),
-        RunTexts.encoder(model.hyperparameters(), model.hyperparameters().fineTunes()),
+        ModelNames.encoderOf(model.hyperparameters()),
+        model.hyperparameters().fineTunes(),
         model.hyperparameters().trees(),
         model.id(),
         model.testScore(),
@@ -100,7 +104,8 @@ record ModelRow(
         run.runId(),
         RunTexts.name(run),
         run.model(),
-        RunTexts.encoder(run.hyperparameters(), run.hasAdapters()),
+        ModelNames.encoderOf(run.hyperparameters()),
+        run.hasAdapters(),
         false, // Checkpoints have only the network.
         null,
         null,

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.desktop.chart.ChartFlag;
 import io.trainyard.desktop.page.SampleRuns;
@@ -192,5 +194,36 @@ class RunKeyFiguresTest {
         .findFirst()
         .orElseThrow()
         .value();
+  }
+
+  @Test
+  void countsNoWorkerThatIsLost() {
+    List<WorkerSpeed> speeds = List.of(new WorkerSpeed("a", 250), new WorkerSpeed("b", 250));
+    RunProgress progress =
+        new RunProgress(
+            "a",
+            1,
+            RunProgress.Phase.TRAINING,
+            1,
+            2,
+            3,
+            4,
+            null,
+            null,
+            new RunWorkers(2, 0, speeds));
+    RunView shared =
+        SampleRuns.run(
+            "a", RunState.RUNNING, json -> json.putPOJO("progress", progress).remove("result"));
+    RunTelemetry reported = new RunTelemetry();
+    reported.metrics(
+        List.of(
+            new Metric.Iteration(
+                "a", 1, 1, "b", 1, 2, 3, 4, 0.5, 500, Instant.EPOCH, 2, null, null, null)));
+    Translations english = new Translations(Language.ENGLISH);
+
+    assertThat(List.of(List.<String>of(), List.of("a")))
+        .map(lost -> new RunKeyFigures(english, shared, reported, Instant.EPOCH, lost))
+        .map(figures -> figures.all().get(3).caption())
+        .containsExactly("2 workers, peak 500", "peak 500");
   }
 }

@@ -61,6 +61,6 @@ class ClusterDiagramTest {
         "http://127.0.0.1:19534",
         StatusTone.SUCCESS,
         "Up",
-        List.of("12 ms", "715.3 MB", "66 % cache hits", "restarted 2 times"));
+        List.of("12 ms", "715 MB", "66 % cache hits", "restarted 2 times"));
   }
 }

@@ -9,6 +9,7 @@ import io.trainyard.client.compare.Comparison;
 import io.trainyard.client.compare.Curve;
 import io.trainyard.client.compare.Outcome;
 import io.trainyard.client.compare.Setting;
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.score.ScoreMetric;
@@ -34,7 +35,7 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
         o ->
             o.estimate() == null
                 ? NONE
-                : ScoreText.withInterval(o.estimate())
+                : VerdictSentences.PLAIN.withInterval(o.estimate())
                     + VerdictSentences.PLAIN.inUse(o.estimate()));
     for (Setting setting : comparison.differing()) {
       List<String> cells = new ArrayList<>(List.of(setting.word()));
@@ -70,7 +71,7 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
           o ->
               ranking
                   .find(o.runId())
-                  .map(place -> ScoreText.withInterval(place.estimate()))
+                  .map(place -> VerdictSentences.PLAIN.withInterval(place.estimate()))
                   .orElse(NONE));
     }
   }
@@ -79,7 +80,7 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
     List<String> titles = new ArrayList<>(List.of(""));
     for (Outcome outcome : comparison.outcomes()) {
       String name = outcome.name();
-      titles.add(">" + io.trainyard.contract.codec.Words.printable(name == null ? NONE : name));
+      titles.add(">" + Words.printable(name == null ? NONE : name));
     }
     return titles.toArray(String[]::new);
   }

@@ -2,13 +2,13 @@ package io.trainyard.cli.model;
 
 import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
-import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.compare.SharedItems;
+import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
@@ -50,13 +50,11 @@ public final class ModelListCommand extends ClusterCommand {
       Estimate estimate = model.estimate();
       table.row(
           "%.12s".formatted(model.id()),
-          ModelTypeText.of(model.model(), model.hyperparameters()),
+          ModelNames.PLAIN.of(model),
           datasets.of(model.dataset(), model.datasetId()),
           estimate == null
               ? ScoreText.value(model.testScore())
-              : VerdictSentences.PLAIN
-                  .rareFigure(estimate)
-                  .orElse(ScoreText.rounded(estimate.current())),
+              : VerdictSentences.PLAIN.figure(estimate),
           QuantityFormat.bytes(model.bytes()),
           model.runId() + (name == null ? "" : " (" + name + ")"),
           String.join(" ", model.labels()),

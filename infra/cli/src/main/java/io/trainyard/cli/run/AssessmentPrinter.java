@@ -9,6 +9,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.forecast.SeriesScore;
+import io.trainyard.contract.internal.text.ClassRow;
 import io.trainyard.contract.internal.text.MemberSentence;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.internal.text.SeriesSentences;
@@ -17,6 +18,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.ColumnImportance;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Remedy;
@@ -24,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Prints how good the model of a run is: the verdict, what to do next, and the main details. */
 public record AssessmentPrinter(TerminalOutput output, String runId, Assessment assessment) {
@@ -86,9 +87,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
       return List.of();
     }
     List<String> warnings = new ArrayList<>();
-    if (!estimate.beatsBaseline() && estimate.span() == null) {
-      warnings.add(Sentences.PLAIN.get("verdict.nearChance"));
-    }
+    VerdictSentences.PLAIN.chanceWarning(estimate).ifPresent(warnings::add);
     List<String> never =
         assessment.classes().stream()
             .filter(figures -> figures.items() > 0 && figures.predicted() == 0)
@@ -202,21 +201,21 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
   }
 
   private void table(String title, List<ClassFigures> classes) {
-    long largest = classes.stream().mapToLong(ClassFigures::items).max().orElse(0);
-    boolean tags = classes.stream().anyMatch(figures -> figures.threshold() != null);
+    List<ClassRow> rows = ClassRow.of(classes);
+    boolean tags = rows.stream().anyMatch(ClassRow::isTag);
     Table table =
         tags
             ? new Table("~TAG", ">ITEMS", ">PRECISION", ">RECALL", ">CONFIDENCE", ">THRESHOLD")
             : new Table("~CLASS", ">ITEMS", ">PRECISION", ">RECALL");
-    for (ClassFigures figures : classes) {
+    for (ClassRow row : rows) {
       List<String> cells =
           List.of(
-              figures.name(),
-              QuantityFormat.count(figures.items()),
-              percent(figures.precision(), largest),
-              percent(figures.recall(), largest),
-              percent(figures.sureness(), largest),
-              percent(figures.threshold(), 100));
+              row.name(),
+              row.items(),
+              row.precision(),
+              row.recall(),
+              row.confidence(),
+              row.threshold());
       table.row(cells.subList(0, tags ? cells.size() : 4).toArray(String[]::new));
     }
     sentence(title);
@@ -227,14 +226,10 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     }
   }
 
-  private static String percent(@Nullable Double share, long items) {
-    return share == null ? "-" : Words.percent(share, items);
-  }
-
   private void columns() {
     List<String> columns =
         assessment.importance().stream()
-            .filter(column -> column.loss() > column.noise())
+            .filter(ColumnImportance::matters)
             .limit(MAX_COLUMNS)
             .map(column -> Words.printable(column.column()))
             .toList();

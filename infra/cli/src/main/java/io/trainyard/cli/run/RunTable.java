@@ -1,11 +1,11 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.EncodingProgress;
@@ -94,7 +94,7 @@ final class RunTable {
         List.of(
             search.searchId(),
             name == null ? "-" : name,
-            ModelTypeText.of(search),
+            ModelNames.PLAIN.of(search),
             datasets.of(search.dataset(), null),
             search.state().name(),
             best == null ? trials : trials + ", best validation " + ScoreText.value(best)));
@@ -112,24 +112,29 @@ final class RunTable {
         List.of(
             run.runId(),
             name == null ? "-" : name,
-            ModelTypeText.of(run),
+            ModelNames.PLAIN.of(run),
             datasets.of(run),
             run.state().name(),
             progress));
   }
 
+  private static String score(RunResult result) {
+    Estimate estimate = result.estimate();
+    if (estimate == null) {
+      return ScoreText.value(result.testScore())
+          + " "
+          + ScoreText.name(result.testScore().metric());
+    }
+    VerdictSentences words = VerdictSentences.PLAIN;
+    return words
+        .rareFigure(estimate)
+        .orElse(words.figure(estimate) + " " + ScoreText.name(estimate.score().metric()));
+  }
+
   private static String progress(RunView run) {
     RunResult result = run.result();
     if (result != null) {
-      Estimate estimate = result.estimate();
-      return estimate == null
-          ? ScoreText.withUnit(result.testScore())
-          : VerdictSentences.PLAIN
-              .rareFigure(estimate)
-              .orElse(
-                  ScoreText.rounded(estimate.current())
-                      + " "
-                      + ScoreText.name(estimate.score().metric()));
+      return score(result);
     }
     RunProgress progress = run.progress();
     if (progress != null && !run.state().isTerminal()) {

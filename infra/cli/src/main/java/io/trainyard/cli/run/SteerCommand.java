@@ -3,6 +3,8 @@ package io.trainyard.cli.run;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.client.RunsClient;
+import io.trainyard.contract.internal.facts.SteeringSentences;
+import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import java.util.stream.Collectors;
@@ -41,11 +43,12 @@ public final class SteerCommand extends SingleRunCommand {
 
   @Override
   String describe(RunView run) {
+    SteeringSentences words = new SteeringSentences(Sentences.PLAIN, run);
     String pending =
         run.steering().stream()
-            .filter(steering -> SteeringText.isLatest(steering, run))
+            .filter(words::isLatest)
             .filter(steering -> !steering.applied())
-            .map(SteeringText::value)
+            .map(words::value)
             .collect(Collectors.joining(" and "));
     return "Requested for run " + run.runId() + ": " + pending + ".";
   }

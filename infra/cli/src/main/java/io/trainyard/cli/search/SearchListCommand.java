@@ -2,11 +2,11 @@ package io.trainyard.cli.search;
 
 import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
-import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchView;
 import picocli.CommandLine.Command;
@@ -40,7 +40,7 @@ public final class SearchListCommand extends ClusterCommand {
       table.row(
           "%.10s".formatted(search.searchId()),
           name == null ? "-" : name,
-          ModelTypeText.of(search),
+          ModelNames.PLAIN.of(search),
           datasets.of(search.dataset(), null),
           search.state().name(),
           search.endedTrials() + "/" + search.runs(),

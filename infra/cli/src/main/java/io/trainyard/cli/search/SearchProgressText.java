@@ -2,11 +2,11 @@ package io.trainyard.cli.search;
 
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
-import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.ProgressBar;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.score.Score;
@@ -48,7 +48,7 @@ final class SearchProgressText implements SearchProgressView {
         "Search %s: %s on %s, %s"
             .formatted(
                 output.style().bold(search.searchId()),
-                ModelTypeText.of(search),
+                ModelNames.PLAIN.of(search),
                 Words.safe(datasetName.apply(search.dataset())),
                 SearchDetailsText.plan(search)));
     output.printSentence("Varies " + SearchDetailsText.space(search));

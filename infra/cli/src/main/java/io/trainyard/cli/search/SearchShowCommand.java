@@ -3,10 +3,10 @@ package io.trainyard.cli.search;
 import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.terminal.TerminalOutput;
-import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.search.SearchView;
 import java.util.stream.Stream;
@@ -45,7 +45,7 @@ public final class SearchShowCommand extends ClusterCommand {
     line("name", view.name());
     String state = output.style().state(view.state()) + ": " + Words.safe(view.reason());
     output.printField("state", LABEL_WIDTH, state);
-    line("model", ModelTypeText.of(view));
+    line("model", ModelNames.PLAIN.of(view));
     ModelChoice choice = view.choice();
     if (choice != null) {
       line("choice", choice.reason());

@@ -57,7 +57,9 @@ public record TerminalOutput(
 
   /** Prints a value after its label, which is padded to this width. */
   public void printField(String label, int labelWidth, String value) {
-    printWrapped(style.dim(label + " ".repeat(labelWidth - label.length())) + value, labelWidth);
+    printWrapped(
+        style.dim(label + " ".repeat(Math.max(1, labelWidth - label.length()))) + value,
+        labelWidth);
   }
 
   /** Prints a sentence, wrapped to fit the terminal. */

@@ -1,54 +1,46 @@
 package io.trainyard.cli.text;
 
-import io.trainyard.localcluster.ByteSize;
-import java.math.BigDecimal;
+import static io.trainyard.contract.internal.text.NumberFormats.ENGLISH;
+
+import io.trainyard.contract.internal.text.NumberFormats;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Formats numbers with their units, independently of the locale. */
+/** The {@link NumberFormats} of the command line, which always prints English. */
 public final class QuantityFormat {
   private QuantityFormat() {}
 
   public static String bytes(long bytes) {
-    return ByteSize.text(bytes);
+    return ENGLISH.bytes(bytes);
   }
 
-  /** With thousands separators: {@code 1,234}. */
   public static String count(long number) {
-    return String.format(Locale.ROOT, "%,d", number);
+    return ENGLISH.integer(number);
   }
 
-  /** With a noun whose plural ends in s: {@code 1 epoch}, {@code 1,234 epochs}. */
+  /** Adds a noun whose plural ends in s: {@code 1 epoch}, {@code 1,234 epochs}. */
   public static String count(long number, String noun) {
     return count(number) + " " + noun + (number == 1 ? "" : "s");
   }
 
-  /** A share of 0 to 1: {@code 98.71 %}. */
-  public static String percent(double share) {
-    return String.format(Locale.ROOT, "%.2f %%", share * 100);
+  /** Shows a fraction from 0 to 1: {@code 98.71 %}. */
+  public static String percent(double fraction) {
+    return ENGLISH.percent(fraction, 2);
   }
 
   public static String loss(double loss) {
-    return String.format(Locale.ROOT, "%.4f", loss);
+    return ENGLISH.loss(loss);
   }
 
   public static String rate(double imagesPerSecond) {
     return count(Math.round(imagesPerSecond)) + " items/s";
   }
 
-  /** {@code 4.2 s}, {@code 1 min 05 s}, {@code 2 h 03 min}. */
   public static String seconds(double seconds) {
-    if (seconds < 59.95) {
-      return String.format(Locale.ROOT, "%.1f s", seconds);
-    }
-    long whole = Math.round(seconds);
-    if (whole < 3600) {
-      return String.format(Locale.ROOT, "%d min %02d s", whole / 60, whole % 60);
-    }
-    return String.format(Locale.ROOT, "%d h %02d min", whole / 3600, whole / 60 % 60);
+    return ENGLISH.seconds(seconds);
   }
 
-  /** {@code 0:12}, {@code 1:02:03}. */
+  /** Shows a remaining time: {@code 0:12} or {@code 1:02:03}. */
   public static String clock(Duration time) {
     return time.toHours() > 0
         ? String.format(
@@ -56,8 +48,7 @@ public final class QuantityFormat {
         : String.format(Locale.ROOT, "%d:%02d", time.toMinutes(), time.toSecondsPart());
   }
 
-  /** Without trailing zeros or an exponent. */
   public static String number(double number) {
-    return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
+    return ENGLISH.shortest(number);
   }
 }

@@ -1,9 +1,9 @@
 package io.trainyard.cli.train;
 
-import io.trainyard.cli.run.RunWorkersText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.stream.RunChange;
 import io.trainyard.client.stream.StreamEvent;
+import io.trainyard.contract.internal.text.NumberFormats;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +80,16 @@ record FollowedRunState(
   Optional<String> contributions() {
     return Optional.ofNullable(workers)
         .filter(known -> !known.speeds().isEmpty())
-        .map(RunWorkersText::brief);
+        .map(FollowedRunState::brief);
+  }
+
+  /** Is short enough for a progress line: {@code 7,100 + 6,900, 6 % exchanging}. */
+  private static String brief(RunWorkers workers) {
+    String speeds =
+        workers.speeds().stream()
+            .map(speed -> QuantityFormat.count(Math.round(speed.imagesPerSecond())))
+            .collect(Collectors.joining(" + "));
+    return speeds + ", " + NumberFormats.ENGLISH.percent(workers.exchangeShare()) + " exchanging";
   }
 
   /** Remaining training time at the current speed; empty while the speed is unknown. */

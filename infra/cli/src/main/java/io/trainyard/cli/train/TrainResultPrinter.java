@@ -1,12 +1,14 @@
 package io.trainyard.cli.train;
 
 import io.trainyard.cli.run.AssessmentPrinter;
-import io.trainyard.cli.run.RunResultText;
 import io.trainyard.cli.run.RunText;
-import io.trainyard.cli.run.RunWorkersText;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.facts.TrainingSentences;
+import io.trainyard.contract.internal.facts.WorkerSentences;
+import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
@@ -38,20 +40,21 @@ record TrainResultPrinter(
   }
 
   private void result(RunView run, RunResult result) {
-    RunResultText text = new RunResultText(result);
+    TrainingSentences text = new TrainingSentences(Sentences.PLAIN, run);
     sentence("Run " + run.runId() + " " + output.style().state(run.state()) + ".");
     verdict.apply(run, result).print();
     if (!run.hyperparameters().additional().isEmpty()) {
       labelled("Also:  " + HyperparameterText.of(run.hyperparameters().additional()));
     }
-    RunText.learnedEpochs(run).ifPresent(epochs -> sentence("The run " + epochs + "."));
-    labelled("Time:  " + text.times());
-    RunWorkersText.computers(result).ifPresent(work -> labelled("       " + work));
+    if (result.bestEpoch() != null || TrainingSentences.stoppedEarly(run)) {
+      sentence("The run " + text.epochs() + ".");
+    }
+    labelled("Time:  " + text.time());
+    result
+        .computers()
+        .forEach(work -> labelled("       " + Words.safe(WorkerSentences.PLAIN.of(work))));
     labelled("Model: " + result.modelId());
-    labelled(
-        "       "
-            + text.size(run.hyperparameters())
-            + "; `trainyard model download last` saves it as a file");
+    labelled("       " + text.modelSize() + "; `trainyard model download last` saves it as a file");
     labelled("More:  `trainyard report last` saves the charts and the worst mistakes");
   }
 

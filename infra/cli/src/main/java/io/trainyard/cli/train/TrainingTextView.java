@@ -2,9 +2,7 @@ package io.trainyard.cli.train;
 
 import io.trainyard.cli.run.LogView;
 import io.trainyard.cli.run.RunText;
-import io.trainyard.cli.run.RunWorkersText;
 import io.trainyard.cli.terminal.TerminalOutput;
-import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.TimeFormat;
@@ -14,7 +12,11 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.facts.RunFacts;
+import io.trainyard.contract.internal.facts.WorkerSentences;
 import io.trainyard.contract.internal.text.ImprovementSentences;
+import io.trainyard.contract.internal.text.ModelNames;
+import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.PlainRunReasons;
@@ -83,13 +85,13 @@ final class TrainingTextView implements TrainingView {
         "Run %s: %s on %s, %s, batch size %s, learning rate %s, seed %s%s"
             .formatted(
                 terminal.style().bold(run.runId()),
-                ModelTypeText.of(run),
+                ModelNames.PLAIN.of(run),
                 Words.safe(datasetName.apply(run)),
                 QuantityFormat.count(run.hyperparameters().epochs(), "epoch"),
                 run.hyperparameters().batchSize(),
                 QuantityFormat.number(run.hyperparameters().learningRate()),
                 run.hyperparameters().seed(),
-                parent == null ? "" : ", " + RunText.parent(parent)));
+                parent == null ? "" : ", " + RunFacts.parent(parent, Sentences.PLAIN)));
     // The live stream starts with the submission, so it would seem to queue the run again.
     if (run.state() != RunState.STARTING) {
       state(run.state(), reasonOf(run), 0);
@@ -221,7 +223,7 @@ final class TrainingTextView implements TrainingView {
     RunWorkers workers = now.workers();
     int count = workers == null ? 0 : workers.speeds().size();
     if (workers != null && count > 0 && count != shownWorkers) {
-      line("workers: " + RunWorkersText.of(workers, folds));
+      line("workers: " + WorkerSentences.PLAIN.of(workers, folds));
     }
     shownWorkers = count;
   }

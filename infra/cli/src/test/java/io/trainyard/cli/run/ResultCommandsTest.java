@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.cli.ExampleRuns;
-import io.trainyard.cli.text.ModelTypeText;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunList;
 import io.trainyard.contract.run.RunResult;
@@ -228,7 +228,7 @@ class ResultCommandsTest {
         Assessment.of(result, List.of())
             .withFindings(List.of(FindingCode.WITHOUT_TREES.with(Remedy.inspect())));
 
-    assertThat(ModelTypeText.of(withTrees(5, result.withAssessment(lacking).withoutConfusion())))
+    assertThat(ModelNames.PLAIN.of(withTrees(5, result.withAssessment(lacking).withoutConfusion())))
         .isEqualTo("MLP");
   }
 

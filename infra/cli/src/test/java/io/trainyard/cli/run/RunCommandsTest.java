@@ -250,7 +250,7 @@ class RunCommandsTest {
     assertThat(cluster.run("show", "last")).isZero();
 
     assertThat(cluster.lines())
-        .contains("workers     1; more can learn only networks of up to 3,000,000 parameters");
+        .contains("workers     1, because the network has more than 3,000,000 parameters");
   }
 
   @Test
@@ -276,7 +276,7 @@ class RunCommandsTest {
 
     assertThat(cluster.lines())
         .contains(
-            "workers     2, 1 from iteration 300; more can learn only datasets that fit into the"
+            "workers     2, 1 from iteration 300, because the dataset does not fit into the"
                 + " memory of a worker");
   }
 
@@ -307,9 +307,12 @@ class RunCommandsTest {
             "notes       second?[2J",
             "checkpoint  iteration 430, epoch 1, validation accuracy 97.79 %, 2.7 MB, "
                 + "c".repeat(64))
-        .anyMatch(line -> line.matches("learning rate 0.0005 +\\S+ +applied after iteration 512"))
-        .anyMatch(line -> line.matches("4 epochs +\\S+ +not applied: replaced by a later request"))
-        .anyMatch(line -> line.matches("8 epochs +\\S+ +not applied: run ended"))
+        .anyMatch(
+            line ->
+                line.startsWith(
+                    "steered     learning rate 0.0005, applied after iteration 512; requested 2026"))
+        .anyMatch(line -> line.contains(" 4 epochs, not applied: replaced by a later request;"))
+        .anyMatch(line -> line.contains(" 8 epochs, not applied: run ended;"))
         .anyMatch(line -> line.matches(" +1 +worker-1 +LOST +0 +430 .* was killed"))
         .anyMatch(line -> line.matches(" +2 +worker-2 +CANCELLED +430 +600 .*"));
   }

@@ -18,7 +18,6 @@ class ScoreTextTest {
   @Test
   void namesTheMetricOfTheScore() {
     assertThat(ScoreText.named(LOSS.of(1.5))).isEqualTo("loss 1.5000");
-    assertThat(ScoreText.withUnit(ACCURACY.of(0.5))).isEqualTo("50.00 % accuracy");
   }
 
   @Test

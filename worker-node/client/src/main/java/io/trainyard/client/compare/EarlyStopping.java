@@ -1,10 +1,8 @@
 package io.trainyard.client.compare;
 
-import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.internal.facts.TrainingSentences;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.run.SteerKey;
-import io.trainyard.contract.run.Steering;
 import org.jspecify.annotations.Nullable;
 
 /** Recognises runs that stopped because their validation score no longer improved. */
@@ -14,10 +12,7 @@ public final class EarlyStopping {
   /** The epoch after which a run stopped early; null if it has not. */
   public static @Nullable Integer epochOf(RunView run) {
     RunResult result = run.result();
-    long patience = run.hyperparameters().get(HyperparameterCatalog.PATIENCE, run.model());
-    return result != null && patience > 0 && result.epochs() < plannedEpochs(run)
-        ? result.epochs()
-        : null;
+    return result != null && TrainingSentences.stoppedEarly(run) ? result.epochs() : null;
   }
 
   /**
@@ -25,15 +20,6 @@ public final class EarlyStopping {
    * for fewer epochs is on its way still counts, because the run finishes it.
    */
   public static int plannedEpochs(RunView run) {
-    return Math.max(run.begunEpochs(), requestedEpochs(run));
-  }
-
-  private static int requestedEpochs(RunView run) {
-    return run.steering().stream()
-        .filter(steering -> steering.key() == SteerKey.EPOCHS && steering.applied())
-        .map(Steering::value)
-        .reduce((earlier, later) -> later)
-        .map(Double::intValue)
-        .orElse(run.hyperparameters().epochs());
+    return TrainingSentences.plannedEpochs(run);
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.node.report;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.text.ClassRow;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.Estimate;
 import java.util.ArrayList;
@@ -18,14 +19,6 @@ record ClassSection(List<ClassFigures> all, List<List<Integer>> confusion, boole
 
   private static final int MAX_LETTERS_ACROSS = 50;
 
-  record Figures(
-      String name,
-      String items,
-      @Nullable String precision,
-      @Nullable String recall,
-      String sureness,
-      String threshold) {}
-
   /**
    * @param upright whether the names of the columns are turned to fit
    */
@@ -35,25 +28,8 @@ record ClassSection(List<ClassFigures> all, List<List<Integer>> confusion, boole
 
   record Cell(int count, String style, String share) {}
 
-  List<Figures> figures() {
-    long largest = all.stream().mapToLong(ClassFigures::items).max().orElseThrow();
-    return all.stream().map(figures -> figuresOf(figures, largest)).toList();
-  }
-
-  private static Figures figuresOf(ClassFigures one, long largest) {
-    Double precision = one.precision();
-    Double recall = one.recall();
-    return new Figures(
-        one.name(),
-        Words.amount((double) one.items()),
-        precision == null ? null : Words.percent(precision, largest),
-        recall == null ? null : Words.percent(recall, largest),
-        percent(one.sureness(), largest),
-        percent(one.threshold(), 100));
-  }
-
-  private static String percent(@Nullable Double share, long items) {
-    return share == null ? "–" : Words.percent(share, items);
+  List<ClassRow> figures() {
+    return ClassRow.of(all);
   }
 
   boolean tags() {

@@ -24,10 +24,11 @@ record ColumnSection(List<ColumnImportance> all, boolean ofNumber) {
     return shown.stream().map(column -> bar(column, end)).toList();
   }
 
-  private Bar bar(ColumnImportance one, double end) {
-    double loss = one.loss();
-    double noise = one.noise();
-    return Bar.of(one.column(), text(loss), loss <= noise, end, loss, loss - noise, loss + noise);
+  private Bar bar(ColumnImportance column, double end) {
+    double loss = column.loss();
+    double noise = column.noise();
+    return Bar.of(
+        column.column(), text(loss), !column.matters(), end, loss, loss - noise, loss + noise);
   }
 
   /** All amounts end at the third digit of the largest one; further digits would be noise. */

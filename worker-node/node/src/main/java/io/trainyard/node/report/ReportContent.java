@@ -2,7 +2,6 @@ package io.trainyard.node.report;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.model.ModelView;
-import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
@@ -42,9 +41,8 @@ record ReportContent(
     return estimate != null && estimate.span() != null;
   }
 
-  /** 1 for a single network. */
-  long folds() {
-    return run.hyperparameters().get(HyperparameterCatalog.FOLDS, run.model());
+  int folds() {
+    return run.hyperparameters().folds();
   }
 
   boolean hasFolds() {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * is null if it has nothing to show. Templates call these methods by name.
  */
 record ReportPage(ReportContent content, String version) {
-  private static final DateTimeFormatter TIME =
+  static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   static String of(ReportContent content, String version) {

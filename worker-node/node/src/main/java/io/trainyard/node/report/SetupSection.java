@@ -1,71 +1,31 @@
 package io.trainyard.node.report;
 
-import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.internal.facts.Fact;
+import io.trainyard.contract.internal.facts.RunFacts;
+import io.trainyard.contract.internal.facts.RunFacts.Group;
+import io.trainyard.contract.internal.text.Sentences;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** The data and the settings from which the model was made. */
 record SetupSection(ReportContent content) {
-  record Setting(String name, String text) {}
+  record FactList(String title, List<Fact> facts) {}
 
-  record Data(DatasetView dataset, String training, String validation, String test) {
-    String labelNames() {
-      return String.join(", ", dataset.labels());
-    }
-  }
-
-  @Nullable Data data() {
-    DatasetView view = content.dataset();
-    return view == null
-        ? null
-        : new Data(
-            view,
-            count(view.trainingItems()),
-            count(view.validationItems()),
-            count(view.testItems()));
-  }
-
-  String parameters() {
-    return count(content.result().parameters());
-  }
-
-  String seconds() {
-    return Words.amount(Math.ceil(content.result().seconds().total()));
-  }
-
-  String learningRate() {
-    return Words.number(content.run().hyperparameters().learningRate(), 6);
-  }
-
-  List<Setting> additional() {
-    return content.run().hyperparameters().additional().entrySet().stream()
-        .map(entry -> new Setting(label(entry.getKey()), text(entry.getValue())))
+  /**
+   * A report is passed on, so it leaves out notes and the names of computers. It also leaves out
+   * the exact scores, which would stand beside the verdict as a second result.
+   */
+  List<FactList> groups() {
+    RunFacts facts =
+        new RunFacts(
+            content.run(),
+            Sentences.PLAIN,
+            ReportPage.TIME::format,
+            content.datasetName(),
+            content.dataset(),
+            List.of());
+    return Stream.of(Group.DATA, Group.MODEL, Group.SETTINGS, Group.TRAINING)
+        .map(group -> new FactList(facts.title(group), facts.of(group)))
         .toList();
-  }
-
-  boolean steered() {
-    return !content.run().steering().isEmpty();
-  }
-
-  /** A newer version may have written a key that this one does not know. */
-  private static String label(String key) {
-    return HyperparameterCatalog.find(key).map(known -> known.label(Locale.ROOT)).orElse(key);
-  }
-
-  private static String text(Object value) {
-    if (value instanceof List<?> values) {
-      return values.stream().map(String::valueOf).collect(Collectors.joining(", "));
-    }
-    return value instanceof Number number
-        ? Words.number(number.doubleValue(), 10)
-        : value.toString();
-  }
-
-  private static String count(long count) {
-    return String.format(Locale.US, "%,d", count);
   }
 }

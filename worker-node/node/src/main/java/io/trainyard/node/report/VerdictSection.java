@@ -9,7 +9,6 @@ import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.RoundedEstimate;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +21,8 @@ record VerdictSection(ReportContent content) {
       return VerdictSentences.PLAIN.measured(estimate);
     }
 
-    /** A forecast has a finding instead. */
     @Nullable String nearChance() {
-      return estimate.beatsBaseline() || estimate.span() != null
-          ? null
-          : Sentences.PLAIN.get("verdict.nearChance");
+      return VerdictSentences.PLAIN.chanceWarning(estimate).orElse(null);
     }
 
     List<Bar> bars() {
@@ -52,9 +48,7 @@ record VerdictSection(ReportContent content) {
     }
 
     private String text(BigDecimal figure) {
-      return Sentences.PLAIN.get(
-          "verdict.bar." + estimate.rounded().metric().word(),
-          RoundedEstimate.text(figure, Locale.US));
+      return VerdictSentences.PLAIN.score(estimate.rounded().metric(), figure);
     }
   }
 

@@ -144,7 +144,7 @@ class ReportPageTest {
                 parse(
                     new ReportContent(
                         folds.run(), drawn, null, folds.assessment(), folds.epochs()))))
-        .contains(" test; the folds learned and tested all in turn");
+        .contains(" test; the folds trained and tested on all in turn");
   }
 
   @Test
@@ -156,10 +156,10 @@ class ReportPageTest {
             "A model of mnist",
             "See the worst mistakes.",
             "not clearly better than that of guessing",
-            "in each of 5 folds, boosted trees and a random forest",
+            "5 networks of 421,642 parameters plus boosted trees and a random forest",
             "The curves show the network alone",
-            "on average, the folds kept epoch 2",
-            "a user asked to change settings",
+            "the best network of each fold, on average that of epoch 2",
+            "learning rate 1, not applied: run ended",
             "The mean of 5 folds.",
             "never predicted",
             "These are 15 of 16 columns.",

@@ -119,8 +119,14 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
             List.of(),
             List.of(),
             List.of(chart.get(), chart.get()));
+    ObjectNode run = (ObjectNode) Json.tree(Json.bytes(numbers.run()));
+    run.withObjectProperty("result").putPOJO("estimate", estimate);
     return new ReportContent(
-        numbers.run(), numbers.dataset(), numbers.model(), assessment, numbers.epochs());
+        Json.read(Json.bytes(run), RunView.class),
+        numbers.dataset(),
+        numbers.model(),
+        assessment,
+        numbers.epochs());
   }
 
   private Assessment assessment(@Nullable Estimate estimate, boolean ofNumbers) {

@@ -28,7 +28,7 @@ final class ImportanceView extends BarList {
   }
 
   private void add(ColumnImportance column, double max, ScoreMetric metric) {
-    boolean matters = column.loss() > column.noise();
+    boolean matters = column.matters();
     add(
         LabelFactory.of(column.column(), matters ? "medium" : "muted"),
         BarList.bar(matters ? column.loss() / max : 0),

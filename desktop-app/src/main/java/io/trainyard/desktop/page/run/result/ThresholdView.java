@@ -113,8 +113,7 @@ final class ThresholdView extends HBox {
   /** With the digits that the threshold has, such as 4.5 %. */
   private String percent(double threshold) {
     int decimals = BigDecimal.valueOf(threshold).movePointRight(2).stripTrailingZeros().scale();
-    return texts.get(
-        "format.percent", texts.formats().fixed(100 * threshold, Math.max(0, decimals)));
+    return texts.formats().percent(threshold, Math.max(0, decimals));
   }
 
   private void update() {

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.run.result;
 
+import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.RunResult;
@@ -93,8 +94,7 @@ final class VerdictCard extends VBox {
   private VBox verdict(Estimate estimate) {
     String expectation = words.expectation(estimate);
     String evidence = words.baseline(estimate) + " " + words.verdict().measured(estimate);
-    // A finding says if a forecast is no better than its baseline.
-    return estimate.beatsBaseline() || estimate.span() != null
+    return !VerdictSentences.warnsOfChance(estimate)
         ? new VBox(
             2,
             LabelFactory.wrapped(expectation, "big-title"),

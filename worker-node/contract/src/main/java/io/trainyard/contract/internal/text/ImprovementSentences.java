@@ -5,7 +5,6 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.Score;
 import java.text.DecimalFormatSymbols;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,9 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Words an improvement in one language, from its fields alone. */
-public record ImprovementSentences(Sentences sentences, Locale locale) {
-  public static final ImprovementSentences PLAIN =
-      new ImprovementSentences(Sentences.PLAIN, Locale.US);
+public record ImprovementSentences(Sentences sentences) {
+  public static final ImprovementSentences PLAIN = new ImprovementSentences(Sentences.PLAIN);
 
   /** A clear outcome already allows for these. */
   private static final Set<String> FOLLOWED_A_MODEL =
@@ -75,7 +73,7 @@ public record ImprovementSentences(Sentences sentences, Locale locale) {
         score.metric().isShare()
             ? Words.percent(score.value(), it.sharedItems())
             : Words.amount(score.value());
-    DecimalFormatSymbols signs = DecimalFormatSymbols.getInstance(locale);
+    DecimalFormatSymbols signs = DecimalFormatSymbols.getInstance(sentences.locale());
     return english
         .replace(',', '_')
         .replace('.', signs.getDecimalSeparator())

@@ -7,14 +7,13 @@ import io.trainyard.contract.score.RoundedEstimate;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
  * Says what a model with trees consists of, how much each part counts, and how good it is alone.
  */
-public record MemberSentence(Sentences sentences, Locale locale) {
-  public static final MemberSentence PLAIN = new MemberSentence(Sentences.PLAIN, Locale.US);
+public record MemberSentence(Sentences sentences) {
+  public static final MemberSentence PLAIN = new MemberSentence(Sentences.PLAIN);
 
   /** Empty for a model without trees. */
   public Optional<String> of(Assessment assessment) {
@@ -43,10 +42,8 @@ public record MemberSentence(Sentences sentences, Locale locale) {
     BigDecimal figure =
         BigDecimal.valueOf(member.value() * (estimate.metric().isShare() ? 100 : 1))
             .setScale(estimate.value().scale(), RoundingMode.HALF_UP);
-    String score =
-        sentences.get(
-            "verdict.bar." + estimate.metric().word(), RoundedEstimate.text(figure, locale));
-    String weight = String.format(locale, "%.2f", member.weight());
+    String score = new VerdictSentences(sentences).score(estimate.metric(), figure);
+    String weight = String.format(sentences.locale(), "%.2f", member.weight());
     return sentences.find("verdict.member." + member.member(), weight, score);
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.contract.internal.text;
 
+import io.trainyard.contract.error.CodedReason;
 import java.text.MessageFormat;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,6 +34,14 @@ public final class Sentences {
     return new Sentences(locale, true);
   }
 
+  public Locale locale() {
+    return locale;
+  }
+
+  public NumberFormats numbers() {
+    return new NumberFormats(locale);
+  }
+
   /** The text of a key that the catalogue has, with arguments for {0}, {1} and so on. */
   public String get(String key, Object... arguments) {
     // MessageFormat would take a single apostrophe for a quote, and drop it.
@@ -49,6 +58,13 @@ public final class Sentences {
     } catch (IllegalArgumentException otherTypes) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * Words a reason whose values need no translation; empty as for {@link #find(String, Object...)}.
+   */
+  public Optional<String> find(CodedReason reason) {
+    return find("reason." + reason.code(), reason.values().toArray());
   }
 
   String template(String key) {

@@ -11,13 +11,12 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Words the figures of the single series of a forecast in one language. */
-public record SeriesSentences(Sentences sentences, Locale locale) {
-  public static final SeriesSentences PLAIN = new SeriesSentences(Sentences.PLAIN, Locale.US);
+public record SeriesSentences(Sentences sentences) {
+  public static final SeriesSentences PLAIN = new SeriesSentences(Sentences.PLAIN);
 
   private static final int WORST = 3;
 
@@ -27,14 +26,13 @@ public record SeriesSentences(Sentences sentences, Locale locale) {
         "series.error",
         amount(series.error()),
         per(span.unit(), 1, series.share()),
-        new VerdictSentences(sentences, locale).baselineName(span),
+        new VerdictSentences(sentences).baselineName(span),
         amount(series.baseline()));
   }
 
   /** "Total over the next 14 days: 1,230 (1,100 to 1,360)."; empty without one. */
   public Optional<String> total(SeriesScore series, ForecastSpan span) {
-    String next =
-        new VerdictSentences(sentences, locale).next(new Horizon(span.steps(), span.unit()));
+    String next = new VerdictSentences(sentences).next(new Horizon(span.steps(), span.unit()));
     return Optional.ofNullable(series.total())
         .map(total -> sentences.get("series.total", next, range(total)));
   }
@@ -86,13 +84,14 @@ public record SeriesSentences(Sentences sentences, Locale locale) {
   }
 
   private String rounded(double figure, int decimals, RoundingMode mode) {
-    return RoundedEstimate.text(BigDecimal.valueOf(figure).setScale(decimals, mode), locale);
+    return RoundedEstimate.text(
+        BigDecimal.valueOf(figure).setScale(decimals, mode), sentences.locale());
   }
 
   /** An error: 0.42, 13 or 1,210. */
   public String amount(double error) {
     MathContext digits = new MathContext(error < 100 ? 2 : 3);
-    return RoundedEstimate.text(BigDecimal.valueOf(error).round(digits), locale);
+    return RoundedEstimate.text(BigDecimal.valueOf(error).round(digits), sentences.locale());
   }
 
   /** "9.1 %"; empty for null. */

@@ -7,25 +7,53 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.RoundedEstimate;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.score.Sums;
 import io.trainyard.contract.score.TagRates;
 import io.trainyard.contract.score.ThresholdCurve;
-import java.util.Locale;
+import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Words an estimate in one language. */
-public record VerdictSentences(Sentences sentences, Locale locale) {
+public record VerdictSentences(Sentences sentences) {
   /**
    * Beside a rare class, the other one of two has a larger share. Among many, the accuracy says
    * more.
    */
   private static final double DOMINANT_CLASS = 0.75;
 
-  public static final VerdictSentences PLAIN = new VerdictSentences(Sentences.PLAIN, Locale.US);
+  public static final VerdictSentences PLAIN = new VerdictSentences(Sentences.PLAIN);
 
   /** Below this precision, "1 in 3" is more exact than tenths are. */
   private static final double MOSTLY_FALSE = 0.35;
+
+  /** Returns whether a verdict must warn of chance. A forecast has a finding for that instead. */
+  public static boolean warnsOfChance(Estimate estimate) {
+    return !estimate.beatsBaseline() && estimate.span() == null;
+  }
+
+  public Optional<String> chanceWarning(Estimate estimate) {
+    return warnsOfChance(estimate)
+        ? Optional.of(sentences.get("verdict.nearChance"))
+        : Optional.empty();
+  }
+
+  /** Returns the figure for lists: "91 %", or what the model finds of a rare class. */
+  public String figure(Estimate estimate) {
+    return rareFigure(estimate).orElseGet(() -> withFigures("verdict.figure.", estimate.current()));
+  }
+
+  /** Returns the figure with its interval, for comparisons: "91 % (86 to 95)". */
+  public String withInterval(Estimate estimate) {
+    return withFigures("verdict.brief.", estimate);
+  }
+
+  /** Words a rounded figure of a metric: "91 % right" or "off by 12,400". */
+  public String score(ScoreMetric metric, BigDecimal figure) {
+    return sentences.get(
+        "verdict.bar." + metric.word(), RoundedEstimate.text(figure, sentences.locale()));
+  }
 
   /** "Expect about 91 % right (86 to 95)." */
   public String expectation(Estimate estimate) {
@@ -68,7 +96,7 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
     if (details == null) {
       return fill("verdict.expect.forecast", estimate, next);
     }
-    SeriesSentences series = new SeriesSentences(sentences, locale);
+    SeriesSentences series = new SeriesSentences(sentences);
     String per = series.per(span.unit(), details.series(), details.share());
     return fill("verdict.expect.eachStep", estimate, sentences.get("forecast.over", per, next));
   }
@@ -174,7 +202,7 @@ public record VerdictSentences(Sentences sentences, Locale locale) {
     RoundedEstimate rounded = estimate.rounded();
     Stream<String> figures =
         Stream.of(rounded.value(), rounded.low(), rounded.high(), rounded.baseline())
-            .map(figure -> RoundedEstimate.text(figure, locale));
+            .map(figure -> RoundedEstimate.text(figure, sentences.locale()));
     return sentences.get(key, Stream.concat(figures, Stream.of(words)).toArray());
   }
 }

@@ -62,7 +62,9 @@ class SentencesTest {
   void eachTextIsFilledCompletely() throws IOException {
     for (String key : keys("")) {
       for (Sentences sentences : List.of(Sentences.PLAIN, ENGLISH, GERMAN)) {
-        assertThat(sentences.get(key, 1, 2, 3, 4, 5)).as(key).doesNotContain("{", "}", "<", "''");
+        assertThat(sentences.get(key, 1, 2, 3, 4, 5, 6))
+            .as(key)
+            .doesNotContain("{", "}", "<", "''");
       }
     }
   }

@@ -23,8 +23,7 @@ class SeriesSentencesTest {
 
   @Test
   void aSeriesHasItsErrorAndItsTotalInBothLanguages() {
-    SeriesSentences german =
-        new SeriesSentences(Sentences.forWindow(Locale.GERMAN), Locale.GERMANY);
+    SeriesSentences german = new SeriesSentences(Sentences.forWindow(Locale.GERMAN));
 
     assertThat(SeriesSentences.PLAIN.error(NORTH, SPAN))
         .isEqualTo(

@@ -1,0 +1,8 @@
+/**
+ * The facts of a run that the command line, the control center and the report show; no part of the
+ * released API.
+ */
+@NullMarked
+package io.trainyard.contract.internal.facts;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,43 @@
+package io.trainyard.contract.internal.text;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.search.SearchView;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names a model type with its encoder, adapters and trees: "MLP · minilm + LoRA" in the window, and
+ * elsewhere one word, "MLP+minilm+LoRA".
+ */
+public record ModelNames(Sentences sentences) {
+  public static final ModelNames PLAIN = new ModelNames(Sentences.PLAIN);
+
+  public String of(RunView run) {
+    return of(run.model(), encoderOf(run.hyperparameters()), run.hasAdapters(), run.hasTrees());
+  }
+
+  public String of(ModelView model) {
+    Hyperparameters settings = model.hyperparameters();
+    return of(model.model(), encoderOf(settings), settings.fineTunes(), settings.trees());
+  }
+
+  public String of(SearchView search) {
+    return of(search.model(), search.encoder(), false, false);
+  }
+
+  public String of(ModelType type, @Nullable String encoder, boolean adapters, boolean trees) {
+    String name = type.name();
+    name = encoder == null ? name : sentences.get("model.withEncoder", name, Words.safe(encoder));
+    name = adapters ? sentences.get("model.withAdapters", name) : name;
+    return trees ? sentences.get("model.withTrees", name) : name;
+  }
+
+  /** Returns the key of the encoder, or null for a model that is trained from scratch. */
+  public static @Nullable String encoderOf(Hyperparameters settings) {
+    return Encoder.of(settings).map(Encoder::key).orElse(null);
+  }
+}
