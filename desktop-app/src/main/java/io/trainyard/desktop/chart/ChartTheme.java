@@ -19,13 +19,13 @@ import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.ui.RectangleInsets;
 
 /** The colours and the font of the current theme for JFreeChart. Use it on the JavaFX thread. */
-public record ChartTheme(ActiveTheme activeTheme) {
+record ChartTheme(ActiveTheme activeTheme) {
   private static final String FONT = "/io/trainyard/desktop/theme/fonts/Inter-Regular.ttf";
   private static final int TICK_SIZE = 11;
   private static final Font TICK_FONT = font();
   private static final Color NO_COLOUR = new Color(0, 0, 0, 0);
 
-  public Color colour(String name) {
+  Color colour(String name) {
     return awt(activeTheme.palette().colour(name));
   }
 
@@ -33,12 +33,12 @@ public record ChartTheme(ActiveTheme activeTheme) {
     return awt(activeTheme.palette().series(index));
   }
 
-  public Font tickFont() {
+  Font tickFont() {
     return TICK_FONT;
   }
 
   /** A canvas that draws a chart and leaves the mouse to us. */
-  public ChartCanvas canvas(JFreeChart chart) {
+  ChartCanvas canvas(JFreeChart chart) {
     ChartCanvas canvas = new ChartCanvas(chart);
     canvas.setDomainZoomable(false);
     canvas.setRangeZoomable(false);
@@ -54,10 +54,13 @@ public record ChartTheme(ActiveTheme activeTheme) {
     // The same applies to colours: labels would be black after a last curve in their colour. A
     // ground in a colour that nothing else has makes the bridge set each colour again.
     chart.setBackgroundPaint(NO_COLOUR);
+    // After an empty chart the bridge does not set that colour again, and the ground would be
+    // black.
+    canvas.getGraphicsContext2D().setFill(javafx.scene.paint.Color.TRANSPARENT);
     return canvas;
   }
 
-  public static Color awt(javafx.scene.paint.Color colour) {
+  static Color awt(javafx.scene.paint.Color colour) {
     return new Color(
         (float) colour.getRed(),
         (float) colour.getGreen(),
@@ -80,7 +83,7 @@ public record ChartTheme(ActiveTheme activeTheme) {
   }
 
   /** A chart without a legend or a ground, whose plot has exactly these margins. */
-  public static JFreeChart bareChart(XYPlot plot, Insets margins) {
+  static JFreeChart bareChart(XYPlot plot, Insets margins) {
     JFreeChart chart = new JFreeChart(null, null, plot, false);
     chart.setNotify(false);
     chart.setPadding(RectangleInsets.ZERO_INSETS);

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.chart;
 
 import java.util.Arrays;
+import java.util.function.IntConsumer;
 
 /**
  * Reduces many points to about two for each pixel column: the minimum and the maximum in their
@@ -55,7 +56,7 @@ final class Downsampling {
       int end = last ? to - 1 : firstNotBelow(Math.nextUp(range.from() + column * width), start);
       end = Math.min(end, to - 1);
       if (end > start) {
-        column(start, end, out);
+        extremes(start, end, out::add);
         start = end;
       }
     }
@@ -63,7 +64,11 @@ final class Downsampling {
     return out.line();
   }
 
-  private void column(int start, int end, Points out) {
+  /**
+   * Passes on the indexes of the minimum and the maximum between two indexes, in their order. If
+   * all points there are gaps, it passes on the first.
+   */
+  void extremes(int start, int end, IntConsumer out) {
     int min = -1;
     int max = -1;
     for (int i = start; i < end; i++) {
@@ -74,12 +79,12 @@ final class Downsampling {
       }
     }
     if (min < 0) {
-      out.add(start);
+      out.accept(start);
       return;
     }
-    out.add(Math.min(min, max));
+    out.accept(Math.min(min, max));
     if (min != max) {
-      out.add(Math.max(min, max));
+      out.accept(Math.max(min, max));
     }
   }
 
@@ -108,9 +113,9 @@ final class Downsampling {
     private final double[] ys;
     private int count;
 
-    Points(int most) {
-      xs = new double[most];
-      ys = new double[most];
+    Points(int capacity) {
+      xs = new double[capacity];
+      ys = new double[capacity];
     }
 
     void add(int index) {

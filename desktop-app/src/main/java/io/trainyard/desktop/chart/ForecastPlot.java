@@ -3,21 +3,18 @@ package io.trainyard.desktop.chart;
 import io.trainyard.contract.internal.chart.ForecastSketch;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.desktop.chart.ItemAxis.Tick;
-import io.trainyard.desktop.chart.ItemPlot.Mark;
 import io.trainyard.desktop.chart.ReadingBox.Reading;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import javafx.geometry.Insets;
 import javafx.geometry.Point2D;
 import javafx.scene.AccessibleRole;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
 import javafx.scene.shape.Line;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A series with forecasts and their ranges. The pointer or the arrow keys show the values of one
  * time. Use it on the JavaFX thread.
  */
-public final class ForecastPlot extends Region {
+public final class ForecastPlot extends ItemPlot {
   private static final Insets MARGINS = new Insets(4, 12, 24, 66);
   private static final double DOT = 5;
   private static final double TICK_WIDTH = 140;
@@ -34,20 +31,17 @@ public final class ForecastPlot extends Region {
   private static final double GAP = 14;
 
   private final Translations texts;
-  private final ActiveTheme theme;
-  private final ItemPlot plot;
   private final Line cursor = new Line();
   private final ReadingBox readings = new ReadingBox();
   private @Nullable ForecastSketch sketch;
   private int time;
 
   public ForecastPlot(Translations texts, ActiveTheme theme) {
+    super(theme, MARGINS, DOT, "line-soft");
     this.texts = texts;
-    this.theme = theme;
-    this.plot = new ItemPlot(new ChartTheme(theme), MARGINS, DOT, "line-soft");
     cursor.getStyleClass().add("cursor-line");
     cursor.visibleProperty().bind(readings.visibleProperty());
-    getChildren().addAll(plot.canvas(), cursor, readings);
+    getChildren().addAll(cursor, readings);
     getChildren().forEach(child -> child.setManaged(false));
     getStyleClass().add("chart-pane");
     setFocusTraversable(true);
@@ -55,8 +49,6 @@ public final class ForecastPlot extends Region {
     setOnMouseMoved(event -> pointAt(event.getX()));
     setOnMouseExited(event -> readings.setVisible(false));
     setOnKeyPressed(this::key);
-    theme.theme().addListener((property, before, now) -> redraw());
-    sceneProperty().addListener((property, before, now) -> redraw());
   }
 
   public void show(ForecastSketch next) {
@@ -67,41 +59,43 @@ public final class ForecastPlot extends Region {
     redraw();
   }
 
-  private void redraw() {
+  @Override
+  protected void draw() {
     ForecastSketch shown = sketch;
-    if (shown == null || getScene() == null) {
-      return; // Outside a scene, a canvas keeps everything that is ever drawn on it.
+    if (shown == null) {
+      return;
     }
-    ItemAxis up = ItemAxis.around(shown.values(), texts.formats()::amount);
-    Color forecast = theme.palette().series(0);
-    List<Mark> lines = new ArrayList<>(marks(shown, up, shown.predictions(), forecast));
-    lines.addAll(marks(shown, up, shown.history(), theme.palette().colour("muted")));
-    List<Tick> times =
+    ItemAxis x = timeAxis(shown);
+    ItemAxis y = ItemAxis.around(shown.values(), texts.formats()::amount);
+    Color forecast = palette().series(0);
+    List<Mark> lines = new ArrayList<>(marks(x, y, shown.predictions(), forecast));
+    lines.addAll(marks(x, y, shown.history(), palette().colour("muted")));
+    fill(marks(x, y, shown.ranges(), forecast.deriveColor(0, 1, 1, RANGE_OPACITY)));
+    drawMarks(x.placedTicks(), y.placedTicks(), lines);
+  }
+
+  private ItemAxis timeAxis(ForecastSketch shown) {
+    List<Tick> ticks =
         shown.ticks((int) (getWidth() / TICK_WIDTH)).stream()
-            .map(at -> new Tick(place(shown, at), shown.label(at)))
+            .map(at -> new Tick(at, shown.label(at)))
             .toList();
-    plot.fill(marks(shown, up, shown.ranges(), forecast.deriveColor(0, 1, 1, RANGE_OPACITY)));
-    plot.show(times, up.placedTicks(), lines);
+    return new ItemAxis(
+        "", new AxisRange(shown.left(), shown.left() + shown.width()), false, ticks);
   }
 
   private static List<Mark> marks(
-      ForecastSketch in, ItemAxis up, List<List<ForecastSketch.Point>> lines, Color colour) {
-    Function<ForecastSketch.Point, Point2D> placed =
-        point -> new Point2D(place(in, point.time()), up.position(point.value()));
+      ItemAxis x, ItemAxis y, List<List<ForecastSketch.Point>> lines, Color colour) {
     return lines.stream()
-        .map(line -> new Mark(line.stream().map(placed).toList(), colour))
+        .map(line -> line.stream().map(point -> new Point2D(point.time(), point.value())).toList())
+        .map(line -> Mark.of(x, y, line, colour))
         .toList();
   }
 
-  private static double place(ForecastSketch in, double at) {
-    return (at - in.left()) / in.width();
-  }
-
   private void pointAt(double x) {
-    double left = plot.pixel(Point2D.ZERO).getX();
-    double share = (x - left) / (plot.pixel(new Point2D(1, 0)).getX() - left);
+    double left = pixel(Point2D.ZERO).getX();
+    double fraction = (x - left) / (pixel(new Point2D(1, 0)).getX() - left);
     if (sketch != null) {
-      read((int) Math.round(sketch.left() + share * sketch.width()));
+      read((int) Math.round(sketch.left() + fraction * sketch.width()));
     }
   }
 
@@ -125,7 +119,7 @@ public final class ForecastPlot extends Region {
             + values.stream()
                 .map(reading -> ", " + reading.name() + " " + reading.value())
                 .collect(Collectors.joining()));
-    double x = plot.pixel(new Point2D(place(shown, time), 0)).getX();
+    double x = pixel(new Point2D(timeAxis(shown).position(time), 0)).getX();
     cursor.setLayoutX(x);
     cursor.setEndY(getHeight() - MARGINS.getBottom());
     readings.relocate(x > getWidth() / 2 ? x - GAP - readings.getWidth() : x + GAP, GAP);
@@ -147,13 +141,5 @@ public final class ForecastPlot extends Region {
 
   private Reading reading(String key, String value) {
     return new Reading(texts.get("result.forecast." + key), value, null);
-  }
-
-  @Override
-  protected void layoutChildren() {
-    if (plot.canvas().getWidth() != getWidth() || plot.canvas().getHeight() != getHeight()) {
-      plot.resize(getWidth(), getHeight());
-      redraw();
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.chart;
 
+import io.trainyard.contract.internal.chart.RoundTicks;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -16,7 +17,13 @@ import java.util.stream.Stream;
  * @param ticks labelled values in ascending order
  */
 public record ItemAxis(String title, AxisRange range, boolean logarithmic, List<Tick> ticks) {
+  private static final int INTERVALS = 4;
   private static final int FINE_INTERVALS = 8;
+  private static final int FEW_DECADES = 2;
+  private static final int MAX_LABELLED_VALUES = 6;
+
+  /** The least distance between two labels, as a fraction of the axis. */
+  private static final double MIN_DISTANCE = 0.09;
 
   private static final double LOGARITHMIC_FACTOR = 10;
 
@@ -47,7 +54,7 @@ public record ItemAxis(String title, AxisRange range, boolean logarithmic, List<
     double to = distinct.get(distinct.size() - 1);
     boolean logarithmic = from > 0 && to / from >= LOGARITHMIC_FACTOR;
     ItemAxis bare = new ItemAxis(title, new AxisRange(from, to), logarithmic, List.of());
-    return bare.withTicks(ItemAxisTicks.of(bare, distinct), format);
+    return bare.withTicks(bare.tickValues(distinct), format);
   }
 
   /** A linear axis without a title that holds these finite values, with round ticks. */
@@ -55,8 +62,7 @@ public record ItemAxis(String title, AxisRange range, boolean logarithmic, List<
     DoubleSummaryStatistics all = values.summaryStatistics();
     AxisRange range =
         all.getCount() == 0 ? new AxisRange(0, 1) : new AxisRange(all.getMin(), all.getMax());
-    List<Double> ticks =
-        range.width() == 0 ? List.of(range.from()) : ItemAxisTicks.multiples(range, FINE_INTERVALS);
+    List<Double> ticks = RoundTicks.linear(range.from(), range.to(), FINE_INTERVALS);
     return new ItemAxis("", range, false, List.of()).withTicks(ticks, format);
   }
 
@@ -65,6 +71,27 @@ public record ItemAxis(String title, AxisRange range, boolean logarithmic, List<
     List<Tick> ticks =
         IntStream.range(0, words.size()).mapToObj(i -> new Tick(i, words.get(i))).toList();
     return new ItemAxis(title, new AxisRange(0, Math.max(0, words.size() - 1)), false, ticks);
+  }
+
+  /** Labels every one of these ascending values if they are few, and otherwise round numbers. */
+  private List<Double> tickValues(List<Double> values) {
+    boolean apart =
+        IntStream.range(1, values.size())
+            .allMatch(i -> position(values.get(i)) - position(values.get(i - 1)) >= MIN_DISTANCE);
+    if (values.size() <= MAX_LABELLED_VALUES && apart) {
+      return values;
+    }
+    List<Double> round = roundValues(range.from(), range.to());
+    return round.size() > 1 ? round : List.of(range.from(), range.to());
+  }
+
+  private List<Double> roundValues(double from, double to) {
+    if (!logarithmic) {
+      return RoundTicks.linear(from, to, INTERVALS);
+    }
+    return Math.floor(Math.log10(to)) - Math.floor(Math.log10(from)) <= FEW_DECADES
+        ? RoundTicks.powers(from, to, 1, 2, 5)
+        : RoundTicks.powers(from, to, 1);
   }
 
   private ItemAxis withTicks(List<Double> values, DoubleFunction<String> format) {
@@ -99,9 +126,7 @@ public record ItemAxis(String title, AxisRange range, boolean logarithmic, List<
     Stream<Tick> others =
         ticks.stream()
             .filter(
-                tick ->
-                    Math.abs(position(tick.value()) - position(end.value()))
-                        >= ItemAxisTicks.MIN_DISTANCE);
+                tick -> Math.abs(position(tick.value()) - position(end.value())) >= MIN_DISTANCE);
     List<Tick> all =
         Stream.concat(Stream.of(end), others)
             .sorted(Comparator.comparingDouble(Tick::value))

@@ -132,7 +132,7 @@ public final class LiveChart extends Region implements AutoCloseable {
     config = next;
     setAccessibleText(next.name());
     hint.setText(next.hint());
-    plotArea.showShares(next.scale() == ValueAxisRange.SHARE);
+    plotArea.showPercent(next.scale() == ValueAxisRange.SHARE);
     scheduler.setScale(next.scale());
   }
 

@@ -1,16 +1,14 @@
 package io.trainyard.desktop.chart;
 
+import io.trainyard.contract.internal.chart.RoundTicks;
+import io.trainyard.desktop.chart.ItemAxis.Tick;
 import io.trainyard.desktop.chart.PointSeries.Axis;
-import java.text.NumberFormat;
+import java.util.List;
 import java.util.Locale;
 import javafx.geometry.Insets;
 import org.jfree.chart.JFreeChart;
-import org.jfree.chart.axis.NumberAxis;
-import org.jfree.chart.axis.TickUnitSource;
-import org.jfree.chart.axis.ValueAxis;
 import org.jfree.chart.fx.ChartCanvas;
 import org.jfree.chart.plot.XYPlot;
-import org.jfree.chart.ui.RectangleInsets;
 
 /**
  * The axes, the grid and the curves of a chart, drawn by JFreeChart. The margins are fixed, so that
@@ -29,53 +27,37 @@ final class PlotArea {
   /** Room for whole dots at the ends of curves; JFreeChart draws nothing beyond its axes. */
   private static final double DOT_ROOM = 4;
 
-  private static final TickUnitSource WHOLE = NumberAxis.createIntegerTickUnits();
-  private static final TickUnitSource ANY = NumberAxis.createStandardTickUnits();
+  // The least distances between ticks, in pixels.
+  private static final double X_TICK_DISTANCE = 70;
+  private static final double Y_TICK_DISTANCE = 36;
+  private static final double LOG_TICK_DISTANCE = 18;
 
   private final ChartFrameDataset dataset = new ChartFrameDataset();
   private final ChartTheme chartTheme;
-  private final NumberAxis xAxis = new NumberAxis();
-  private final NumberAxis linearAxis = new NumberAxis();
-  private final LogTicksAxis logAxis;
+  private final GivenTicksAxis xAxis = new GivenTicksAxis();
+  private final GivenTicksAxis yAxis = new GivenTicksAxis();
 
   private final XYPlot plot;
   private final JFreeChart chart;
   private final ChartCanvas canvas;
   private final Locale locale;
   private double end = 1;
+  private boolean percent;
 
   PlotArea(ChartTheme chartTheme, Locale locale) {
     this.chartTheme = chartTheme;
     this.locale = locale;
-    this.logAxis = new LogTicksAxis(locale);
 
-    this.plot = new XYPlot(dataset, xAxis, linearAxis, new CurveRenderer(chartTheme::series));
+    this.plot = new XYPlot(dataset, xAxis, yAxis, new CurveRenderer(chartTheme::series));
     this.chart = ChartTheme.bareChart(plot, MARGINS);
-    build();
+    plot.setDomainGridlinesVisible(false);
     this.canvas = chartTheme.canvas(chart);
     restyle();
   }
 
-  private void build() {
-    plot.setDomainGridlinesVisible(false);
-    NumberFormat numbers = NumberFormat.getNumberInstance(locale);
-    xAxis.setNumberFormatOverride(numbers);
-    showShares(false);
-    // Large insets lead to fewer labels.
-    xAxis.setTickLabelInsets(new RectangleInsets(4, 18, 2, 18));
-    linearAxis.setTickLabelInsets(new RectangleInsets(11, 4, 11, 8));
-    logAxis.setTickLabelInsets(new RectangleInsets(2, 4, 2, 8));
-    for (ValueAxis axis : new ValueAxis[] {xAxis, linearAxis, logAxis}) {
-      axis.setAutoRange(false);
-      axis.setAxisLineVisible(false);
-      axis.setTickMarksVisible(false);
-      axis.setMinorTickMarksVisible(false);
-    }
-  }
-
-  /** Whether the vertical axis has fractions of 1, which it labels in percent. */
-  void showShares(boolean shares) {
-    linearAxis.setStandardTickUnits(new LocalTickUnits(locale, shares));
+  /** Sets whether the vertical axis has fractions of 1, which it labels in percent. */
+  void showPercent(boolean wanted) {
+    percent = wanted;
   }
 
   ChartCanvas canvas() {
@@ -87,10 +69,8 @@ final class PlotArea {
     chart.setNotify(false);
 
     plot.setRangeGridlinePaint(chartTheme.colour("line-soft"));
-    for (ValueAxis axis : new ValueAxis[] {xAxis, linearAxis, logAxis}) {
-      axis.setTickLabelPaint(chartTheme.colour("muted"));
-      axis.setTickLabelFont(chartTheme.tickFont());
-    }
+    xAxis.restyle(chartTheme);
+    yAxis.restyle(chartTheme);
     chart.setNotify(true);
   }
 
@@ -98,17 +78,36 @@ final class PlotArea {
   void show(ChartFrame frame) {
     chart.setNotify(false);
     dataset.setCurves(frame.curves());
-    xAxis.setStandardTickUnits(frame.axis() == Axis.ITERATION ? WHOLE : ANY);
+    double minStep = frame.axis() == Axis.ITERATION ? 1 : 0;
+    xAxis.setTicks(pixels -> linearTicks(xAxis, pixels / X_TICK_DISTANCE, minStep, false));
     end = frame.x().to();
     xAxis.setRange(frame.x().from(), end + frame.x().width() * DOT_ROOM / width());
-    ValueAxis yAxis = frame.logarithmic() ? logAxis : linearAxis;
+    yAxis.setLogarithmic(frame.logarithmic());
+    yAxis.setTicks(
+        pixels ->
+            frame.logarithmic()
+                ? logarithmicTicks(frame.y(), pixels)
+                : linearTicks(yAxis, pixels / Y_TICK_DISTANCE, 0, percent));
     double room = frame.logarithmic() ? 0 : frame.y().width() * DOT_ROOM / height();
     yAxis.setRange(frame.y().from() - room, frame.y().to() + room);
-    if (!yAxis.equals(plot.getRangeAxis())) {
-      plot.setRangeAxis(yAxis);
-    }
     // An empty chart is hidden, but JavaFX carries out the drawing of a hidden canvas, too.
     chart.setNotify(!frame.isEmpty());
+  }
+
+  private List<Tick> linearTicks(
+      GivenTicksAxis axis, double intervals, double minStep, boolean inPercent) {
+    double step =
+        Math.max(minStep, RoundTicks.step(axis.getRange().getLength() / Math.max(2, intervals)));
+    return RoundTicks.multiples(axis.getLowerBound(), axis.getUpperBound(), step).stream()
+        .map(value -> new Tick(value, TickLabel.ofMultiple(value, step, inPercent, locale)))
+        .toList();
+  }
+
+  private List<Tick> logarithmicTicks(AxisRange range, double pixels) {
+    return RoundTicks.logarithmic(range.from(), range.to(), (int) (pixels / LOG_TICK_DISTANCE))
+        .stream()
+        .map(value -> new Tick(value, TickLabel.of(value, locale)))
+        .toList();
   }
 
   /** Returns false if the size is unchanged. */

@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * Selects the points of a long series from which a chart looks the same. The range of the older
- * points is divided into parts of the same width; each keeps its first, last, lowest and highest
- * point (M4; Jugel et al., 2014). The newest points all stay, because they are looked at most
- * closely. The lowest and highest points say little about the usual value, so the kept points get
- * the mean of their part for smoothing. Stateless.
+ * Limits the memory of a long series by selecting points from which a chart looks the same. The
+ * range of the older points is divided into parts of the same width; each keeps its first, last,
+ * lowest and highest point (M4; Jugel et al., 2014). The newest points all stay, because they are
+ * looked at most closely. The lowest and highest points say little about the usual value, so the
+ * kept points get the mean of their part for smoothing. Stateless.
  */
 final class PointThinning {
   private static final int MAX_POINTS_PER_PART = 4;
@@ -28,6 +28,7 @@ final class PointThinning {
     kept.set(newest, size);
     int parts = Math.max(1, size / 4 / MAX_POINTS_PER_PART);
     double width = (x[newest - 1] - x[0]) / parts;
+    Downsampling points = new Downsampling(x, y, size, false);
     int start = 0;
     for (int part = 1; start < newest; part++) {
       double end = part < parts ? x[0] + part * width : Double.POSITIVE_INFINITY;
@@ -36,7 +37,9 @@ final class PointThinning {
         next++;
       }
       if (next > start) {
-        selectPart(y, start, next, kept);
+        kept.set(start);
+        kept.set(next - 1);
+        points.extremes(start, next, kept::set);
         average(means, start, next);
         start = next;
       }
@@ -50,21 +53,5 @@ final class PointThinning {
     for (int i = start; i < end; i++) {
       means[i] = Double.isFinite(means[i]) ? mean : means[i];
     }
-  }
-
-  private static void selectPart(double[] y, int start, int end, BitSet kept) {
-    int lowest = start;
-    int highest = start;
-    for (int i = start; i < end; i++) {
-      // Values that are not finite are gaps in the curve and have no rank.
-      if (Double.isFinite(y[i])) {
-        lowest = y[i] < y[lowest] || !Double.isFinite(y[lowest]) ? i : lowest;
-        highest = y[i] > y[highest] || !Double.isFinite(y[highest]) ? i : highest;
-      }
-    }
-    kept.set(start);
-    kept.set(end - 1);
-    kept.set(lowest);
-    kept.set(highest);
   }
 }

@@ -1,8 +1,8 @@
 package io.trainyard.desktop.chart;
 
+import io.trainyard.contract.internal.text.NumberFormats;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.text.DecimalFormatSymbols;
 import java.util.Locale;
 
 /** Short labels for the values of an axis, also for very small ones. */
@@ -11,10 +11,24 @@ final class TickLabel {
   private static final double SMALLEST_PLAIN = 0.001;
 
   private static final int DIGITS = 6;
+  private static final int MAX_DECIMALS = 4;
 
   private TickLabel() {}
 
-  /** The value with a point or comma, such as 0.02, 1000 or 5e-5. */
+  /** Labels a multiple of a step with as many decimals as it takes to tell two ticks apart. */
+  static String ofMultiple(double value, double step, boolean percent, Locale locale) {
+    NumberFormats numbers = new NumberFormats(locale);
+    if (percent) {
+      return numbers.percent(value, decimals(100 * step));
+    }
+    return decimals(step) > MAX_DECIMALS ? of(value, locale) : numbers.fixed(value, decimals(step));
+  }
+
+  private static int decimals(double step) {
+    return (int) Math.max(0, -Math.floor(Math.log10(step) + 1e-9));
+  }
+
+  /** Shows the value with a point or comma, such as 0.02, 1000 or 5e-5. */
   static String of(double value, Locale locale) {
     BigDecimal exact = new BigDecimal(value, new MathContext(DIGITS)).stripTrailingZeros();
     String text = exact.toPlainString();
@@ -22,7 +36,6 @@ final class TickLabel {
       int exponent = exact.precision() - exact.scale() - 1;
       text = exact.scaleByPowerOfTen(-exponent).toPlainString() + "e" + exponent;
     }
-    char point = DecimalFormatSymbols.getInstance(locale).getDecimalSeparator();
-    return text.replace('.', point);
+    return new NumberFormats(locale).withDecimalSign(text);
   }
 }

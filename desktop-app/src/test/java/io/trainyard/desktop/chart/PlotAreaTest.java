@@ -45,6 +45,26 @@ class PlotAreaTest {
         .isLessThan(0.9);
   }
 
+  @Test
+  void hasNoGroundAfterItWasDrawnEmpty() throws Exception {
+    double corner =
+        WindowThread.get(
+            () -> {
+              PlotArea plot =
+                  new PlotArea(new ChartTheme(new ActiveTheme(Theme.LIGHT)), Locale.ROOT);
+              new Scene(new StackPane(plot.canvas()), WIDTH, HEIGHT);
+              plot.resize(WIDTH, HEIGHT);
+              plot.show(frame(0));
+              return plot.canvas()
+                  .snapshot(null, null)
+                  .getPixelReader()
+                  .getColor(1, HEIGHT - 2)
+                  .getBrightness();
+            });
+
+    assertThat(corner).isEqualTo(1);
+  }
+
   private static double darkestOfLabels(WritableImage picture) {
     PixelReader pixels = picture.getPixelReader();
     double darkest = 1;

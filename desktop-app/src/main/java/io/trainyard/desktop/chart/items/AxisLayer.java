@@ -120,8 +120,8 @@ final class AxisLayer extends Pane {
   private void dragged(MouseEvent event) {
     if (dragged.isPresent() && Math.abs(event.getY() - dragStart) >= MIN_DRAG) {
       ItemAxis axis = axes.get(dragged.getAsInt());
-      double from = plot.height(Math.max(dragStart, event.getY()));
-      double to = plot.height(Math.min(dragStart, event.getY()));
+      double from = plot.verticalPlace(Math.max(dragStart, event.getY()));
+      double to = plot.verticalPlace(Math.min(dragStart, event.getY()));
       selected.put(dragged.getAsInt(), new AxisRange(axis.valueAt(from), axis.valueAt(to)));
       selectionChanged();
     }

@@ -1,7 +1,6 @@
 package io.trainyard.desktop.chart.items;
 
 import io.trainyard.desktop.chart.ItemPlot;
-import io.trainyard.desktop.chart.ItemPlot.Mark;
 import io.trainyard.desktop.chart.items.ChartItems.Item;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.theme.ActiveTheme;
@@ -10,13 +9,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.geometry.Insets;
 import javafx.geometry.Point2D;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
-import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +23,10 @@ import org.jspecify.annotations.Nullable;
  * A chart of separate items. The pointer or the arrow keys highlight one of them, and a double
  * click or Enter opens it. Use it on the JavaFX thread.
  */
-public abstract class ItemChart extends Region {
+public abstract class ItemChart extends ItemPlot {
   private static final double REACH = 14;
   private static final double FADED = 0.12;
 
-  private final ActiveTheme activeTheme;
-  private final ItemPlot plot;
   private final String name;
   private final Consumer<String> open;
   private final ItemHighlight highlight = new ItemHighlight();
@@ -49,9 +46,8 @@ public abstract class ItemChart extends Region {
    */
   public record Config(String name, String hint, Consumer<String> open) {}
 
-  ItemChart(Config config, ActiveTheme activeTheme, ItemPlot plot) {
-    this.activeTheme = activeTheme;
-    this.plot = plot;
+  ItemChart(Config config, ActiveTheme activeTheme, Insets margins, String gridColour) {
+    super(activeTheme, margins, DOT, gridColour);
     this.name = config.name();
     this.open = config.open();
     getStyleClass().add("chart-pane");
@@ -60,29 +56,23 @@ public abstract class ItemChart extends Region {
     setAccessibleText(name);
     hint.setText(config.hint());
 
-    getChildren().addAll(plot.canvas(), highlight, hint);
+    getChildren().addAll(highlight, hint);
     addEventHandler(MouseEvent.MOUSE_MOVED, this::moved);
     addEventHandler(MouseEvent.MOUSE_EXITED, event -> highlight(null));
     addEventHandler(MouseEvent.MOUSE_CLICKED, this::clicked);
     addEventHandler(KeyEvent.KEY_PRESSED, this::key);
-    activeTheme.theme().addListener((property, before, now) -> redraw());
-    sceneProperty().addListener((property, before, now) -> redraw());
   }
 
   /** Replaces the items; the highlighted one stays highlighted. */
   public void show(ChartItems next) {
     items = next;
     hint.setVisible(next.items().isEmpty());
-    plot.canvas().setVisible(!next.items().isEmpty());
+    canvas().setVisible(!next.items().isEmpty());
     redraw();
   }
 
   final ChartItems items() {
     return items;
-  }
-
-  final ItemPlot plot() {
-    return plot;
   }
 
   /** The places of an item as fractions of the plot; empty if it lacks a value. */
@@ -93,15 +83,12 @@ public abstract class ItemChart extends Region {
     return false;
   }
 
-  /** Draws marks with the ticks of the chart. */
-  abstract void draw(List<Mark> marks);
+  abstract void drawWithTicks(List<Mark> marks);
 
-  final void redraw() {
-    if (getScene() == null) {
-      return; // Outside a scene, a canvas keeps everything that is ever drawn on it.
-    }
+  @Override
+  protected final void draw() {
     // Faded items are behind the others.
-    draw(
+    drawWithTicks(
         items.items().stream()
             .filter(item -> !places(item).isEmpty())
             .sorted(Comparator.comparing(this::isFaded))
@@ -111,7 +98,7 @@ public abstract class ItemChart extends Region {
   }
 
   private Color colour(Item item) {
-    ThemePalette palette = activeTheme.palette();
+    ThemePalette palette = palette();
     Color colour =
         palette.colour("series-2").interpolate(palette.colour("series-1"), items.result(item));
     return isFaded(item) ? colour.deriveColor(0, 1, 1, FADED) : colour;
@@ -137,7 +124,7 @@ public abstract class ItemChart extends Region {
   }
 
   private double distance(Item item, Point2D at) {
-    return PolylineDistance.of(places(item).stream().map(plot::pixel).toList(), at);
+    return PolylineDistance.of(places(item).stream().map(this::pixel).toList(), at);
   }
 
   private void clicked(MouseEvent event) {
@@ -190,7 +177,7 @@ public abstract class ItemChart extends Region {
   }
 
   private void drawHighlight(Item item) {
-    List<Point2D> pixels = places(item).stream().map(plot::pixel).toList();
+    List<Point2D> pixels = places(item).stream().map(this::pixel).toList();
     Point2D anchor = pointer == null ? pixels.get(pixels.size() - 1) : pointer;
     highlight.show(item, pixels, anchor);
   }
@@ -202,9 +189,6 @@ public abstract class ItemChart extends Region {
     highlight.resize(width, height);
     double hintHeight = hint.prefHeight(width);
     hint.resizeRelocate(0, (height - hintHeight) / 2, width, hintHeight);
-    if (plot.canvas().getWidth() != width || plot.canvas().getHeight() != height) {
-      plot.resize(width, height);
-      redraw();
-    }
+    super.layoutChildren();
   }
 }

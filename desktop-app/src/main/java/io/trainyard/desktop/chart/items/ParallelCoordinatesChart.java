@@ -1,9 +1,6 @@
 package io.trainyard.desktop.chart.items;
 
-import io.trainyard.desktop.chart.ChartTheme;
 import io.trainyard.desktop.chart.ItemAxis.Tick;
-import io.trainyard.desktop.chart.ItemPlot;
-import io.trainyard.desktop.chart.ItemPlot.Mark;
 import io.trainyard.desktop.chart.items.ChartItems.Item;
 import io.trainyard.desktop.theme.ActiveTheme;
 import java.util.List;
@@ -25,11 +22,8 @@ public final class ParallelCoordinatesChart extends ItemChart {
   private final ReadOnlyIntegerWrapper selectedCount = new ReadOnlyIntegerWrapper();
 
   public ParallelCoordinatesChart(Config config, ActiveTheme activeTheme) {
-    super(
-        config,
-        activeTheme,
-        new ItemPlot(new ChartTheme(activeTheme), MARGINS, ItemPlot.DOT, "faint"));
-    axisLayer = new AxisLayer(plot(), this::redraw);
+    super(config, activeTheme, MARGINS, "faint");
+    axisLayer = new AxisLayer(this, this::redraw);
     getChildren().add(1, axisLayer);
     axisLayer.listenTo(this);
   }
@@ -66,12 +60,12 @@ public final class ParallelCoordinatesChart extends ItemChart {
   }
 
   @Override
-  void draw(List<Mark> marks) {
+  void drawWithTicks(List<Mark> marks) {
     List<Tick> axes =
         IntStream.range(0, items().axes().size())
             .mapToObj(axis -> new Tick(axisLayer.place(axis), ""))
             .toList();
-    plot().show(axes, List.of(), marks);
+    drawMarks(axes, List.of(), marks);
     selectedCount.set((int) items().items().stream().filter(axisLayer::isSelected).count());
   }
 

@@ -1,10 +1,7 @@
 package io.trainyard.desktop.chart.items;
 
 import io.trainyard.desktop.chart.AxisTitles;
-import io.trainyard.desktop.chart.ChartTheme;
 import io.trainyard.desktop.chart.ItemAxis;
-import io.trainyard.desktop.chart.ItemPlot;
-import io.trainyard.desktop.chart.ItemPlot.Mark;
 import io.trainyard.desktop.chart.items.ChartItems.Item;
 import io.trainyard.desktop.theme.ActiveTheme;
 import java.util.List;
@@ -21,11 +18,8 @@ public final class ScatterChart extends ItemChart {
   private int xIndex;
 
   public ScatterChart(Config config, ActiveTheme activeTheme) {
-    super(
-        config,
-        activeTheme,
-        new ItemPlot(new ChartTheme(activeTheme), MARGINS, ItemPlot.DOT, "line-soft"));
-    titles.visibleProperty().bind(plot().canvas().visibleProperty());
+    super(config, activeTheme, MARGINS, "line-soft");
+    titles.visibleProperty().bind(canvas().visibleProperty());
     getChildren().add(1, titles);
   }
 
@@ -51,11 +45,11 @@ public final class ScatterChart extends ItemChart {
   }
 
   @Override
-  void draw(List<Mark> marks) {
+  void drawWithTicks(List<Mark> marks) {
     List<ItemAxis> axes = items().axes();
     if (xIndex < axes.size() - 1) {
       titles.show(axes.get(xIndex).title(), axes.get(axes.size() - 1).title());
-      plot().show(axes.get(xIndex).placedTicks(), axes.get(axes.size() - 1).placedTicks(), marks);
+      drawMarks(axes.get(xIndex).placedTicks(), axes.get(axes.size() - 1).placedTicks(), marks);
     }
   }
 }

@@ -108,7 +108,7 @@ class ParallelCoordinatesChartTest {
   }
 
   private void mouse(EventType<MouseEvent> type, double x, double y) {
-    Point2D at = chart.plot().pixel(new Point2D(x, y));
+    Point2D at = chart.pixel(new Point2D(x, y));
     boolean down = !type.equals(MouseEvent.MOUSE_MOVED);
     chart.fireEvent(
         new MouseEvent(

@@ -1,6 +1,7 @@
 package io.trainyard.node.report;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.chart.RoundTicks;
 import java.util.Locale;
 import java.util.stream.DoubleStream;
 
@@ -29,16 +30,10 @@ record Axis(String title, double from, double step, int steps) {
     double low = sorted.length == 0 ? 0 : sorted[0];
     double high = sorted.length == 0 ? 1 : sorted[sorted.length - 1];
     double width = Math.max(high - low, Math.max(Math.abs(high) * 1e-3, 1 / LARGEST));
-    double step = Math.max(smallestStep, round(low == 0 && high == 0 ? 1 : width / USUAL_STEPS));
+    double step =
+        Math.max(smallestStep, RoundTicks.step(low == 0 && high == 0 ? 1 : width / USUAL_STEPS));
     double from = Math.floor(low / step) * step;
     return new Axis(title, from, step, Math.max(1, (int) Math.ceil((high - from) / step - 1e-9)));
-  }
-
-  /** The next of 1, 2, 5, 10, 20 and so on. */
-  private static double round(double step) {
-    double power = Math.pow(10, Math.floor(Math.log10(step)));
-    double digit = step / power;
-    return power * (digit <= 1 ? 1 : digit <= 2 ? 2 : digit <= 5 ? 5 : 10);
   }
 
   double tick(int number) {
@@ -60,8 +55,8 @@ record Axis(String title, double from, double step, int steps) {
     return step >= 1 ? Words.amount(value) : Words.number(value, 6);
   }
 
-  /** Where the value lies, from 0 to 1. */
-  double share(double value) {
+  /** Returns where the value lies on the axis, from 0 to 1. */
+  double position(double value) {
     return (value - from) / (step * steps);
   }
 

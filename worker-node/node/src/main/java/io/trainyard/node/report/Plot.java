@@ -123,10 +123,10 @@ final class Plot {
   }
 
   private String x(double value) {
-    return Words.number(LEFT + width * across.share(value), 4);
+    return Words.number(LEFT + width * across.position(value), 4);
   }
 
   private String y(double value) {
-    return Words.number(TOP + HEIGHT * (1 - up.share(value)), 4);
+    return Words.number(TOP + HEIGHT * (1 - up.position(value)), 4);
   }
 }

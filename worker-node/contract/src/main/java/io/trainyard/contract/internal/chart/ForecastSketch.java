@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /**
  * The lines and areas of one chart of a series, for the report and the control center.
  *
- * @param first with {@code end} the positions among the times that are drawn
+ * @param first the index of the first time that is drawn
+ * @param end the index after the last time that is drawn
  * @param parts the forecast, or the backtests
  */
 public record ForecastSketch(ForecastChart chart, int first, int end, List<Part> parts) {
@@ -28,7 +29,7 @@ public record ForecastSketch(ForecastChart chart, int first, int end, List<Part>
   /** A value at a position among the times. */
   public record Point(double time, double value) {}
 
-  /** With so little history that single steps can be told apart. */
+  /** Shows the forecast with so little history that single steps can be told apart. */
   public static ForecastSketch ofForecast(ForecastChart chart) {
     Part forecast = chart.forecast();
     int history = Math.max(MIN_OF_HISTORY, HORIZONS_OF_HISTORY * forecast.steps().size());
@@ -96,7 +97,9 @@ public record ForecastSketch(ForecastChart chart, int first, int end, List<Part>
     return outline;
   }
 
-  /** By less than half a step, so that a gap shows where the next backtest starts. */
+  /**
+   * Extends both ends by less than half a step, so that a gap shows where the next backtest starts.
+   */
   private static List<Point> widened(List<Point> line) {
     List<Point> wider = new ArrayList<>(line);
     if (!line.isEmpty()) {
@@ -114,7 +117,7 @@ public record ForecastSketch(ForecastChart chart, int first, int end, List<Part>
         .toList();
   }
 
-  /** All that the vertical axis must hold. */
+  /** Returns all values that the vertical axis must hold. */
   public DoubleStream values() {
     return Stream.of(history(), predictions(), ranges())
         .flatMap(List::stream)
@@ -123,11 +126,11 @@ public record ForecastSketch(ForecastChart chart, int first, int end, List<Part>
   }
 
   /**
-   * At most so many positions to label. One is the start of a part, and none is so near an end that
-   * its label would be cut.
+   * Returns at most so many positions to label. One is the start of a part, and none is so near an
+   * end that its label would be cut.
    */
-  public List<Integer> ticks(int most) {
-    int distance = (int) Math.ceil(width() / Math.max(1, most));
+  public List<Integer> ticks(int maxTicks) {
+    int distance = (int) Math.ceil(width() / Math.max(1, maxTicks));
     int anchor = parts.isEmpty() ? first : parts.get(0).from();
     return IntStream.range(first + distance / 3, end - distance / 3)
         .filter(time -> (time - anchor) % distance == 0)
