@@ -109,14 +109,14 @@ public record EstimateTexts(Translations texts) {
   public String conclusion(SearchConclusion end) {
     boolean advised = end.useRunId().equals(end.winner().runId());
     Estimate winner = end.winner().estimate();
-    String usual = words("verdict.bar.", end.defaultRun().estimate());
+    String usual = verdict().score(end.defaultRun().estimate());
     String caveat =
         Boolean.TRUE.equals(end.changedData())
             ? " " + texts.sentences().get("conclusion.changedData")
             : "";
     return texts
         .sentences()
-        .find("conclusion." + end.outcome(), winner.items(), words("verdict.bar.", winner), usual)
+        .find("conclusion." + end.outcome(), winner.items(), verdict().score(winner), usual)
         .map(
             text ->
                 text
@@ -126,10 +126,6 @@ public record EstimateTexts(Translations texts) {
                         .sentences()
                         .get(advised ? "conclusion.useWinner" : "conclusion.useDefault"))
         .orElse(end.sentence());
-  }
-
-  private String words(String key, Estimate estimate) {
-    return verdict().withFigures(key, estimate);
   }
 
   public SeriesSentences series() {

@@ -1,9 +1,14 @@
 package io.trainyard.cli;
 
+import io.trainyard.contract.run.ModelType;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.ResourceBundle;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import picocli.CommandLine;
@@ -41,5 +46,24 @@ final class Subcommands {
     program.setResourceBundle(new HelpTexts());
     all.forEach(adding -> adding.accept(program));
     return program;
+  }
+
+  /** The texts of {@code help.properties}, and the list of model types, to which they refer. */
+  private static final class HelpTexts extends ResourceBundle {
+    private static final String MODEL_TYPES = "model-types";
+
+    private final ResourceBundle file = getBundle("io.trainyard.cli.help", Locale.ROOT);
+
+    @Override
+    protected Object handleGetObject(String key) {
+      return key.equals(MODEL_TYPES) ? ModelType.overview(Locale.ROOT) : file.getObject(key);
+    }
+
+    @Override
+    public Enumeration<String> getKeys() {
+      List<String> keys = Collections.list(file.getKeys());
+      keys.add(MODEL_TYPES);
+      return Collections.enumeration(keys);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.cli.await;
 
+import io.trainyard.localcluster.process.DaemonThreads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,13 +20,7 @@ public final class Poller implements AutoCloseable {
   }
 
   public static Poller onDaemonThread() {
-    return new Poller(
-        Executors.newSingleThreadScheduledExecutor(
-            work -> {
-              Thread thread = new Thread(work, "poller");
-              thread.setDaemon(true);
-              return thread;
-            }));
+    return new Poller(Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("poller")));
   }
 
   /**

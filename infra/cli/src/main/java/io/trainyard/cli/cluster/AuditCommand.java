@@ -11,9 +11,8 @@ import picocli.CommandLine.Option;
 /** {@code trainyard audit}: checks the invariants of the running cluster. */
 @Command(name = "audit", mixinStandardHelpOptions = true)
 public final class AuditCommand extends ClusterCommand {
-  private static final String TEN = "10";
 
-  @Option(names = "--waiting", paramLabel = "MINUTES", defaultValue = TEN)
+  @Option(names = "--waiting", paramLabel = "MINUTES", defaultValue = "10")
   private int minutes;
 
   public AuditCommand(CommandContext context) {

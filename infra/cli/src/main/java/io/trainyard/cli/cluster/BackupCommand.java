@@ -3,7 +3,6 @@ package io.trainyard.cli.cluster;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.terminal.Console;
 import io.trainyard.cli.text.QuantityFormat;
-import io.trainyard.contract.download.Download;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.storage.Backup;
 import io.trainyard.localcluster.storage.Job;
@@ -30,10 +29,7 @@ public final class BackupCommand extends ProcessCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (cluster.isCompose()) {
-      throw new UsageException(
-          "This works without containers only; see Backup in docs/operate/compose.md.");
-    }
+    JobRunner.refuseContainers(cluster);
     TrainyardHome home = console.ownHome();
     Backup backup = new Backup(home);
     backup.check(file);
@@ -42,7 +38,7 @@ public final class BackupCommand extends ProcessCommand {
     }
     console.print(
         "Backing up " + QuantityFormat.bytes(backup.bytes()) + ", before compression ...");
-    Job job = backup.job(file, Instant.now(), progress(console), console::print);
+    Job job = backup.job(file, Instant.now(), JobRunner.progress(console), console::print);
     return new JobRunner(console, home)
         .run(job, "Stopping Trainyard meanwhile; runs continue afterwards ...", this::report);
   }
@@ -51,10 +47,5 @@ public final class BackupCommand extends ProcessCommand {
     console.print(
         "%s has %s. It contains all your data, so keep it private."
             .formatted(file, QuantityFormat.bytes(Files.size(file))));
-  }
-
-  static Download.Progress progress(Console console) {
-    return (done, total) ->
-        console.showTransient(QuantityFormat.bytes(done) + " of " + QuantityFormat.bytes(total));
   }
 }

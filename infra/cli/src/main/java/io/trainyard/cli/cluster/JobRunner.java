@@ -1,7 +1,10 @@
 package io.trainyard.cli.cluster;
 
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.terminal.Console;
+import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.download.Download;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.NothingChangedException;
 import io.trainyard.localcluster.control.Downtime;
@@ -30,6 +33,18 @@ final class JobRunner {
   JobRunner(Console console, TrainyardHome home) {
     this.console = console;
     this.home = home;
+  }
+
+  static void refuseContainers(ChosenCluster cluster) {
+    if (cluster.isCompose()) {
+      throw new UsageException(
+          "This works without containers only; see Backup in docs/operate/compose.md.");
+    }
+  }
+
+  static Download.Progress progress(Console console) {
+    return (done, total) ->
+        console.showTransient(QuantityFormat.bytes(done) + " of " + QuantityFormat.bytes(total));
   }
 
   /** Returns the exit code. Runs {@code report} once the job is finished. */

@@ -1,6 +1,5 @@
 package io.trainyard.cli.cluster;
 
-import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.terminal.Console;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.localcluster.home.TrainyardHome;
@@ -30,10 +29,7 @@ public final class RestoreCommand extends ProcessCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (cluster.isCompose()) {
-      throw new UsageException(
-          "This works without containers only; see Backup in docs/operate/compose.md.");
-    }
+    JobRunner.refuseContainers(cluster);
     TrainyardHome home = console.ownHome();
     Restore restore = new Restore(home, file);
     Restore.Summary backup = restore.check();
@@ -46,7 +42,7 @@ public final class RestoreCommand extends ProcessCommand {
       console.print("Nothing has changed; --yes restores without this question.");
       return ExitCode.SOFTWARE;
     }
-    Job job = restore.job(Instant.now(), BackupCommand.progress(console));
+    Job job = restore.job(Instant.now(), JobRunner.progress(console));
     return new JobRunner(console, home)
         .run(
             job,

@@ -9,6 +9,7 @@ import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.home.LocalAccessToken;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -83,7 +84,7 @@ final class WorkerRunsClient {
       WorkerView worker = Json.read(answer.body(), WorkerView.class);
       return Optional.ofNullable(worker.run()).map(run -> run.runId());
     } catch (IOException e) {
-      throw new java.io.UncheckedIOException(e);
+      throw new UncheckedIOException(e);
     }
   }
 }

@@ -38,12 +38,10 @@ public final class CompareCommand extends ClusterCommand {
     Comparison comparison = Comparison.of(context.client().runs(), ids);
     TerminalOutput terminal = context.terminal();
     DatasetNames datasets =
-        json
-            ? DatasetNames.NONE
-            : context.datasetNames(
-                comparison.differing().stream()
-                    .filter(setting -> setting.key() == Setting.Key.DATASET)
-                    .flatMap(setting -> setting.values().stream()));
+        datasetNames(
+            comparison.differing().stream()
+                .filter(setting -> setting.key() == Setting.Key.DATASET)
+                .flatMap(setting -> setting.values().stream()));
     if (!json) {
       comparison
           .rankings()

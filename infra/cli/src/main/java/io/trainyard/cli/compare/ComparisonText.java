@@ -52,7 +52,11 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
         .distinct()
         .forEach(metric -> scores(table, metric));
     row(table, "test loss", outcome -> text(outcome.testLoss(), QuantityFormat::loss));
-    row(table, "items/s", outcome -> text(outcome.imagesPerSecond(), ComparisonText::whole));
+    row(
+        table,
+        "items/s",
+        outcome ->
+            text(outcome.imagesPerSecond(), speed -> QuantityFormat.count(Math.round(speed))));
     row(table, "time", outcome -> text(outcome.seconds(), QuantityFormat::seconds));
     List<String> lines = new ArrayList<>(table.lines(style));
     if (comparison.differing().isEmpty()) {
@@ -125,10 +129,6 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
 
   private static String stop(Outcome outcome) {
     return outcome.stoppedAfter() == null ? NONE : "after epoch " + outcome.stoppedAfter();
-  }
-
-  private static String whole(double number) {
-    return QuantityFormat.count(Math.round(number));
   }
 
   private void row(Table table, String name, Function<Outcome, String> cell) {

@@ -92,7 +92,7 @@ public record DataFile(NewDataset dataset, boolean named, boolean leaveOutFaults
     TerminalOutput output = context.terminal();
     output.printResult(
         json,
-        new StreamEventJsonLines().named("upload", staged),
+        StreamEventJsonLines.named("upload", staged),
         UploadPreviewText.of(staged, context.clock(), output));
     return new TrainyardException(
         ErrorCode.INVALID_DATASET,

@@ -26,13 +26,12 @@ public final class DatasetListCommand extends ClusterCommand {
   private Table table(DatasetList datasets) {
     Table table = new Table("ID", "~NAME", ">ITEMS", ">CLASSES", ">STORED", ">COPIES", "SINCE");
     for (DatasetView dataset : datasets.datasets()) {
-      long items = dataset.trainingItems() + dataset.validationItems() + dataset.testItems();
       table.row(
           "%.12s".formatted(dataset.id()),
           DatasetText.names(dataset)
               + (dataset.version() == null ? "" : " (version " + dataset.versionNumber() + ")")
               + (dataset.synthetic() ? " (synthetic)" : ""),
-          QuantityFormat.count(items),
+          QuantityFormat.count(dataset.items()),
           LabelType.of(dataset).brief(),
           QuantityFormat.bytes(dataset.storedBytes()),
           Integer.toString(dataset.copies()),

@@ -2,15 +2,22 @@ package io.trainyard.cli.doctor;
 
 import io.trainyard.cli.cluster.ChosenCluster;
 import io.trainyard.cli.cluster.ProcessCommand;
+import io.trainyard.cli.cluster.UnlistedDataNotice;
 import io.trainyard.cli.command.ProgramVersion;
 import io.trainyard.cli.terminal.Console;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.window.DesktopCommand;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.control.LocalClusterStatus;
+import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.doctor.CheckStatus;
 import io.trainyard.localcluster.doctor.DoctorChecks;
 import io.trainyard.localcluster.doctor.DoctorFinding;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -72,8 +79,23 @@ public final class DoctorCommand extends ProcessCommand {
             new DoctorChecks(console.environment(), cluster.kind(), hasScreen, listener)
                 .examine(network));
     if (findings.stream().noneMatch(finding -> finding.status() == CheckStatus.FAILS)) {
-      new LeftoversCheck(console).examine().ifPresent(listener.andThen(findings::add));
+      unlistedData().ifPresent(listener.andThen(findings::add));
     }
     return findings;
+  }
+
+  /** Asks the local master, if one runs, for models and datasets that have lost their records. */
+  private Optional<DoctorFinding> unlistedData() {
+    try {
+      Optional<LocalClusterStatus> status = new SupervisorClient(console.home()).status();
+      return status.isEmpty()
+          ? Optional.empty()
+          : new UnlistedDataNotice(console)
+              .find(status.get())
+              .map(text -> DoctorFinding.warning("Data", text, "trainyard recover"));
+    } catch (IOException | LocalClusterException | TrainyardException e) {
+      return Optional.of(
+          DoctorFinding.warning("Data", "Not checked: " + e.getMessage(), "trainyard status"));
+    }
   }
 }

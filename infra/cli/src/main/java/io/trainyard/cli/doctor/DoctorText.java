@@ -1,5 +1,6 @@
 package io.trainyard.cli.doctor;
 
+import io.trainyard.cli.text.LineWrapper;
 import io.trainyard.cli.text.Style;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.localcluster.doctor.CheckStatus;
@@ -19,11 +20,11 @@ record DoctorText(Style style, boolean unicode, int width) {
   private static final int NARROWEST = 30;
 
   List<String> lines(DoctorFinding finding) {
-    List<String> sentence = wrapped(Words.safe(finding.found()));
-    List<String> lines = new ArrayList<>();
     String name = String.format("%-" + (INDENT - 4) + "s", finding.check());
-    lines.add("  " + mark(finding.status()) + " " + style.bold(name) + sentence.get(0));
-    sentence.stream().skip(1).forEach(rest -> lines.add(" ".repeat(INDENT) + rest));
+    String line =
+        "  " + mark(finding.status()) + " " + style.bold(name) + Words.safe(finding.found());
+    List<String> lines =
+        new ArrayList<>(new LineWrapper(Math.max(width, INDENT + NARROWEST), INDENT).wrap(line));
     @Nullable String remedy = finding.remedy();
     if (remedy != null) {
       String arrow = unicode ? "→ " : "> ";
@@ -59,20 +60,5 @@ record DoctorText(Style style, boolean unicode, int width) {
       case WARNING -> style.caution("!");
       case FAILS -> style.alarm(unicode ? "✗" : "X");
     };
-  }
-
-  private List<String> wrapped(String sentence) {
-    int room = Math.max(NARROWEST, width - INDENT);
-    List<String> lines = new ArrayList<>();
-    StringBuilder line = new StringBuilder();
-    for (String word : sentence.split(" ", -1)) {
-      if (!line.isEmpty() && line.length() + 1 + word.length() > room) {
-        lines.add(line.toString());
-        line.setLength(0);
-      }
-      line.append(line.isEmpty() ? "" : " ").append(word);
-    }
-    lines.add(line.toString());
-    return lines;
   }
 }

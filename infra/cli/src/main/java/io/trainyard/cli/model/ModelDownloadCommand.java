@@ -4,7 +4,6 @@ import io.trainyard.cli.command.CommandContext;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.model.ModelView;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -31,11 +30,7 @@ public final class ModelDownloadCommand extends ModelFileCommand {
     } else {
       client.models().downloadWithEncoder(view.id(), destination, TransferProgress.NONE);
     }
-    String text = saved(view, destination);
-    context
-        .terminal()
-        .printSentences(
-            json, Map.of("modelId", view.id(), "file", destination.toString()), List.of(text));
+    answer(Map.of("modelId", view.id(), "file", destination.toString()), saved(view, destination));
     HistoryNotice.print(context.terminal(), Stream.of(view));
     return ExitCode.OK;
   }

@@ -6,7 +6,6 @@ import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.client.DatasetNames;
-import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.VerdictSentences;
@@ -25,13 +24,8 @@ public final class ModelListCommand extends ClusterCommand {
 
   @Override
   public Integer call() {
-    TrainyardClient client = context.client();
-    ModelList models = client.models().list();
-    DatasetNames datasets =
-        json
-            ? DatasetNames.NONE
-            : DatasetNames.load(
-                client.datasets(), models.models().stream().map(ModelView::dataset));
+    ModelList models = context.client().models().list();
+    DatasetNames datasets = datasetNames(models.models().stream().map(ModelView::dataset));
     String empty = "There are no models yet. `trainyard train cnn` trains one.";
     context.terminal().printList(json, models, table(models, datasets), empty);
     if (!json) {

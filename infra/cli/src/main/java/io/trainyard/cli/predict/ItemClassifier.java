@@ -1,14 +1,20 @@
 package io.trainyard.cli.predict;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.trainyard.cli.command.UsageException;
 import io.trainyard.client.FileToClassify;
 import io.trainyard.client.FileToClassify.Kind;
 import io.trainyard.client.ModelsClient;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.contract.model.PredictionList;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +24,8 @@ import java.util.Map;
 final class ItemClassifier {
   /** A person sees the first answers soon. */
   static final int PICTURES_PER_REQUEST = 100;
+
+  private static final long MAX_ITEM_BYTES = 10_000_000;
 
   private final ModelsClient models;
   private final String run;
@@ -79,7 +87,7 @@ final class ItemClassifier {
 
   private void classifyItem(Path file) {
     try {
-      view.show(file, models.predict(run, ItemJsonFile.read(file)));
+      view.show(file, models.predict(run, readItem(file)));
     } catch (TrainyardException e) {
       fail(file, e.problem().detail());
     }
@@ -88,5 +96,53 @@ final class ItemClassifier {
   private void fail(Path file, String sentence) {
     failures++;
     view.failed(file, sentence);
+  }
+
+  /** Accepts the request of the REST API, only its list of values, or only the cells of a row. */
+  private static ItemRequest readItem(Path file) {
+    byte[] bytes = bytes(file);
+    try {
+      JsonNode json = Json.tree(bytes);
+      if (json.isArray()) {
+        return request(Map.of("item", json));
+      }
+      boolean complete = json.has("item") || json.has("row");
+      return complete ? request(json) : request(Map.of("row", json));
+    } catch (IOException e) {
+      throw refusal(e);
+    }
+  }
+
+  private static ItemRequest request(Object json) throws IOException {
+    byte[] bytes = Json.bytes(json);
+    ItemRequest checked = Json.readStrict(bytes, ItemRequest.class);
+    JsonNode item = Json.tree(bytes).path("item");
+    if (!item.path(0).isArray()) {
+      return checked;
+    }
+    // The master tells the channels of a recording from its steps by the nesting.
+    List<?> nested = Json.read(Json.bytes(item), List.class);
+    return ItemRequest.ofValues(nested);
+  }
+
+  private static TrainyardException refusal(IOException e) {
+    return e.getCause() instanceof TrainyardException known
+        ? known
+        : new TrainyardException(
+            ErrorCode.INVALID_ITEM,
+            "The file must contain the values of an item as a JSON list, or the cells of a row as a"
+                + " JSON object.",
+            e);
+  }
+
+  private static byte[] bytes(Path file) {
+    try {
+      if (Files.size(file) > MAX_ITEM_BYTES) {
+        throw new UsageException(file + " is larger than " + MAX_ITEM_BYTES + " bytes.");
+      }
+      return Files.readAllBytes(file);
+    } catch (IOException e) {
+      throw new UsageException("\"" + file + "\" cannot be read: " + e.getMessage() + ".", e);
+    }
   }
 }

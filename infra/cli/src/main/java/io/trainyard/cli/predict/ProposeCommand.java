@@ -72,7 +72,7 @@ public final class ProposeCommand extends ClusterCommand {
             .formatted(output, QuantityFormat.count(count, "proposal"), order);
     Map<String, Object> result =
         new TreeMap<>(Map.of("file", output.toString(), "proposals", count));
-    context.terminal().printSentences(json, result, List.of(Words.safe(text)));
+    answer(result, Words.safe(text));
     return table.failed().count() == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
   }
 }

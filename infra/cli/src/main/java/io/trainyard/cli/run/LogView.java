@@ -15,8 +15,7 @@ public interface LogView {
   void show(StreamEvent event);
 
   static LogView json(CommandContext context) {
-    StreamEventJsonLines json = new StreamEventJsonLines();
-    return event -> json.of(event).ifPresent(context.terminal()::printJson);
+    return event -> StreamEventJsonLines.of(event).ifPresent(context.terminal()::printJson);
   }
 
   static LogView text(CommandContext context) {

@@ -89,8 +89,12 @@ public final class RunListCommand extends ClusterCommand {
     List<SearchView> folded = trials || json ? List.of() : searches(client);
     boolean byTime = sort == Sort.NEWEST || sort == Sort.OLDEST;
     List<SearchView> listed = byTime && !isFiltered() ? folded : List.of();
-    RunTable table =
-        RunTable.of(runs.runs(), datasets(client, runs, listed)).with(listed, sort, limit);
+    DatasetNames datasets =
+        datasetNames(
+            Stream.concat(
+                runs.runs().stream().map(RunView::dataset),
+                listed.stream().map(SearchView::dataset)));
+    RunTable table = RunTable.of(runs.runs(), datasets).with(listed, sort, limit);
     TerminalOutput output = context.terminal();
     boolean narrow = output.interactive() && output.width().getAsInt() < WIDE_TERMINAL;
     String empty = isFiltered() ? "No runs match the filter." : "There are no runs yet.";
@@ -100,16 +104,6 @@ public final class RunListCommand extends ClusterCommand {
       hints(table.size(), runs.total() + listed.size(), !folded.isEmpty()).forEach(output::print);
     }
     return ExitCode.OK;
-  }
-
-  private DatasetNames datasets(TrainyardClient client, RunList runs, List<SearchView> searches) {
-    return json
-        ? DatasetNames.NONE
-        : DatasetNames.load(
-            client.datasets(),
-            Stream.concat(
-                runs.runs().stream().map(RunView::dataset),
-                searches.stream().map(SearchView::dataset)));
   }
 
   private static List<String> hints(int shown, long total, boolean hidesTrials) {

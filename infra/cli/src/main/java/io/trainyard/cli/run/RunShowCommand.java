@@ -2,7 +2,6 @@ package io.trainyard.cli.run;
 
 import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
-import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.run.RunResult;
@@ -28,24 +27,22 @@ public final class RunShowCommand extends ClusterCommand {
     var client = context.client();
     RunView view = client.runs().find(RunLookup.find(client, run).runId());
     if (json) {
-      context.terminal().printJson(view);
-    } else {
-      String dataset = DatasetNames.load(client.datasets(), Stream.of(view.dataset())).of(view);
-      Assessment assessment = null;
-      RunResult result = view.result();
-      if (result != null) {
-        AssessmentPrinter verdict = AssessmentPrinter.of(context, view, result);
-        verdict.print();
-        assessment = verdict.assessment();
-        if (assessment.classes().size() == 2) {
-          printThreshold(view.runId(), assessment);
-        }
-      }
-      new RunDetailsPrinter(
-              view, context, dataset, assessment == null ? null : assessment.current())
-          .print();
+      return answer(view);
     }
+    String dataset = datasetNames(Stream.of(view.dataset())).of(view);
+    RunResult result = view.result();
+    Assessment assessment = result == null ? null : printVerdict(view, result).current();
+    new RunDetailsPrinter(view, context, dataset, assessment).print();
     return ExitCode.OK;
+  }
+
+  private Assessment printVerdict(RunView view, RunResult result) {
+    AssessmentPrinter verdict = AssessmentPrinter.of(context, view, result);
+    verdict.print();
+    if (verdict.assessment().classes().size() == 2) {
+      printThreshold(view.runId(), verdict.assessment());
+    }
+    return verdict.assessment();
   }
 
   private void printThreshold(String runId, Assessment assessment) {

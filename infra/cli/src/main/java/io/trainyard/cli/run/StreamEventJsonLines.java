@@ -13,8 +13,10 @@ import java.util.Optional;
 /** Converts the events of a live stream to JSON objects with their kind in {@code event}. */
 public final class StreamEventJsonLines {
 
+  private StreamEventJsonLines() {}
+
   /** Empty for events that programs do not need. */
-  public Optional<ObjectNode> of(StreamEvent event) {
+  public static Optional<ObjectNode> of(StreamEvent event) {
     if (event instanceof StreamEvent.Log log) {
       return Optional.of(named("log", log.line()));
     }
@@ -40,7 +42,7 @@ public final class StreamEventJsonLines {
   }
 
   /** An object of this kind with the fields of the value. */
-  public ObjectNode named(String kind, Object value) {
+  public static ObjectNode named(String kind, Object value) {
     try {
       JsonNode tree = Json.tree(Json.bytes(value));
       ObjectNode object = bare(kind);
@@ -51,7 +53,7 @@ public final class StreamEventJsonLines {
     }
   }
 
-  public ObjectNode bare(String kind) {
+  public static ObjectNode bare(String kind) {
     return JsonNodeFactory.instance.objectNode().put("event", kind);
   }
 }

@@ -7,7 +7,6 @@ import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.train.DatasetPreparation;
 import io.trainyard.cli.train.InterruptionNotice;
 import io.trainyard.cli.train.PreparationView;
-import io.trainyard.client.DatasetNames;
 import io.trainyard.client.SearchesClient;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.search.SearchRequest;
@@ -69,9 +68,7 @@ public final class SearchCommand implements Callable<Integer> {
           json
               ? new SearchJsonLines(output)
               : new SearchProgressText(
-                  output,
-                  dataset ->
-                      DatasetNames.load(client.datasets(), Stream.of(dataset)).of(dataset, null));
+                  output, dataset -> context.datasetNames(Stream.of(dataset)).of(dataset, null));
       view.submitted(search);
       if (detach) {
         if (!json) {

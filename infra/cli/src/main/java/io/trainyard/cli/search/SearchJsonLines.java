@@ -10,7 +10,6 @@ import java.util.Set;
 /** Prints one JSON object per event; the last is the search with all trials. */
 final class SearchJsonLines implements SearchProgressView {
   private final TerminalOutput output;
-  private final StreamEventJsonLines json = new StreamEventJsonLines();
   private final Set<TrialView> printed = new HashSet<>();
 
   SearchJsonLines(TerminalOutput output) {
@@ -19,20 +18,20 @@ final class SearchJsonLines implements SearchProgressView {
 
   @Override
   public void submitted(SearchView search) {
-    output.printJson(json.named("submitted", search));
+    output.printJson(StreamEventJsonLines.named("submitted", search));
   }
 
   @Override
   public void changed(SearchView now) {
     for (TrialView trial : now.trials()) {
       if (printed.add(trial)) {
-        output.printJson(json.named("trial", trial));
+        output.printJson(StreamEventJsonLines.named("trial", trial));
       }
     }
   }
 
   @Override
   public void ended(SearchView search) {
-    output.printJson(json.named("finished", search));
+    output.printJson(StreamEventJsonLines.named("finished", search));
   }
 }

@@ -5,7 +5,6 @@ import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.client.DatasetNames;
-import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchView;
@@ -20,13 +19,8 @@ public final class SearchListCommand extends ClusterCommand {
 
   @Override
   public Integer call() {
-    TrainyardClient client = context.client();
-    SearchList searches = client.searches().list();
-    DatasetNames datasets =
-        json
-            ? DatasetNames.NONE
-            : DatasetNames.load(
-                client.datasets(), searches.searches().stream().map(SearchView::dataset));
+    SearchList searches = context.client().searches().list();
+    DatasetNames datasets = datasetNames(searches.searches().stream().map(SearchView::dataset));
     String empty = "There are no searches yet. See `trainyard search --help`.";
     return answer(searches, table(searches, datasets), empty);
   }

@@ -30,9 +30,9 @@ public record Style(boolean colour) {
   /** The name of the state in its colour. */
   public String state(RunState state) {
     return switch (state) {
-      case SUCCEEDED -> with("32", state.name());
-      case FAILED -> with("31", state.name());
-      case CANCELLED, PAUSED, PAUSING -> with("33", state.name());
+      case SUCCEEDED -> good(state.name());
+      case FAILED -> alarm(state.name());
+      case CANCELLED, PAUSED, PAUSING -> caution(state.name());
       case QUEUED, STARTING -> state.name();
       case RUNNING -> with("36", state.name());
     };
@@ -42,8 +42,8 @@ public record Style(boolean colour) {
   public String state(SearchState state) {
     return switch (state) {
       case RUNNING -> with("36", state.name());
-      case PAUSED, CANCELLED -> with("33", state.name());
-      case FINISHED -> with("32", state.name());
+      case PAUSED, CANCELLED -> caution(state.name());
+      case FINISHED -> good(state.name());
     };
   }
 

@@ -3,7 +3,6 @@ package io.trainyard.cli.text;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
@@ -16,11 +15,11 @@ public record TimeFormat(Clock clock) {
 
   /** {@code 2026-11-23 21:14:02 (3 min ago)}. */
   public String full(Instant at) {
-    return FULL.format(at.atZone(zone())) + " (" + ago(at) + ")";
+    return FULL.format(at.atZone(clock.getZone())) + " (" + ago(at) + ")";
   }
 
   public String time(Instant at) {
-    return TIME.format(at.atZone(zone()));
+    return TIME.format(at.atZone(clock.getZone()));
   }
 
   /** {@code 3 min ago} or {@code just now}. */
@@ -39,9 +38,5 @@ public record TimeFormat(Clock clock) {
       return age.toMinutes() + " min";
     }
     return age.toDays() < 2 ? age.toHours() + " h" : age.toDays() + " days";
-  }
-
-  private ZoneId zone() {
-    return clock.getZone();
   }
 }

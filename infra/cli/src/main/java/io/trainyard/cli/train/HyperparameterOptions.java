@@ -1,12 +1,18 @@
 package io.trainyard.cli.train;
 
 import io.trainyard.cli.command.UsageException;
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterDefinition.Group;
+import io.trainyard.contract.run.HyperparameterType;
 import io.trainyard.contract.run.HyperparameterType.Choice;
 import io.trainyard.contract.run.HyperparameterType.Switch;
+import io.trainyard.contract.run.HyperparameterType.WholeNumber;
+import io.trainyard.contract.run.HyperparameterType.WholeNumbers;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.ArgGroupSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -90,17 +97,57 @@ public final class HyperparameterOptions {
 
   private static OptionSpec option(HyperparameterDefinition<?> hyperparameter) {
     OptionSpec.Builder option =
-        OptionSpec.builder(hyperparameter.option())
-            .description(HyperparameterHelp.describe(hyperparameter));
+        OptionSpec.builder(hyperparameter.option()).description(describe(hyperparameter));
     if (hyperparameter.type() instanceof Switch) {
       return option.type(Boolean.class).arity("0..1").paramLabel("true|false").build();
     }
     if (hyperparameter.type() instanceof Choice choice) {
       option.completionCandidates(choice.options());
     }
-    return option
-        .type(String.class)
-        .paramLabel(HyperparameterHelp.placeholder(hyperparameter.type()))
-        .build();
+    return option.type(String.class).paramLabel(placeholder(hyperparameter.type())).build();
+  }
+
+  /** Says what it does and its default, as a format string of picocli. */
+  private static String describe(HyperparameterDefinition<?> hyperparameter) {
+    String help = hyperparameter.help(Locale.ROOT);
+    int end = help.indexOf(". ");
+    int first = end < 0 ? help.length() - 1 : end;
+    String text =
+        help.substring(0, first)
+            + " (default: "
+            + defaults(hyperparameter)
+            + ")"
+            + help.substring(first);
+    return text.replace("%", "%%");
+  }
+
+  /** Returns what stands for the value in the help, such as {@code N}. */
+  private static String placeholder(HyperparameterType<?> type) {
+    if (type instanceof Choice choice) {
+      return String.join("|", choice.options());
+    }
+    return type instanceof WholeNumbers ? "N[,N...]" : type instanceof WholeNumber ? "N" : "NUMBER";
+  }
+
+  /** Such as {@code 0}, or {@code 512,256 for mlp; 128 for cnn and lstm}. */
+  private static <T> String defaults(HyperparameterDefinition<T> hyperparameter) {
+    Map<String, List<String>> models = new LinkedHashMap<>();
+    for (ModelType model : ModelType.values()) {
+      hyperparameter
+          .defaultOf(model)
+          .map(hyperparameter.type()::toText)
+          .ifPresent(
+              value ->
+                  models
+                      .computeIfAbsent(value, unseen -> new ArrayList<>())
+                      .add(model.name().toLowerCase(Locale.ROOT)));
+    }
+    return models.entrySet().stream()
+        .map(entry -> entry.getKey() + forModels(entry.getValue()))
+        .collect(Collectors.joining("; "));
+  }
+
+  private static String forModels(List<String> models) {
+    return models.size() == ModelType.values().length ? "" : " for " + Words.all(models, "and");
   }
 }

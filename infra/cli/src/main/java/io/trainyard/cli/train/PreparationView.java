@@ -16,7 +16,7 @@ public interface PreparationView {
 
   /** Prints one JSON object per event, or lines for people. */
   static PreparationView of(TerminalOutput terminal, boolean json) {
-    return json ? new Json(terminal, new StreamEventJsonLines()) : new Text(terminal);
+    return json ? new Json(terminal) : new Text(terminal);
   }
 
   /** Prints lines for people. */
@@ -42,20 +42,20 @@ public interface PreparationView {
   }
 
   /** Prints one JSON object per event. */
-  record Json(TerminalOutput terminal, StreamEventJsonLines json) implements PreparationView {
+  record Json(TerminalOutput terminal) implements PreparationView {
     @Override
     public void step(String sentence) {
-      terminal.printJson(json.bare("step").put("message", sentence));
+      terminal.printJson(StreamEventJsonLines.bare("step").put("message", sentence));
     }
 
     @Override
     public void warning(String sentence) {
-      terminal.printJson(json.bare("warning").put("message", sentence));
+      terminal.printJson(StreamEventJsonLines.bare("warning").put("message", sentence));
     }
 
     @Override
     public void stored(StoreAnswer dataset) {
-      terminal.printJson(json.named("dataset", dataset));
+      terminal.printJson(StreamEventJsonLines.named("dataset", dataset));
     }
   }
 }

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 /** Prints one JSON object per event; the last is always {@link FinishedRunJson}. */
 final class TrainingJsonView implements TrainingView {
   private final TerminalOutput terminal;
-  private final StreamEventJsonLines json = new StreamEventJsonLines();
 
   private @Nullable EncoderStep shownStep;
 
@@ -20,12 +19,12 @@ final class TrainingJsonView implements TrainingView {
 
   @Override
   public void submitted(RunView run) {
-    terminal.printJson(json.named("submitted", run));
+    terminal.printJson(StreamEventJsonLines.named("submitted", run));
   }
 
   @Override
   public void event(StreamEvent event, FollowedRunState now) {
-    json.of(event).ifPresent(terminal::printJson);
+    StreamEventJsonLines.of(event).ifPresent(terminal::printJson);
   }
 
   @Override
@@ -37,7 +36,7 @@ final class TrainingJsonView implements TrainingView {
   public void polled(RunView run) {
     EncoderStep step = EncoderStep.of(run).orElse(null);
     if (step != null && !step.equals(shownStep)) {
-      terminal.printJson(json.named("progress", step));
+      terminal.printJson(StreamEventJsonLines.named("progress", step));
       shownStep = step;
     }
   }

@@ -69,16 +69,9 @@ public final class ExportCommand extends ClusterCommand {
         new TransferProgressLine(terminal, !json, "Exporting", "Checking the file ...")) {
       index = client.transfers().export(what, destination, line);
     }
-    if (json) {
-      terminal.printJson(report(index, destination));
-    } else {
-      terminal.print(
-          "Exported %s to %s (%s)."
-              .formatted(
-                  contents(index),
-                  destination,
-                  QuantityFormat.bytes(destination.toFile().length())));
-    }
+    String size = QuantityFormat.bytes(destination.toFile().length());
+    String text = "Exported %s to %s (%s).".formatted(contents(index), destination, size);
+    terminal.printResult(json, report(index, destination), List.of(text));
     HistoryNotice.print(
         terminal,
         client.models().list().models().stream()

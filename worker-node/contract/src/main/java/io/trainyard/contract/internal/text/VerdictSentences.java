@@ -49,6 +49,10 @@ public record VerdictSentences(Sentences sentences) {
     return withFigures("verdict.brief.", estimate);
   }
 
+  public String score(Estimate estimate) {
+    return withFigures("verdict.bar.", estimate);
+  }
+
   /** Words a rounded figure of a metric: "91 % right" or "off by 12,400". */
   public String score(ScoreMetric metric, BigDecimal figure) {
     return sentences.get(
@@ -152,10 +156,7 @@ public record VerdictSentences(Sentences sentences) {
       return new SumsSentences(sentences).brief(estimate.sums()).map("; "::concat).orElse("");
     }
     return rareFigure(estimate)
-        .or(
-            () ->
-                Optional.ofNullable(estimate.atThreshold())
-                    .map(now -> withFigures("verdict.bar.", now)))
+        .or(() -> Optional.ofNullable(estimate.atThreshold()).map(this::score))
         .map(
             figure ->
                 estimate.atThreshold() == null
@@ -194,7 +195,7 @@ public record VerdictSentences(Sentences sentences) {
   }
 
   /** The text whose key is the prefix and the metric, with the rounded figures. */
-  public String withFigures(String prefix, Estimate estimate) {
+  private String withFigures(String prefix, Estimate estimate) {
     return fill(prefix + estimate.score().metric().word(), estimate, "");
   }
 
