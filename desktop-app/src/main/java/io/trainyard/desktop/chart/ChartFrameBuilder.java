@@ -46,7 +46,7 @@ record ChartFrameBuilder(ValueAxisRange scale) {
             series.smoothed() ? isSparse(raw, drawing) : raw.size() <= MAX_DOTTED_POINTS);
   }
 
-  /** Dots then show that nothing was measured along the long straight lines. */
+  /** A sparse line gets dots, which show that nothing was measured between them. */
   private static boolean isSparse(ChartLine line, Drawing drawing) {
     int gaps = line.size() - 1;
     double range = drawing.range().to() - drawing.range().from();

@@ -30,8 +30,6 @@ final class CurveRenderer extends AbstractXYItemRenderer {
   private final transient IntFunction<Color> colours;
 
   /**
-   * Creates the renderer.
-   *
    * @param colours the colour for each index of a series colour
    */
   CurveRenderer(IntFunction<Color> colours) {

@@ -30,7 +30,6 @@ public record ItemAxis(String title, AxisRange range, boolean logarithmic, List<
   /** Scores that are this many times as far from the best as the median need no room. */
   private static final double OUTLIER = 4;
 
-  /** A labelled value. */
   public record Tick(double value, String label) {}
 
   public ItemAxis {

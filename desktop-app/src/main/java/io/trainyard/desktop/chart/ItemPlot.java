@@ -42,8 +42,6 @@ public abstract class ItemPlot extends Region {
   private final ChartCanvas canvas;
 
   /**
-   * Creates an empty plot.
-   *
    * @param dot the diameter of a mark that has one point; other marks are lines
    * @param gridColour the colour of the grid in the theme's palette
    */

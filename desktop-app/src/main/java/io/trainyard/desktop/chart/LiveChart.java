@@ -76,8 +76,6 @@ public final class LiveChart extends Region implements AutoCloseable {
   }
 
   /**
-   * Creates the chart.
-   *
    * @param ui runs work on the JavaFX thread
    * @param framesPerSecond the highest frame rate, read repeatedly by a background thread
    */

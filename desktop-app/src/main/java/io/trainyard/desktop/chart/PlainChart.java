@@ -43,12 +43,12 @@ public final class PlainChart extends VBox {
     setMinSize(0, 0);
   }
 
-  /** For a cloud of dots. */
+  /** Creates a chart for a cloud of dots. */
   public static PlainChart ofDots(ActiveTheme activeTheme) {
     return new PlainChart(activeTheme, MANY_DOTS);
   }
 
-  /** For a curve on which a dot marks a place. */
+  /** Creates a chart for a curve on which a dot marks a place. */
   public static PlainChart ofCurve(ActiveTheme activeTheme) {
     return new PlainChart(activeTheme, ItemPlot.DOT + 2);
   }

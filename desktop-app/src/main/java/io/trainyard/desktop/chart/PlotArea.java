@@ -18,7 +18,7 @@ final class PlotArea {
   static final double LEFT = 60;
   static final double TOP = 8;
 
-  /** Half of a label such as 100,000, which may stand at the end of the axis. */
+  /** The margin fits half of a label such as 100,000, which may stand at the end of the axis. */
   static final double RIGHT = 22;
 
   private static final double BOTTOM = 36;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class PointSeries {
   private static final int FIRST_CAPACITY = 16;
 
-  /** Several for each pixel column, also in a part of the chart. */
+  /** This leaves several points for each pixel column, even when the chart is zoomed in. */
   private static final int DEFAULT_MAX_SIZE = 50_000;
 
   private static final int SMALLEST_MAX_SIZE = 16;

@@ -90,7 +90,9 @@ public record EstimateTexts(Translations texts) {
     return figure(of(run).orElse(null), run.testScore());
   }
 
-  /** Of the run that a search advises, as its conclusion states it; else of this run. */
+  /**
+   * Returns the figure of the run that a search advises, or that of this run without a conclusion.
+   */
   public String figure(RunView run, @Nullable SearchConclusion end) {
     if (end == null) {
       return figure(run);

@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 public record ImportNoteTexts(Translations texts) {
   private static final List<String> MORE = List.of("list.more");
 
-  /** How many other items have the same fault. */
+  /** The keys of the endings that say how many other items have the same fault. */
   private static final List<String> LIKE_OTHERS =
       List.of("fault.like.line", "fault.like.lines", "fault.like.file", "fault.like.files");
 

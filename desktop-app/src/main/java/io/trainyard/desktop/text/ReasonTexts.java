@@ -26,7 +26,7 @@ public final class ReasonTexts {
     return text(texts, run.codedReason(), run.reason());
   }
 
-  /** The same as a sentence of its own. */
+  /** Returns the reason for the run's state as a sentence of its own. */
   public static String sentence(Translations texts, RunView run) {
     String reason = of(texts, run);
     if (reason.isEmpty()) {
@@ -45,7 +45,7 @@ public final class ReasonTexts {
     return coded == null ? sentence : text(texts, coded).orElse(sentence);
   }
 
-  /** Why a model type cannot learn a dataset; empty if it can. */
+  /** Why a model type cannot be trained on a dataset; empty if it can. */
   public static Optional<String> of(Translations texts, ModelDefaultsView model) {
     return Optional.ofNullable(model.reason())
         .map(sentence -> text(texts, model.codedReason(), sentence));

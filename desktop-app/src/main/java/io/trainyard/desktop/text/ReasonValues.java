@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** Prepares the values of reasons for the texts, which users read. */
 record ReasonValues(Translations texts) {
-  /** Their first value is the key of a hyperparameter. */
+  /** The reasons whose first value is the key of a hyperparameter. */
   private static final Set<String> ABOUT_SETTINGS =
       names(
           ReasonCode.SETTING_NOT_ALLOWED,
@@ -26,7 +26,7 @@ record ReasonValues(Translations texts) {
           ReasonCode.SETTING_WITHOUT_RANGE,
           ReasonCode.SETTING_RANGE_REVERSED);
 
-  /** Their last value is an import note in English. */
+  /** The reasons whose last value is an import note in English. */
   private static final Set<String> WITH_NOTE =
       names(ReasonCode.FAULTY_ITEMS, ReasonCode.INVALID_PICTURE);
 

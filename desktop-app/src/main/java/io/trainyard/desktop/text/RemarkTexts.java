@@ -26,7 +26,9 @@ public record RemarkTexts(Translations texts) {
         .unfamiliarCell(cell.column(), cell.value(), cell.lowest(), cell.highest());
   }
 
-  /** About cells that were unreadable or filled, and what was done to a picture. */
+  /**
+   * Returns the notes on cells that were unreadable or filled, and on what was done to a picture.
+   */
   public List<String> notes(Prediction prediction) {
     return Stream.concat(
             Objects.requireNonNullElse(prediction.notes(), List.<String>of()).stream()

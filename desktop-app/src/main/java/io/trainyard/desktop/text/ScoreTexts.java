@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The words and the number format of a metric; its keys are in {@code score.properties}. */
 public record ScoreTexts(Translations texts, ScoreMetric metric) {
-  /** For the headings of lists, and for views that have no run yet. */
+  /** Returns the words for accuracy, for the headings of lists and for views without a run. */
   public static ScoreTexts usual(Translations texts) {
     return new ScoreTexts(texts, ScoreMetric.ACCURACY);
   }

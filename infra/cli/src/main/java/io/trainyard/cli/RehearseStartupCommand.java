@@ -32,8 +32,8 @@ import picocli.CommandLine.Option;
 
 /**
  * {@code trainyard rehearse}: starts and stops both modes once in a temporary home, to create the
- * class archives and unpack the maths library that make every later start faster. The build calls
- * it.
+ * class archives and unpack the native libraries that make every later start faster. The build
+ * calls it.
  */
 @Command(name = "rehearse", hidden = true, mixinStandardHelpOptions = true)
 public final class RehearseStartupCommand implements Callable<Integer> {
@@ -97,7 +97,7 @@ public final class RehearseStartupCommand implements Callable<Integer> {
     }
   }
 
-  /** On the disk of the installation, so that the results can be moved instead of copied. */
+  /** The home is on the disk of the installation, so that results can be moved, not copied. */
   private Path prepareHome(Installation installation) throws IOException {
     Path archives =
         installation

@@ -27,7 +27,7 @@ final class Subcommands {
     byName.put(name, adding);
   }
 
-  /** For commands that need all others, or whose names are not known yet. */
+  /** Adds commands that need all others, or whose names are not known yet. */
   void addToFullList(Supplier<List<Object>> commands) {
     all.add(program -> commands.get().forEach(program::addSubcommand));
   }

@@ -24,10 +24,10 @@ import picocli.CommandLine.RunLast;
  */
 public record InterruptedWorkStrategy(Console console, ChosenCluster cluster)
     implements IExecutionStrategy {
-  /** The window and {@code down} settle it themselves, and a shell must not wait for a start. */
+  /** The window and {@code down} settle such work themselves, and a shell must not wait. */
   private static final Set<String> EXEMPT = Set.of("desktop", "down", "completion", "rehearse");
 
-  /** Their own options decide what starts. */
+  /** The options of these commands decide what starts. */
   private static final Set<String> STARTING = Set.of("start", "up");
 
   @Override

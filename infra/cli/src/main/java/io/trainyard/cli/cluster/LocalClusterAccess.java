@@ -51,7 +51,7 @@ public final class LocalClusterAccess implements ClusterAccess {
     this.chosen = chosen;
   }
 
-  /** The start of the chosen mode. */
+  /** Returns the options with which the chosen mode starts. */
   public SupervisorOptions options() {
     if (chosen == null) {
       return SupervisorOptions.ofHome(console.home(), ports());

@@ -46,7 +46,6 @@ record LocalClusterDataPurge(List<Path> folders) {
     return new LocalClusterDataPurge(folders);
   }
 
-  /** The folders and their size. */
   String describe() throws IOException {
     long bytes = 0;
     for (Path folder : folders) {

@@ -23,7 +23,7 @@ public record LocalClusterStartup(Console console) {
     return awaitReady(wanted, Map.of());
   }
 
-  /** The same, with default values for environment variables of a cluster that this call starts. */
+  /** Also takes default values for the environment variables of a cluster that it starts. */
   public LocalClusterStatus awaitReady(SupervisorOptions wanted, Map<String, String> defaults)
       throws IOException, InterruptedException {
     StartProgressPrinter printer = new StartProgressPrinter(console);

@@ -74,7 +74,7 @@ public final class LocalClusterStatusPrinter {
     return start + (facts.isEmpty() ? "" : ": " + facts) + ".";
   }
 
-  /** A mode, for the middle of a sentence. */
+  /** Names a mode within a sentence. */
   public static String name(boolean embedded) {
     return embedded ? "the embedded mode" : "the local cluster";
   }

@@ -51,7 +51,7 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
     }
   }
 
-  /** The master of a joined cluster can be of a version without them. */
+  /** The master of a joined cluster can be of a version that has no events. */
   private static List<ClusterEvent> events(TrainyardClient client) {
     try {
       return client.cluster().events().events();

@@ -119,7 +119,7 @@ final class StartProgressPrinter implements LocalStart.Listener {
         .collect(Collectors.joining(", "));
   }
 
-  /** After Ctrl+C. */
+  /** Says after Ctrl+C what continues in the background. */
   void interrupted() {
     if (following) {
       console.print(

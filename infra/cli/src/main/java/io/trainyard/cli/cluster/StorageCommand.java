@@ -75,7 +75,9 @@ public final class StorageCommand extends ClusterCommand {
     return free ? context.client().cluster().freeStorage() : context.client().cluster().storage();
   }
 
-  /** Returns whether the user has agreed. It cannot be fetched again, so --free leaves it. */
+  /**
+   * Returns whether the user has agreed. Former data cannot be fetched again, so --free keeps it.
+   */
   private boolean deleteFormer(FormerData former) throws IOException {
     List<Path> folders = former.folders();
     if (!yes && !folders.isEmpty()) {
@@ -91,7 +93,7 @@ public final class StorageCommand extends ClusterCommand {
     return true;
   }
 
-  /** The master of a joined cluster tells of another computer's disk. */
+  /** The master of a joined cluster does not count, because it reports another computer's disk. */
   private static boolean hasMaster(TrainyardHome home) throws IOException {
     return HomeMode.of(home.active()).startsForReading()
         || new SupervisorClient(home).status().isPresent();

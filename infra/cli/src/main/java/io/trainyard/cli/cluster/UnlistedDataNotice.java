@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /** Tells of models and datasets that have lost their records. */
 public record UnlistedDataNotice(Console console) {
-  /** Without a full stop. Empty if there are none, or if this computer runs no master. */
+  /** Returns a sentence without a full stop; empty if there are none, or no master runs here. */
   public Optional<String> find(LocalClusterStatus status) throws IOException {
     return master(status).flatMap(UnlistedDataNotice::find);
   }

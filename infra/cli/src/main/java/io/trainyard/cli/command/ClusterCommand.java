@@ -29,7 +29,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /** The same for a list; the sentence stands in for a table without rows. */
+  /** Prints a list as JSON or as a table; the sentence stands in for a table without rows. */
   protected int answer(Object result, Table table, String empty) {
     context.terminal().printList(json, result, table, empty);
     return ExitCode.OK;

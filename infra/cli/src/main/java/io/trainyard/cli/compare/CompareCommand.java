@@ -63,7 +63,7 @@ public final class CompareCommand extends ClusterCommand {
             .formatted(items, best, Words.all(close, "and"));
   }
 
-  /** Runs can share a name. */
+  /** Returns the run's name, or its id if another run has the same name. */
   private static String name(Ranking.Place run, Comparison comparison) {
     return comparison.outcomes().stream()
         .filter(outcome -> outcome.runId().equals(run.runId()))

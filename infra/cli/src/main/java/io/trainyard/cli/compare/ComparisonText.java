@@ -66,7 +66,9 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
     return lines;
   }
 
-  /** The row of the estimates says the same, unless they rest on different items. */
+  /**
+   * Adds the scores on the items that all runs share, if their estimates rest on different items.
+   */
   private void shared(Table table, Ranking ranking) {
     if (comparison.replacesEstimates(ranking)) {
       row(

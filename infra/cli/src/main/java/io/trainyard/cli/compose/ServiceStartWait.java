@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 final class ServiceStartWait {
   private ServiceStartWait() {}
 
-  /** Asks Docker. */
   @FunctionalInterface
   interface Containers {
     List<ComposeContainer> list() throws IOException, InterruptedException;

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /** The words of the command line for the uses of a column, such as {@code left-out}. */
 final class ColumnUseText {
-  /** The use that is no {@link ColumnUse}. */
+  /** A column of texts has no constant in {@link ColumnUse}. */
   static final String TEXT = "text";
 
   private ColumnUseText() {}

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code dataset add} for a command that adds a file or folder on its way. */
 public final class DataFileOptions {
-  /** Such a command has a seed of its own. */
+  /** This option is left out, because a command that trains has a seed of its own. */
   private static final String SEED = "--seed";
 
   @Option(

@@ -76,7 +76,7 @@ public final class DatasetText {
   /**
    * What an item consists of.
    *
-   * @param columns those of a table that are learned from. One can give thousands of numbers
+   * @param columns those of a table that are used for training. One can give thousands of numbers
    */
   static String item(String kind, List<Integer> shape, @Nullable Integer columns) {
     String numbers = shape.stream().map(String::valueOf).collect(Collectors.joining(" x "));

@@ -88,7 +88,7 @@ public final class ModelThresholdCommand extends ClusterCommand {
     }
   }
 
-  /** Has the stored and the proposed threshold, too, and more where a rare class needs them. */
+  /** Lists round thresholds, the stored one, and some around the one proposed for a rare class. */
   private static Table choices(Assessment assessment, ThresholdCurve curve, double stored) {
     Estimate estimate = assessment.estimate();
     Double proposed =

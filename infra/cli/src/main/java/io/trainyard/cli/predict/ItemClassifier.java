@@ -22,7 +22,7 @@ import java.util.Map;
 
 /** Asks a model about single items, and about several pictures with one request. For one thread. */
 final class ItemClassifier {
-  /** A person sees the first answers soon. */
+  /** Requests are this small so that a person sees the first predictions soon. */
   static final int PICTURES_PER_REQUEST = 100;
 
   private static final long MAX_ITEM_BYTES = 10_000_000;

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 /** {@code trainyard predict}: asks a model about files. */
 @Command(name = "predict", mixinStandardHelpOptions = true)
 public final class PredictCommand extends JsonLinesCommand {
-  /** No model has more classes. */
+  /** No model has more classes than this. */
   private static final int MAX_TOP = 1000;
 
   private static final int USUAL_TOP = 3;
@@ -134,7 +134,9 @@ public final class PredictCommand extends JsonLinesCommand {
     return items.failures() + failedRows == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
   }
 
-  /** Only single files have lines of JSON with their paths, and these options. */
+  /**
+   * A folder can be sent with its table only without these options, which apply to single files.
+   */
   private boolean mayBeListed(List<FileToClassify> given) {
     return !json
         && texts.isEmpty()

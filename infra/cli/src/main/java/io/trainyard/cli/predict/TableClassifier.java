@@ -46,7 +46,7 @@ record TableClassifier(
     return json ? printJson(table, top) : withTemporaryFile(answers -> printTable(table, answers));
   }
 
-  /** The same for a folder of files with a table that lists them; empty if there is none. */
+  /** Classifies a folder of files with a table that lists them; empty if there is no such table. */
   OptionalInt listed(List<Path> given, int top, @Nullable Path output) {
     try {
       return FileToClassify.folderWithTable(given).stream()
@@ -63,7 +63,7 @@ record TableClassifier(
     }
   }
 
-  /** The same without a table: an empty one stands for the history that the model contains. */
+  /** Forecasts without a table: an empty one stands for the history that the model contains. */
   int forecast(int top, @Nullable Path output) {
     if (!isForecast()) {
       throw new UsageException("Give a FILE|FOLDER with the items, or --text.");
@@ -85,7 +85,7 @@ record TableClassifier(
     }
   }
 
-  /** Its rows are times to come, about which there is nothing to remark. */
+  /** The rows of a forecast are future times, about which there is nothing to remark. */
   private boolean isForecast() {
     Preparation preparation = models.inputs(run).anyPreparation();
     return preparation != null && preparation.containsHistory();

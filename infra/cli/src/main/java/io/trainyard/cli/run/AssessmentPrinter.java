@@ -81,7 +81,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     output.print("");
   }
 
-  /** A run that was stored without an assessment has no findings that would say this. */
+  /** Warns in place of findings, which a run lacks if it was stored without an assessment. */
   private List<String> warnings(Estimate estimate) {
     if (!findings(false).isEmpty()) {
       return List.of();
@@ -116,7 +116,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     }
   }
 
-  /** Not wrapped, so that it can be pasted. */
+  /** Prints the command of a remedy without wrapping it, so that it can be pasted. */
   private void command(Finding finding) {
     Estimate estimate = assessment.estimate();
     // A forecast has no versions.

@@ -17,10 +17,8 @@ abstract class MultiRunCommand extends JsonLinesCommand {
     super(context);
   }
 
-  /** Sends the request for one run. */
   abstract RunView send(RunsClient runs, String runId);
 
-  /** Describes the run after the request. */
   String describe(RunView run) {
     String state = RunText.state(run.state(), run.reason(), context.terminal().style());
     return "Run " + run.runId() + " is " + state;

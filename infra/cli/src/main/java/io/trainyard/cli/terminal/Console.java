@@ -45,7 +45,7 @@ public record Console(
         .orElseGet(() -> new PrintWriter(stream, true, charset));
   }
 
-  /** There, names such as "Path" have any case, and no variable describes the terminal. */
+  /** On Windows, names such as "Path" have any case, and no variable describes the terminal. */
   private static Map<String, String> environmentOnWindows() {
     Map<String, String> variables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     variables.putAll(System.getenv());
@@ -68,7 +68,7 @@ public record Console(
     return TrainyardHome.open(environment);
   }
 
-  /** The same streams with other variables, for a step that nobody answers or watches. */
+  /** Returns the same streams with other variables, for a step that nobody answers or watches. */
   public Console with(Map<String, String> variables) {
     Map<String, String> changed = new HashMap<>(environment);
     changed.putAll(variables);

@@ -27,7 +27,6 @@ public record Style(boolean colour) {
     return with("31", text);
   }
 
-  /** The name of the state in its colour. */
   public String state(RunState state) {
     return switch (state) {
       case SUCCEEDED -> good(state.name());
@@ -38,7 +37,6 @@ public record Style(boolean colour) {
     };
   }
 
-  /** The name of the state in its colour. */
   public String state(SearchState state) {
     return switch (state) {
       case RUNNING -> with("36", state.name());

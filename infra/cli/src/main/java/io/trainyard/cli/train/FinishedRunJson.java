@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The last line of {@code train --json}.
  *
  * @param event always {@code finished}
- * @param encoder omitted if the network has learned from scratch
+ * @param encoder omitted if the network was trained from scratch
  * @param epochs trained epochs, or the requested epochs if the run did not succeed
  * @param attempts number of attempts
  * @param error the reason why the run did not succeed; omitted if it succeeded

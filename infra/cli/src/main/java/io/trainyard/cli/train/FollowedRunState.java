@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param epoch 0 before the first iteration, like {@code iteration}
  * @param loss of a recent batch
  * @param validationScore of the last complete epoch
- * @param workers those that learn the run together; null if it is one
+ * @param workers those that train the run together; null if it is one
  */
 record FollowedRunState(
     int batchSize,
@@ -42,7 +42,7 @@ record FollowedRunState(
   /** The state before the first event; the live stream replays all events of the run. */
   static FollowedRunState of(RunView run) {
     return new FollowedRunState(
-        // Each fold learns a batch in each iteration.
+        // Each fold trains on a batch in each iteration.
         run.hyperparameters().batchSize() * run.hyperparameters().folds(),
         RunState.QUEUED,
         run.state() == RunState.QUEUED ? run.reason() : "",
@@ -101,7 +101,7 @@ record FollowedRunState(
     return Optional.of(Duration.ofSeconds(Math.round(items / imagesPerSecond)));
   }
 
-  /** Share of completed iterations, 0 to 1. */
+  /** Returns the fraction of the iterations that is completed. */
   double share() {
     return totalIterations <= 0 ? 0 : Math.min(1, (double) iteration / totalIterations);
   }

@@ -19,7 +19,6 @@ public interface PreparationView {
     return json ? new Json(terminal) : new Text(terminal);
   }
 
-  /** Prints lines for people. */
   record Text(TerminalOutput terminal) implements PreparationView {
     @Override
     public void step(String sentence) {
@@ -41,7 +40,6 @@ public interface PreparationView {
     }
   }
 
-  /** Prints one JSON object per event. */
   record Json(TerminalOutput terminal) implements PreparationView {
     @Override
     public void step(String sentence) {

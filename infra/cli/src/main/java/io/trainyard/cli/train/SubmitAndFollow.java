@@ -46,7 +46,6 @@ final class SubmitAndFollow {
     this.options = options;
   }
 
-  /** Submits a run and returns it. */
   @FunctionalInterface
   interface RunSubmitter {
     RunView submit(TrainyardClient client, PreparationView view) throws InterruptedException;

@@ -211,7 +211,7 @@ final class TrainingTextView implements TrainingView {
     }
   }
 
-  /** Their lines would push the choice of the model and the warnings off the screen. */
+  /** The lines of such epochs would push the model's choice and the warnings off the screen. */
   private static boolean isQuickAndOneOfMany(Metric.Epoch epoch) {
     boolean shown =
         epoch.epoch() == 1 || epoch.epoch() == epoch.epochs() || epoch.epoch() % 10 == 0;

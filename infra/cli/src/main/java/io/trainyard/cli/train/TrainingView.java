@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 interface TrainingView {
   void submitted(RunView run);
 
-  /** An event, and the state of the run after it. */
+  /** Shows an event, given the state of the run after it. */
   void event(StreamEvent event, FollowedRunState now);
 
   /** Called regularly while no event arrives. */
   void tick(FollowedRunState now);
 
-  /** A run with an encoder, regularly until its first iteration, because no events come then. */
+  /** Is called regularly for a run with an encoder until its first iteration, as no events come. */
   void polled(RunView run);
 
   void finished(RunView run, @Nullable Improvement improvement);

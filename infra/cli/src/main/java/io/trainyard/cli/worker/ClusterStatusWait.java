@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 
 /** Waits for a change of the local cluster after a worker was added or removed. For one thread. */
 record ClusterStatusWait(SupervisorClient supervisor) {
-  /** As long as the supervisor lets a worker start on a busy computer. */
+  /** The supervisor gives a worker this long to start on a busy computer. */
   private static final Duration LONGEST = Duration.ofMinutes(10);
 
   /**

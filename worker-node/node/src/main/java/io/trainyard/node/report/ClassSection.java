@@ -54,7 +54,7 @@ record ClassSection(List<ClassFigures> all, List<List<Integer>> confusion, boole
         IntStream.range(0, size).mapToObj(this::row).toList());
   }
 
-  /** The colour shows the share of the row, so that the mistakes of a rare class stand out. */
+  /** The colour shows the fraction of the row, so that the mistakes of a rare class stand out. */
   private Row row(int actual) {
     List<Integer> counts = confusion.get(actual);
     double items = Math.max(1, counts.stream().mapToLong(Integer::longValue).sum());

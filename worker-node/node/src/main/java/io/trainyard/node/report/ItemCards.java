@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 record ItemCards(List<AssessedItem> items) {
   private static final String NO_TAGS = "no tags";
 
-  /** For the sound of one list: nine clips of 5 s. A report has two lists. */
+  /** One list of items may contain this much sound: nine clips of 5 s. A report has two lists. */
   private static final int MAX_SOUND_CHARACTERS = 2_000_000;
 
   /**

@@ -22,7 +22,7 @@ record LearningSection(ReportContent content) {
         .line("validation", Ink.FIRST, validation);
   }
 
-  /** A forecast has none: the error of its network alone is not that of the verdict. */
+  /** Returns null for a forecast, because the error of its network alone is not the verdict's. */
   @Nullable Plot scores() {
     if (content.isForecast()) {
       return null;

@@ -49,7 +49,7 @@ record ReportContent(
     return folds() > 1;
   }
 
-  /** Null unless a user has stored one. */
+  /** Returns the threshold that a user has stored, or null. */
   @Nullable Double threshold() {
     return model == null ? null : model.threshold();
   }

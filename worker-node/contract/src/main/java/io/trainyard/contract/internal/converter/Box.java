@@ -10,7 +10,7 @@ record Box(String type, ByteBuffer content) {
   /** The bytes of version and flags, with which many boxes begin. */
   static final int FLAGS = 4;
 
-  /** A photo of 200 megapixels has about a thousand. */
+  /** A photo of 200 megapixels has about a thousand boxes. */
   private static final int MAX_BOXES = 32_768;
 
   /** The boxes in this one, up to one that is damaged: phones append other data to their photos. */

@@ -23,8 +23,8 @@ public record ConverterProgram(Path path) {
   public static final List<String> FOR_SOUNDS = List.of("ffmpeg", "ffmpeg.exe", "afconvert");
 
   /**
-   * The fastest first. Windows has another convert.exe, which is therefore not named. FFmpeg is for
-   * Windows, where it is the easiest to install.
+   * The programs that convert pictures, the fastest first. Windows has an unrelated convert.exe,
+   * which is therefore not named. FFmpeg is for Windows, where it is the easiest to install.
    */
   static final List<String> NAMES =
       List.of("sips", "heif-dec", "heif-convert", "magick", "magick.exe", "convert", "ffmpeg.exe");

@@ -20,10 +20,12 @@ public final class HeifConverter {
   public static final HeifConverter INSTALLED =
       new HeifConverter(ConverterProgram.SEARCH_PATH, Duration.ofSeconds(30), Clock.systemUTC());
 
-  /** A program that cannot convert at all rests so many times as long as it took to find out. */
+  /**
+   * A program that cannot convert at all is skipped for this multiple of the time that it wasted.
+   */
   private static final int REST = 10;
 
-  /** Each so many pixels add the time limit once more. */
+  /** The time limit is granted once more for every so many pixels. */
   private static final long PIXELS_IN_LIMIT = 10_000_000;
 
   // Grey pictures, which tell a damaged one from a program that lacks the codec. Like the photos

@@ -8,22 +8,22 @@ import java.util.regex.Pattern;
 
 /** The commands that install converters and libraries with the package manager of a computer. */
 public final class InstallCommand {
-  /** It converts both pictures and sounds, and needs no administrator. */
+  /** FFmpeg converts both pictures and sounds, and needs no administrator. */
   private static final String ON_WINDOWS = "winget install Gyan.FFmpeg";
 
   private InstallCommand() {}
 
-  /** A converter for HEIC and AVIF with their codecs. */
+  /** Returns the command that installs a converter for HEIC and AVIF with their codecs. */
   public static String ofThisComputer() {
     return of(System.getProperty("os.name"), osRelease());
   }
 
-  /** FFmpeg, which converts sounds. */
+  /** Returns the command that installs FFmpeg, which converts sounds. */
   public static String ofFfmpeg() {
     return ofFfmpeg(System.getProperty("os.name"), osRelease());
   }
 
-  /** What the control center needs on Linux. */
+  /** Returns the command that installs what the control center needs on Linux. */
   public static String ofWindowLibraries() {
     return choose(
         osRelease(),

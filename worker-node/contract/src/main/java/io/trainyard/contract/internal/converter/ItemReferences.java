@@ -27,7 +27,9 @@ record ItemReferences(ByteBuffer whole, long mainItem, Set<Long> toneMaps) {
         : Optional.empty();
   }
 
-  /** Hides those that old versions refuse. The offsets in the file stay right. */
+  /**
+   * Hides the references that old versions of libheif refuse. The offsets in the file stay right.
+   */
   void hideRefused(boolean transparent) {
     Box box = new Box("iref", whole.slice(HEAD, whole.limit() - HEAD));
     int idBytes = box.version() == 0 ? 2 : 4;

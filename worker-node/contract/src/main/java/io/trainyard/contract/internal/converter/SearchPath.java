@@ -15,7 +15,7 @@ public final class SearchPath {
 
   private SearchPath() {}
 
-  /** In the form of PATH. */
+  /** Returns the folders in the form of PATH. */
   public static String of(Map<String, String> environment) {
     return of(System.getProperty("os.name"), environment);
   }

@@ -6,7 +6,7 @@ public final class FileNames {
 
   private FileNames() {}
 
-  /** One that all systems take, with any ending. Windows takes "con" and "nul.zip" for devices. */
+  /** Returns a name that all systems accept. Windows takes "con" and "nul.zip" for devices. */
   public static String of(String name) {
     String plain =
         name.replaceAll("[^\\p{L}\\p{M}\\p{N}._-]+", "-")

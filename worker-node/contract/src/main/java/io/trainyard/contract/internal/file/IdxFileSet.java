@@ -29,7 +29,6 @@ public record IdxFileSet<F>(Pair<F> training, Optional<Pair<F>> test) {
 
   private static final int MAX_NAMED = 10;
 
-  /** Images and their labels. */
   public record Pair<F>(F images, F labels) {}
 
   /** Whether it is the name of an IDX file, compressed or not, unlike labels.csv. */

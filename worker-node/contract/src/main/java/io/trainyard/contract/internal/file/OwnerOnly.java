@@ -65,7 +65,7 @@ public final class OwnerOnly {
     }
   }
 
-  /** True of every disk under Linux and macOS, whatever the disk itself can store. */
+  /** Returns true for every disk under Linux and macOS, whatever the disk itself can store. */
   private static boolean isPosix(Path path) {
     return path.getFileSystem().supportedFileAttributeViews().contains("posix");
   }

@@ -29,7 +29,7 @@ public final class PatientFiles {
 
   private PatientFiles() {}
 
-  /** One attempt. */
+  /** One attempt to change a file. */
   public interface Change<T> {
     T make() throws IOException;
   }
@@ -66,14 +66,14 @@ public final class PatientFiles {
     delete(root);
   }
 
-  /** A link of Windows that Java takes for a folder. */
+  /** A junction is a link of Windows that Java takes for a folder. */
   private static boolean isJunction(Path folder) throws IOException {
     return WINDOWS
         && Files.readAttributes(folder, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
             .isOther();
   }
 
-  /** For a change that needs a lock, which it must not hold during the pauses. */
+  /** Repeats any change, such as one that needs a lock which it must not hold during the pauses. */
   public static <T> T make(Change<T> change) throws IOException {
     return WINDOWS ? repeat(change, PatientFiles::pause) : change.make();
   }

@@ -44,7 +44,7 @@ public enum DatasetKind {
     return Stream.of(values()).filter(kind -> kind.key.equals(key)).findFirst();
   }
 
-  /** As {@link DatasetManifest#kind} has it. */
+  /** Returns the name that {@link DatasetManifest#kind} stores. */
   public String key() {
     return key;
   }

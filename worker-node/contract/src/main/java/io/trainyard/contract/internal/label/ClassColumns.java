@@ -11,14 +11,14 @@ import java.util.List;
 public final class ClassColumns {
   private ClassColumns() {}
 
-  /** None for other labels. */
+  /** Returns the names of the columns; none unless the label has two classes. */
   public static List<String> names(LabelType label) {
     return label instanceof OneClass && label.names().size() == 2
         ? label.names().stream().map(PredictedTags.COLUMN_PREFIX::concat).toList()
         : List.of();
   }
 
-  /** The same by a prediction of classes that was asked for at least three. */
+  /** Returns the names for a prediction that was asked for at least its three best classes. */
   public static List<String> names(List<ClassProbability> ranked) {
     return names(new OneClass(PredictedTags.inOrder(ranked).map(ClassProbability::label).toList()));
   }
@@ -33,7 +33,7 @@ public final class ClassColumns {
     return PredictedTags.inOrder(List.of(first, other)).map(ClassProbability::shortText).toList();
   }
 
-  /** A header that has the columns of remarks, without these. */
+  /** Removes these columns from a header that has the columns of remarks. */
   public static List<String> before(List<String> header) {
     return header.get(header.size() - 1).startsWith(PredictedTags.COLUMN_PREFIX)
         ? header.subList(0, header.size() - 2)

@@ -22,7 +22,6 @@ public final class SoundNames {
     return ENDING.matcher(name).find();
   }
 
-  /** Opens a file. */
   public interface Content {
     InputStream open() throws IOException;
   }
@@ -39,7 +38,7 @@ public final class SoundNames {
     }
   }
 
-  /** The same for a file on disk. One that cannot be read counts, so that its use says why. */
+  /** A file that cannot be read counts as a clip, so that its later use reports why. */
   public static boolean isClip(Path file) {
     try {
       return isClip(file.toString(), () -> Files.newInputStream(file));

@@ -16,7 +16,7 @@ public record ServiceReport(Instant at, List<Usage> services, List<Outage> outag
     outages = List.copyOf(outages);
   }
 
-  /** The processor is a share of all cores. */
+  /** What a service uses. The processor load is a fraction of all cores. */
   public record Usage(
       String service,
       @Nullable Double processor,
@@ -24,6 +24,6 @@ public record ServiceReport(Instant at, List<Usage> services, List<Outage> outag
       long diskBytes,
       @Nullable Double bytesPerSecond) {}
 
-  /** A process has ended unasked. */
+  /** The time for which a service was down after it had ended unexpectedly. */
   public record Outage(String service, Instant ended, @Nullable Instant back) {}
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record ImprovementSentences(Sentences sentences) {
   public static final ImprovementSentences PLAIN = new ImprovementSentences(Sentences.PLAIN);
 
-  /** A clear outcome already allows for these. */
+  /** The caveats that the labels followed a model. A clear outcome already allows for them. */
   private static final Set<String> FOLLOWED_A_MODEL =
       Set.of(Improvement.ONLY_MISTAKES, Improvement.OWN_ANSWERS);
 
@@ -53,7 +53,7 @@ public record ImprovementSentences(Sentences sentences) {
     return outcome(it) + ": " + evidence(it);
   }
 
-  /** Only the difference: scores on these items would contradict the verdicts of the models. */
+  /** Words only the difference, because scores on these items would contradict the verdicts. */
   private Optional<String> figures(Improvement it) {
     Score before = it.before();
     Score after = it.after();

@@ -37,7 +37,7 @@ public record MemberSentence(Sentences sentences) {
             sentences.get("verdict.members.last", first, all.get(last))));
   }
 
-  /** With the digits of the verdict. */
+  /** Words a member's weight and score, with as many digits as the verdict has. */
   private Optional<String> text(MemberScore member, RoundedEstimate estimate) {
     BigDecimal figure =
         BigDecimal.valueOf(member.value() * (estimate.metric().isShare() ? 100 : 1))

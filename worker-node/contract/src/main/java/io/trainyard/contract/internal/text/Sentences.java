@@ -29,7 +29,9 @@ public final class Sentences {
             ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES));
   }
 
-  /** For the window, which has buttons where the plain English names options and commands. */
+  /**
+   * Returns the window's texts. It has buttons where the plain English names options and commands.
+   */
   public static Sentences forWindow(Locale locale) {
     return new Sentences(locale, true);
   }
@@ -49,8 +51,8 @@ public final class Sentences {
   }
 
   /**
-   * For a code from elsewhere. Empty if it is unknown, as from a newer node, or if its arguments
-   * have other types, as in an imported run.
+   * Fills the text of a code from elsewhere. Returns empty if the key is unknown, as from a newer
+   * node, or if the arguments have other types, as in an imported run.
    */
   public Optional<String> find(String key, Object... arguments) {
     try {

@@ -11,7 +11,7 @@ import java.util.Optional;
  * why.
  */
 public record SumsSentences(Sentences sentences) {
-  /** From this share on, a factor is easier to read than a percentage. */
+  /** From this ratio on, a factor is easier to read than a percentage. */
   private static final double MANY_TIMES = 2;
 
   private static final MathContext SHOWN = new MathContext(3);

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 /** Words an estimate in one language. */
 public record VerdictSentences(Sentences sentences) {
   /**
-   * Beside a rare class, the other one of two has a larger share. Among many, the accuracy says
-   * more.
+   * Lists show the recall of a rare class only if one class has at least this fraction of the
+   * items. Among many classes, the accuracy says more.
    */
   private static final double DOMINANT_CLASS = 0.75;
 
@@ -93,7 +93,7 @@ public record VerdictSentences(Sentences sentences) {
     return sentences.get("verdict.rare.inTen", cases, Math.round(10 * rare.precision()));
   }
 
-  /** A model that 0.3.0 has stored keeps its verdict. */
+  /** A forecast that 0.3.0 has stored has no details, and keeps the verdict of that version. */
   private String expectation(Estimate estimate, ForecastSpan span) {
     String next = next(new Horizon(span.steps(), span.unit()));
     ForecastSpan.Details details = span.details();
@@ -176,7 +176,7 @@ public record VerdictSentences(Sentences sentences) {
         assessment.atThreshold() == null ? 0 : 1);
   }
 
-  /** On what the estimate rests. */
+  /** Says on how many items or backtests the estimate rests. */
   public String measured(Estimate estimate) {
     if (estimate.changed() != null) {
       return sentences.get("verdict.measured.changed", estimate.items());
