@@ -33,7 +33,7 @@ public record AxisRange(double from, double to) {
   }
 
   /** Moves the range by a fraction of its width; negative values move it to the left. */
-  public AxisRange moved(double share) {
-    return new AxisRange(from + share * width(), to + share * width());
+  public AxisRange moved(double fraction) {
+    return new AxisRange(from + fraction * width(), to + fraction * width());
   }
 }

@@ -109,10 +109,10 @@ final class ChartInputHandler {
     event.consume();
   }
 
-  private void step(AxisRange x, double share) {
+  private void step(AxisRange x, double fraction) {
     double at = settings.cursor().get();
     double from = Double.isNaN(at) ? x.to() : at;
-    double next = from + share * x.width();
+    double next = from + fraction * x.width();
     settings.cursor().set(Math.min(x.to(), Math.max(x.from(), next)));
   }
 

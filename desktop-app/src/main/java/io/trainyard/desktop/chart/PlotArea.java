@@ -137,8 +137,8 @@ final class PlotArea {
 
   /** The value of the horizontal axis at an x coordinate, limited to the visible range. */
   double valueAt(double pixel) {
-    double share = Math.min(1, Math.max(0, (pixel - LEFT) / width()));
-    return Math.min(end, shown().from() + share * shown().width());
+    double fraction = Math.min(1, Math.max(0, (pixel - LEFT) / width()));
+    return Math.min(end, shown().from() + fraction * shown().width());
   }
 
   private AxisRange shown() {

@@ -118,8 +118,8 @@ final class Smoothing {
       return values[found];
     }
     int next = -found - 1;
-    double share = (iterations[next] - iteration) / (iterations[next] - iterations[next - 1]);
-    return values[next] + share * (values[next - 1] - values[next]);
+    double fraction = (iterations[next] - iteration) / (iterations[next] - iterations[next - 1]);
+    return values[next] + fraction * (values[next - 1] - values[next]);
   }
 
   private static boolean hasWeight(double value) {

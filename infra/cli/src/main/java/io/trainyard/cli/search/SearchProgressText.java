@@ -89,9 +89,9 @@ final class SearchProgressText implements SearchProgressView {
     String trials = now.endedTrials() + "/" + now.runs() + " trials";
     List<String> details = details(now);
     if (output.interactive()) {
-      double share = (double) now.endedTrials() / now.runs();
+      double fraction = (double) now.endedTrials() / now.runs();
       int width = output.width().getAsInt();
-      output.redraw(ProgressBar.line(trials + " ", share, details, width, output.unicode()));
+      output.redraw(ProgressBar.line(trials + " ", fraction, details, width, output.unicode()));
     } else if (now.endedTrials() > endedTrials) {
       output.print(trials + ", " + String.join(", ", details));
     }

@@ -78,10 +78,10 @@ record EncoderStep(
   }
 
   String bar(int width, boolean unicode) {
-    double share = total <= 0 ? 0 : Math.min(1, (double) done / total);
+    double fraction = total <= 0 ? 0 : Math.min(1, (double) done / total);
     // The reason for a pause needs the room of the title.
     return ProgressBar.line(
-        retry == null ? title() + " " : "weights ", share, details(), width, unicode);
+        retry == null ? title() + " " : "weights ", fraction, details(), width, unicode);
   }
 
   String line() {

@@ -102,7 +102,7 @@ record FollowedRunState(
   }
 
   /** Returns the fraction of the iterations that is completed. */
-  double share() {
+  double fraction() {
     return totalIterations <= 0 ? 0 : Math.min(1, (double) iteration / totalIterations);
   }
 

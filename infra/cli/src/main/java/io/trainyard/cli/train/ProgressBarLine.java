@@ -18,7 +18,7 @@ final class ProgressBarLine {
    */
   static String of(FollowedRunState run, int width, boolean unicode) {
     String start = "epoch " + Math.max(1, run.epoch()) + "/" + run.epochs() + " ";
-    return ProgressBar.line(start, run.share(), details(run), width, unicode);
+    return ProgressBar.line(start, run.fraction(), details(run), width, unicode);
   }
 
   /** The details, most important first. */

@@ -82,7 +82,7 @@ interface TrainingProgressView {
               .formatted(
                   now.epoch(),
                   now.epochs(),
-                  (int) Math.floor(now.share() * 100),
+                  (int) Math.floor(now.fraction() * 100),
                   QuantityFormat.loss(loss),
                   now.speed() + now.contributions().map(text -> " (" + text + ")").orElse(""),
                   left));

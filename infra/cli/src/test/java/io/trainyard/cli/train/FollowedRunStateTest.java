@@ -19,7 +19,7 @@ class FollowedRunStateTest {
   void metricsUpdateTheProgress() {
     FollowedRunState now = start.after(iteration(1, 1, 215, 860, 1000)).after(epoch(1, 2, 0.97));
 
-    assertThat(now.share()).isEqualTo(0.25);
+    assertThat(now.fraction()).isEqualTo(0.25);
     assertThat(now.timeLeft()).contains(Duration.ofSeconds(83));
     assertThat(now.validationScore()).isEqualTo(ScoreMetric.ACCURACY.of(0.97));
   }
@@ -34,7 +34,7 @@ class FollowedRunStateTest {
         start.after(iteration(1, 1, 430, 860, 1000)).after(new StreamEvent.Point(last));
 
     assertThat(now.epochs()).isEqualTo(1);
-    assertThat(now.share()).isEqualTo(1);
+    assertThat(now.fraction()).isEqualTo(1);
   }
 
   @Test
@@ -64,7 +64,7 @@ class FollowedRunStateTest {
   @Test
   void hasNoRemainingTimeBeforeTheSpeedIsKnown() {
     assertThat(start.timeLeft()).isEmpty();
-    assertThat(start.share()).isZero();
+    assertThat(start.fraction()).isZero();
   }
 
   static StreamEvent change(RunState state, String reason, int attempt) {
