@@ -1,6 +1,6 @@
 package io.trainyard.localcluster.doctor;
 
-import io.trainyard.localcluster.ByteSize;
+import io.trainyard.contract.internal.text.NumberFormats;
 import java.nio.file.Path;
 
 /** Checks the free disk space: a cluster stores no new data when its disk is nearly full. */
@@ -20,7 +20,7 @@ final class DiskSpaceCheck {
   }
 
   static DoctorFinding judge(long free, Path folder) {
-    String found = ByteSize.text(free) + " free in " + folder;
+    String found = NumberFormats.ENGLISH.bytes(free) + " free in " + folder;
     String remedy = Shell.HERE.showDiskUse(folder);
     if (free < MIN_FREE) {
       return DoctorFinding.fails(

@@ -1,6 +1,6 @@
 package io.trainyard.localcluster.doctor;
 
-import io.trainyard.localcluster.ByteSize;
+import io.trainyard.contract.internal.text.NumberFormats;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.process.ComputerMemory;
 import java.io.IOException;
@@ -38,10 +38,15 @@ record MemoryCheck(long total, long available) {
       String running =
           "The running " + (cluster.get().isEmbedded() ? "embedded mode" : "local cluster");
       long used = cluster.get().totalMemory(); // 0 if the system does not tell
-      String amount = used == 0 ? "part" : ByteSize.text(used);
-      return DoctorFinding.ok(NAME, running + " uses " + amount + " of " + ByteSize.text(total));
+      String amount = used == 0 ? "part" : NumberFormats.ENGLISH.bytes(used);
+      return DoctorFinding.ok(
+          NAME, running + " uses " + amount + " of " + NumberFormats.ENGLISH.bytes(total));
     }
-    String found = ByteSize.text(available) + " of " + ByteSize.text(total) + " available";
+    String found =
+        NumberFormats.ENGLISH.bytes(available)
+            + " of "
+            + NumberFormats.ENGLISH.bytes(total)
+            + " available";
     return embedded ? forEmbeddedMode(found) : forCluster(found);
   }
 
@@ -50,7 +55,7 @@ record MemoryCheck(long total, long available) {
       return new DoctorFinding(
           NAME,
           total < EMBEDDED ? CheckStatus.FAILS : CheckStatus.WARNING,
-          found + ", but training needs " + ByteSize.text(EMBEDDED),
+          found + ", but training needs " + NumberFormats.ENGLISH.bytes(EMBEDDED),
           LARGEST_PROGRAMS);
     }
     return DoctorFinding.ok(
@@ -69,14 +74,14 @@ record MemoryCheck(long total, long available) {
       return DoctorFinding.warning(
           NAME,
           "%s, but a cluster with one worker needs %s; close other programs"
-              .formatted(found, ByteSize.text(SMALL_CLUSTER)),
+              .formatted(found, NumberFormats.ENGLISH.bytes(SMALL_CLUSTER)),
           LARGEST_PROGRAMS);
     }
     if (available < DEFAULT_CLUSTER) {
       return DoctorFinding.warning(
           NAME,
           "%s, but the default cluster needs %s; start it with one worker"
-              .formatted(found, ByteSize.text(DEFAULT_CLUSTER)),
+              .formatted(found, NumberFormats.ENGLISH.bytes(DEFAULT_CLUSTER)),
           "trainyard up --workers 1");
     }
     return DoctorFinding.ok(

@@ -1,6 +1,6 @@
 package io.trainyard.localcluster.mode;
 
-import io.trainyard.localcluster.ByteSize;
+import io.trainyard.contract.internal.text.NumberFormats;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.NothingChangedException;
 import io.trainyard.localcluster.Topology;
@@ -75,9 +75,9 @@ public record StartPlan(
           "Moving the data to %s needs %s of free space in %s, but there is only %s."
               .formatted(
                   topology.description(),
-                  ByteSize.text(needed),
+                  NumberFormats.ENGLISH.bytes(needed),
                   mode.home().folder(),
-                  ByteSize.text(freeBytes)),
+                  NumberFormats.ENGLISH.bytes(freeBytes)),
           null);
     }
   }

@@ -4,7 +4,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.RecordCodec;
 import io.trainyard.contract.download.Download;
 import io.trainyard.contract.internal.file.OwnerOnly;
-import io.trainyard.localcluster.ByteSize;
+import io.trainyard.contract.internal.text.NumberFormats;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.NothingChangedException;
 import io.trainyard.localcluster.Topology;
@@ -93,7 +93,8 @@ public record Backup(TrainyardHome home) {
     if (free < bytes) {
       throw new NothingChangedException(
           "This needs %s on the disk of %s, and only %s are free."
-              .formatted(ByteSize.text(bytes), folder, ByteSize.text(free)),
+              .formatted(
+                  NumberFormats.ENGLISH.bytes(bytes), folder, NumberFormats.ENGLISH.bytes(free)),
           null);
     }
   }
