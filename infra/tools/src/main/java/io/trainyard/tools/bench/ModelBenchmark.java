@@ -1,5 +1,6 @@
 package io.trainyard.tools.bench;
 
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -50,15 +52,22 @@ final class ModelBenchmark {
     this.name = model.name().toLowerCase(Locale.ROOT);
   }
 
-  /** The default run, on a new worker if possible; more and more workers; PyTorch. */
+  /**
+   * Trains the default run (on a new worker if possible), one with exact gradients, those on
+   * several workers, and then PyTorch.
+   */
   Turn takeTurn() throws IOException, InterruptedException {
     session.reader().awaitFreeWorkers(plan.workers());
     Optional<String> whyNotNew = idleWorker.end();
     whyNotNew.ifPresent(why -> session.notice("This is no first run, because " + why + "."));
-    Finished first = trainWithCluster(null);
+    Finished first = trainWithCluster("default", plan.request());
+    Map<String, Object> exactGradient = Map.of(HyperparameterCatalog.GRADIENT.key(), "exact");
+    Finished exact =
+        trainWithCluster("exact gradients", plan.request().withAdditional(exactGradient));
     List<ClusterTraining> trainings = new ArrayList<>(List.of(first.training()));
     for (int count : PeerBenchmark.countsAboveOne(plan.workers())) {
-      trainings.add(trainWithCluster(count).training());
+      trainings.add(
+          trainWithCluster("workers: " + count, plan.request().withWorkers(count)).training());
     }
     session.reader().awaitFreeWorkers(plan.workers());
     int threads = fastestThreads(first.run());
@@ -67,18 +76,19 @@ final class ModelBenchmark {
     PeerRun peerRun = peer.train(plan.export(), model, first.run().hyperparameters(), threads);
     double processSeconds = (session.nanos().getAsLong() - start) / 1e9;
     requireSameSize(first.run(), peerRun);
-    return new Turn(trainings, whyNotNew.isEmpty(), peerRun, processSeconds);
+    return new Turn(
+        trainings,
+        exact.training().imagesPerSecond(),
+        whyNotNew.isEmpty(),
+        peerRun,
+        processSeconds);
   }
 
-  /**
-   * @param count of workers; null for the default, which is one worker on all cores
-   */
-  private Finished trainWithCluster(@Nullable Integer count) throws InterruptedException {
-    String howMany = count == null ? "default" : "workers: " + count;
-    session.notice("Training %s with Trainyard, %s ...".formatted(name, howMany));
+  private Finished trainWithCluster(String variant, TaskRequest settings)
+      throws InterruptedException {
+    session.notice("Training %s with Trainyard, %s ...".formatted(name, variant));
     session.reader().awaitFreeWorkers(plan.workers());
-    String title = "bench " + name + ", " + howMany;
-    TaskRequest request = plan.request().withWorkers(count).withName(title);
+    TaskRequest request = settings.withName("bench " + name + ", " + variant);
     try (BenchRun benchRun = session.submit(model, request)) {
       RunView run = benchRun.awaitEnd();
       RunResult result = ClusterBenchmark.result(run);

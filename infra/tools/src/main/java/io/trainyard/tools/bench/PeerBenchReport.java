@@ -32,6 +32,8 @@ record PeerBenchReport(
     List<String> lines = new ArrayList<>(heading());
     lines.addAll(List.of("", "Training, in images/s of the fastest epoch:"));
     lines.addAll(trainingTable().lines(style));
+    lines.addAll(List.of("", "Speed / PyTorch's in the same turn, as the median and the range:"));
+    lines.addAll(ratioTable().lines(style));
     lines.addAll(runTimes(style));
     lines.addAll(List.of("", "Testing all test images:"));
     lines.addAll(testTable().lines(style));
@@ -39,7 +41,7 @@ record PeerBenchReport(
     lines.add("RATIO is Trainyard's figure / PyTorch's: of speeds first, then of times.");
     lines.add("The first row of a model is the default run, in which a worker uses all cores.");
     lines.add("PyTorch has its fastest number of threads.");
-    lines.add("Only Trainyard skips the backward pass of most images that it has learned.");
+    lines.add("By default, Trainyard skips the backward pass of most images that it has learned.");
     lines.add(
         "OF PEAK is Trainyard's share of the peak of all cores, counting skipped work as done.");
     return lines;
@@ -82,6 +84,25 @@ record PeerBenchReport(
           twoDecimals(row.matched().ratio()));
     }
     return table;
+  }
+
+  private Table ratioTable() {
+    Table table = new Table("MODEL", ">DEFAULT", ">EXACT GRADIENTS");
+    for (PeerComparison row : models) {
+      PeerComparison.SpeedRatios ratios = row.speedRatios();
+      if (ratios != null) {
+        table.row(
+            row.model().name().toLowerCase(Locale.ROOT),
+            text(ratios.sampled()),
+            text(ratios.exact()));
+      }
+    }
+    return table;
+  }
+
+  private static String text(PeerComparison.Spread spread) {
+    return String.format(
+        Locale.ROOT, "%.2f (%.2f to %.2f)", spread.median(), spread.min(), spread.max());
   }
 
   /** A first run stands only beside a time that also includes a start. */

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param runSeconds from the submission to the end of the run
  * @param matched PyTorch's training with its fastest number of threads
  * @param firstRun null unless this is a default run that started its worker in every turn
+ * @param speedRatios null unless this is the default run
  */
 record PeerComparison(
     ModelType model,
@@ -34,7 +35,19 @@ record PeerComparison(
     double runSeconds,
     @Nullable Double peakShare,
     Matched matched,
-    @Nullable FirstRun firstRun) {
+    @Nullable FirstRun firstRun,
+    @Nullable SpeedRatios speedRatios) {
+
+  /**
+   * Trainyard's speed divided by PyTorch's in the same turn.
+   *
+   * @param sampled with the default gradient, which skips the backward pass of most learned images
+   * @param exact with {@code --gradient exact}, which does the same work as PyTorch
+   */
+  record SpeedRatios(Spread sampled, Spread exact) {}
+
+  /** The median and the range of a figure over the turns. */
+  record Spread(double median, double min, double max) {}
 
   /**
    * A default run on a new worker.

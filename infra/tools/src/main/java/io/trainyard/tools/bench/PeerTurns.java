@@ -4,6 +4,8 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.tools.bench.PeerComparison.ClusterTraining;
 import io.trainyard.tools.bench.PeerComparison.FirstRun;
 import io.trainyard.tools.bench.PeerComparison.Matched;
+import io.trainyard.tools.bench.PeerComparison.SpeedRatios;
+import io.trainyard.tools.bench.PeerComparison.Spread;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The turns of one model type, at least one. Each figure is the median of its own values, and a
- * ratio is that of two medians.
+ * ratio is that of two medians, except in {@link SpeedRatios}.
  */
 record PeerTurns(ModelType model, List<Turn> turns) {
   PeerTurns {
@@ -20,11 +22,16 @@ record PeerTurns(ModelType model, List<Turn> turns) {
 
   /**
    * @param cluster the default run, then one for each number of workers; the same in each turn
+   * @param exactImagesPerSecond the speed of a default run with {@code --gradient exact}
    * @param onNewWorker whether the default run had to start its worker
    * @param peerProcessSeconds from the start of Python to its exit
    */
   record Turn(
-      List<ClusterTraining> cluster, boolean onNewWorker, PeerRun peer, double peerProcessSeconds) {
+      List<ClusterTraining> cluster,
+      double exactImagesPerSecond,
+      boolean onNewWorker,
+      PeerRun peer,
+      double peerProcessSeconds) {
     Turn {
       cluster = List.copyOf(cluster);
     }
@@ -69,7 +76,20 @@ record PeerTurns(ModelType model, List<Turn> turns) {
         training.runSeconds(),
         flop == null ? null : peak.share(flop * speed),
         Matched.of(training, peer),
-        index == 0 ? firstRun() : null);
+        index == 0 ? firstRun() : null,
+        index == 0 ? speedRatios() : null);
+  }
+
+  private SpeedRatios speedRatios() {
+    return new SpeedRatios(
+        ratioToPeer(turn -> turn.cluster().get(0).imagesPerSecond()),
+        ratioToPeer(Turn::exactImagesPerSecond));
+  }
+
+  private Spread ratioToPeer(ToDoubleFunction<Turn> speed) {
+    SampleStatistics ratios =
+        statistics(turn -> speed.applyAsDouble(turn) / turn.peer().imagesPerSecond());
+    return new Spread(ratios.median(), ratios.min(), ratios.max());
   }
 
   private ClusterTraining training(int index) {
@@ -91,6 +111,10 @@ record PeerTurns(ModelType model, List<Turn> turns) {
   }
 
   private double median(ToDoubleFunction<Turn> figure) {
-    return new SampleStatistics(turns.stream().map(figure::applyAsDouble).toList()).median();
+    return statistics(figure).median();
+  }
+
+  private SampleStatistics statistics(ToDoubleFunction<Turn> figure) {
+    return new SampleStatistics(turns.stream().map(figure::applyAsDouble).toList());
   }
 }

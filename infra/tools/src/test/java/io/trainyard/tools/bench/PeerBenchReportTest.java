@@ -23,7 +23,7 @@ class PeerBenchReportTest {
       new PeerRun("2.13.0", 2, 15_000, 0.9782, 0.125, 16, 500, 2_000_000L);
 
   private static PeerBenchReport report(ModelType model, PeerRun peer) {
-    return report(model, new Turn(CLUSTER, false, peer, 25));
+    return report(model, new Turn(CLUSTER, 7_500, false, peer, 25));
   }
 
   private static PeerBenchReport report(ModelType model, Turn turn) {
@@ -71,6 +71,8 @@ class PeerBenchReportTest {
                 {"model": "MLP", "workers": 1, "imagesPerSecond": 12000.0, "speedup": 1.0,
                  "accuracy": 0.9787, "testSeconds": 0.3, "runSeconds": 20.0, "peakShare": 0.24, "ratio": 0.8,
                  "peerImagesPerSecond": 15000.0, "peerAccuracy": 0.9782, "peerThreads": 2, "firstRun": null,
+                 "speedRatios": {"sampled": {"median": 0.8, "min": 0.8, "max": 0.8},
+                                 "exact": {"median": 0.5, "min": 0.5, "max": 0.5}},
                  "matched": {"threads": 2, "imagesPerSecond": 15000.0, "accuracy": 0.9782,
                              "testSeconds": 0.125, "runSeconds": 16.0, "ratio": 0.8, "testRatio": %s}}
                 """
@@ -87,6 +89,7 @@ class PeerBenchReportTest {
             "Turns: 3, of which each figure is the median",
             "mlp 1 12,000 1.00 24 % 15,000 2 0.80",
             "mlp 2 18,000 1.50 36 % 15,000 2 1.20",
+            "mlp 0.80 (0.80 to 0.80) 0.50 (0.50 to 0.50)",
             "No first run was measured: that needs the embedded mode, with no other work.",
             "The whole run on running workers, without the start of Python:",
             "mlp 1 20.00 s 16.00 s 1.25",
@@ -97,7 +100,7 @@ class PeerBenchReportTest {
 
   @Test
   void textComparesAFirstRunOnlyWithTheWholeProcessOfPython() {
-    Turn turn = new Turn(CLUSTER.subList(0, 1), true, TWO_THREADS, 25);
+    Turn turn = new Turn(CLUSTER.subList(0, 1), 7_500, true, TWO_THREADS, 25);
 
     assertThat(report(ModelType.MLP, turn).lines(Style.PLAIN))
         .map(line -> line.replaceAll(" +", " "))
@@ -109,7 +112,7 @@ class PeerBenchReportTest {
 
   @Test
   void jsonHasThePeersTimeWithAndWithoutTheStartOfPython() throws IOException {
-    Turn turn = new Turn(CLUSTER, true, TWO_THREADS, 25);
+    Turn turn = new Turn(CLUSTER, 7_500, true, TWO_THREADS, 25);
 
     JsonNode row = json(Json.text(report(ModelType.MLP, turn))).at("/models/0");
 

@@ -6,6 +6,8 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.tools.bench.PeerComparison.ClusterTraining;
 import io.trainyard.tools.bench.PeerComparison.FirstRun;
 import io.trainyard.tools.bench.PeerComparison.Matched;
+import io.trainyard.tools.bench.PeerComparison.SpeedRatios;
+import io.trainyard.tools.bench.PeerComparison.Spread;
 import io.trainyard.tools.bench.PeerTurns.Turn;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,7 +25,7 @@ class PeerTurnsTest {
   private static Turn turn(double speed, double seconds, PeerRun peer, double processSeconds) {
     ClusterTraining one = new ClusterTraining(1, speed, 0.98, 0.5, seconds);
     ClusterTraining two = new ClusterTraining(2, 1.5 * speed, 0.98, 0.5, seconds - 1);
-    return new Turn(List.of(one, two), true, peer, processSeconds);
+    return new Turn(List.of(one, two), speed / 2, true, peer, processSeconds);
   }
 
   private static List<PeerComparison> compare(Turn... turns) {
@@ -41,6 +43,12 @@ class PeerTurnsTest {
   }
 
   @Test
+  void aRatioOfSpeedsComparesTrainingsOfTheSameTurn() {
+    assertThat(compare(FIRST, SECOND, THIRD).get(0).speedRatios())
+        .isEqualTo(new SpeedRatios(new Spread(0.5625, 0.5, 3), new Spread(0.28125, 0.25, 1.5)));
+  }
+
+  @Test
   void severalWorkersHaveTheirOwnMediansAndNoFirstRun() {
     PeerComparison row = compare(FIRST, SECOND, THIRD).get(1);
 
@@ -52,7 +60,7 @@ class PeerTurnsTest {
 
   @Test
   void oneTurnOnARunningWorkerLeavesTheFirstRunOut() {
-    Turn warm = new Turn(SECOND.cluster(), false, SECOND.peer(), 7);
+    Turn warm = new Turn(SECOND.cluster(), 4_500, false, SECOND.peer(), 7);
 
     assertThat(compare(FIRST, warm, THIRD).get(0).firstRun()).isNull();
   }
