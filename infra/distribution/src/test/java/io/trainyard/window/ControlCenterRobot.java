@@ -1,5 +1,6 @@
 package io.trainyard.window;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.javafx.scene.input.DragboardHelper;
@@ -7,6 +8,7 @@ import com.sun.javafx.tk.Toolkit;
 import io.trainyard.desktop.shell.DesktopApp;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,9 +18,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javafx.application.Platform;
+import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.DataFormat;
 import javafx.scene.input.DragEvent;
@@ -118,8 +122,43 @@ final class ControlCenterRobot implements AutoCloseable {
     awaited(query);
     // A list may replace the node meanwhile.
     waiting().until(() -> on(() -> !stage.getScene().lookup(query).isDisabled()));
-    robot.clickOn(on(() -> robot.point(stage.getScene().lookup(query)).query()));
+    robot.clickOn(on(() -> centerOf(query)));
     clicks++;
+  }
+
+  /** Clicks one of several nodes that a query finds, counted from the top. */
+  void clickNth(String query, int index) {
+    robot.clickOn(
+        on(
+            () ->
+                robot.lookup(query).queryAll().stream()
+                    .filter(AccessibilityCheck.visible(root())::contains)
+                    .sorted(Comparator.comparingDouble(node -> node.localToScene(0, 0).getY()))
+                    .toList()
+                    .get(index)));
+    clicks++;
+  }
+
+  /** Clicks the button or tab with this text. */
+  void clickText(String text) {
+    awaitTexts(List.of(text));
+    robot.clickOn(text);
+    clicks++;
+  }
+
+  /** A node that has just appeared gets its place only with the next frame. */
+  private Point2D centerOf(String query) {
+    root().applyCss();
+    stage.getScene().getRoot().layout();
+    return robot.point(stage.getScene().lookup(query)).query();
+  }
+
+  /**
+   * Waits until the run's page has switched to its result. The verdict alone does not prove that,
+   * because a notification can show it first, and the switch would then undo a click on a tab.
+   */
+  void awaitVerdict() {
+    waiting().until(() -> textOf(".verdict-card").contains("Expect "));
   }
 
   /** Drops a file on a node. It counts as a click, like the button that opens a file dialog. */
@@ -179,6 +218,17 @@ final class ControlCenterRobot implements AutoCloseable {
         });
   }
 
+  /** Sets the value of a combo box that lists names. */
+  @SuppressWarnings("unchecked")
+  void choose(String query, String value) {
+    ComboBox<String> box = (ComboBox<String>) awaited(query);
+    on(
+        () -> {
+          box.setValue(value);
+          return box;
+        });
+  }
+
   /** Most conditions hold at once, and Awaitility would first wait for 100 ms. */
   private static ConditionFactory waiting() {
     return await().pollDelay(Duration.ZERO).atMost(LIMIT);
@@ -197,8 +247,12 @@ final class ControlCenterRobot implements AutoCloseable {
 
   /** Waits until the page shows all these texts. */
   void awaitTexts(List<String> texts) {
-    waiting()
-        .untilAsserted(() -> org.assertj.core.api.Assertions.assertThat(page()).contains(texts));
+    waiting().untilAsserted(() -> assertThat(pageOnOneLine()).contains(texts));
+  }
+
+  /** CI prints only the first lines of a failure. */
+  private String pageOnOneLine() {
+    return page().replace("\n", " | ");
   }
 
   /** The visible texts of the page, one on each line. */

@@ -61,7 +61,7 @@ class LoopIT {
     window.drop(".top-bar", folder.resolve("toys"));
     window.awaitTexts(List.of("Your model: "));
     window.click("#train");
-    window.awaitTexts(List.of("Expect "));
+    window.awaitVerdict();
   }
 
   private void correct(ControlCenterRobot window) {

@@ -60,7 +60,7 @@ class OwnServicesIT {
       window.drop(".top-bar", Path.of(table));
       window.awaitTexts(List.of("Your model: "));
       window.click("#train");
-      window.awaitTexts(List.of("Expect "));
+      window.awaitVerdict();
       window.click("#run-try");
       window.awaitTexts(List.of("lift: "));
       window.requestClose();

@@ -107,7 +107,8 @@ class WayThroughIT {
     window.awaitTexts(List.of("What do you want to predict?", "Your model: ", "minute"));
     assertThat(window.page()).contains(understood);
     window.click("#train");
-    window.awaitTexts(List.of("Expect ", "Always "));
+    window.awaitVerdict();
+    window.awaitTexts(List.of("Always "));
     window.click("#run-try");
     window.awaitFocusWithin("#try-pane");
   }
