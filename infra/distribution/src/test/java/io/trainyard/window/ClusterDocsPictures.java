@@ -1,0 +1,69 @@
+package io.trainyard.window;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.acceptance.OwnCluster;
+import io.trainyard.acceptance.ShellCommand;
+import io.trainyard.acceptance.TestCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Makes the manual's pictures of two computers, which are two homes with one thread each.
+ * docs/contribute/development.md has the command.
+ */
+@OwnCluster
+@Tag("long")
+class ClusterDocsPictures {
+  private static final int EPOCHS = 12;
+
+  @TempDir Path laptopHome;
+
+  @Test
+  void make() throws Exception {
+    try (TestCluster desk =
+            TestCluster.start(Map.of("HOSTNAME", "desk"), "--workers", "1", "--threads", "1");
+        ControlCenterRobot window = ControlCenterRobot.open(desk.home())) {
+      DocsCamera.prepare(window);
+      String invitation = invite(desk);
+      trainAlone(desk, window);
+      try {
+        laptop(invitation + " --name laptop --workers 1 --threads 1");
+        window.clickText("Speed");
+        DocsCamera.take(window, "two-computers", "laptop", (EPOCHS - 1) + " of " + EPOCHS);
+        window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
+        DocsCamera.take(window, "services", "laptop", "cassandra-1");
+      } finally {
+        laptop("down");
+      }
+    }
+  }
+
+  private static String invite(TestCluster desk) {
+    String printed = desk.succeed("up", "--share", "--detach").out();
+    return printed.replaceFirst(
+        "(?s).*trainyard join \\S*:(\\d+) (\\S+).*", "join 127.0.0.1:$1 $2");
+  }
+
+  private static void trainAlone(TestCluster desk, ControlCenterRobot window) throws IOException {
+    desk.succeed("train", "cnn", "--epochs", "" + EPOCHS, "--gradient", "exact", "--detach");
+    window.click(".card.pickable");
+    DocsCamera.take(window, "run", "Training loss", "3 of " + EPOCHS);
+  }
+
+  private void laptop(String arguments) {
+    List<String> command = new ArrayList<>(List.of(arguments.split(" ", -1)));
+    command.add(0, Path.of("target/trainyard/bin/trainyard").toAbsolutePath().toString());
+    Map<String, String> settings =
+        Map.of("TRAINYARD_HOME", laptopHome.toString(), "TRAINYARD_PORTS", "any");
+    ShellCommand.Result result = ShellCommand.run(laptopHome, settings, command);
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+  }
+}
