@@ -57,7 +57,7 @@ class EmbeddedDocsPictures {
     cluster.succeed("clone", "calm", "--set", "learning-rate=0.01", "--set", "name=bold");
     window.press(KeyCode.CONTROL, KeyCode.N);
     window.choose("#dataset", "mnist");
-    take("training", "What will happen", "28 × 28");
+    take("training", "mnist", "28");
     window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
     window.awaitTexts(List.of("calm", "bold"));
     window.clickNth("#runs-table .table-row-cell .check-box", 0);
