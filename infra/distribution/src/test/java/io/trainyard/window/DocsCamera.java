@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import javafx.embed.swing.SwingFXUtils;
 import javafx.scene.image.Image;
 import javafx.scene.input.KeyCode;
@@ -17,6 +18,9 @@ final class DocsCamera {
 
   /** Thumbnails and charts arrive after the texts of their page. */
   private static final Duration SETTLING = Duration.ofSeconds(3);
+
+  /** Texts that go away by themselves. */
+  private static final Pattern PASSING = Pattern.compile("Loading|has succeeded");
 
   private DocsCamera() {}
 
@@ -39,10 +43,11 @@ final class DocsCamera {
   /** Takes the picture once the page has shown these texts. */
   static void take(ControlCenterRobot window, String name, String... texts) throws IOException {
     window.awaitTexts(List.of(texts));
-    Image image =
-        await()
-            .pollDelay(SETTLING)
-            .until(() -> window.on(() -> window.stage().getScene().snapshot(null)), any -> true);
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .during(SETTLING)
+        .until(() -> !PASSING.matcher(window.page()).find());
+    Image image = window.on(() -> window.stage().getScene().snapshot(null));
     ImageIO.write(
         SwingFXUtils.fromFXImage(image, null), "png", FOLDER.resolve(name + ".png").toFile());
   }
