@@ -146,8 +146,8 @@ record ApplicationImage(
 
   /**
    * Starts and stops every program once with the image's Java, which creates the class archives.
-   * The maths library stays in its jar, because the first start of a cluster unpacks it into the
-   * user's folder.
+   * The native libraries stay in their jars, because the first start of a cluster unpacks them into
+   * the user's folder.
    */
   void rehearse() throws IOException, InterruptedException {
     run(Redirect.INHERIT, "rehearse", "--window");

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Copies, deletes and lists folders with all their content. */
 final class DirectoryTree {
   private DirectoryTree() {}
 

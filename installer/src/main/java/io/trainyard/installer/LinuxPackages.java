@@ -13,7 +13,7 @@ record LinuxPackages(
     Path sources, Path image, Path packages, String version, Instant modifiedTime, int zstdLevel) {
   /**
    * The system packages that native code inside jars needs, because jpackage does not look there:
-   * JavaFX, the maths library and Redis. Java also needs a system font to draw text.
+   * JavaFX, ND4J, OpenBLAS and Redis. Java also needs a system font to draw text.
    */
   private static final List<String> DEPENDENCIES =
       List.of(

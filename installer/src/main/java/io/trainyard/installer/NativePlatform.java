@@ -54,17 +54,17 @@ record NativePlatform(Os system, Cpu cpu) {
     return new NativePlatform(system, cpuName.matches(Cpu.ARM_64.names) ? Cpu.ARM_64 : Cpu.X86_64);
   }
 
-  /** Whether the classifier of a jar names another platform. */
+  /** Returns whether the classifier of a jar names another platform. */
   boolean isJarOfOtherPlatform(String name) {
     return others().matcher(name).find();
   }
 
-  /** Whether a jar entry is of no use on this platform. */
+  /** Returns whether a jar entry is of no use on this platform. */
   boolean isUseless(String entry) {
     return isForOtherPlatform(entry) || FOR_DEVELOPERS.matcher(entry).matches();
   }
 
-  /** Whether a jar entry is native code for another platform. */
+  /** Returns whether a jar entry is native code for another platform. */
   boolean isForOtherPlatform(String entry) {
     String path = entry.toLowerCase(Locale.ROOT);
     return NATIVE.matcher(path).matches() && others().matcher(path).find();

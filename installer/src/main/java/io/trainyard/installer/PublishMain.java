@@ -24,7 +24,7 @@ public final class PublishMain {
 
   public static void main(String[] args) throws Exception {
     Path packages = Path.of(args[0]);
-    // Part of the file names, because the packages of several systems are published together.
+    // The system is part of the file names, because all systems' packages are published together.
     String system =
         PackagedJdk.in(Path.of(args[3])).platform().system().name().toLowerCase(Locale.ROOT);
     Files.copy(

@@ -26,7 +26,6 @@ final class ThirdPartyNotices {
   /** The jars that contain each text. */
   private final Map<String, Set<String>> jarsByText = new LinkedHashMap<>();
 
-  /** Adds the licences and notices in a jar. */
   void read(Path jar) throws IOException {
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       for (ZipEntry entry : Collections.list(zip.entries())) {

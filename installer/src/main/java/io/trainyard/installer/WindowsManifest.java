@@ -16,7 +16,8 @@ final class WindowsManifest {
   private static final String END = "</assembly>";
 
   /**
-   * Also what the JDK asks for: no administrator, sharp text, current dialogs, the true version.
+   * The manifest also keeps what the JDK's own declares: no administrator rights, high DPI, current
+   * dialogs and the supported versions of Windows.
    */
   private static final String MANIFEST =
       """

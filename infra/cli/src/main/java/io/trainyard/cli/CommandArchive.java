@@ -15,7 +15,7 @@ import java.util.List;
 record CommandArchive(Path file) {
   private static final String MAIN = "io.trainyard.cli.Main";
 
-  /** Whether a JVM with the class path of this one accepts the archive. */
+  /** Returns whether a JVM with the class path of this one accepts the archive. */
   boolean fits() throws IOException, InterruptedException {
     return Files.exists(file)
         && java("-Xshare:on", "-XX:SharedArchiveFile=" + file, "-version")

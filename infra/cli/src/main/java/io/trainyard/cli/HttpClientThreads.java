@@ -3,15 +3,13 @@ package io.trainyard.cli;
 import java.util.Collection;
 
 /**
- * An exiting JVM waits 0.3 s for threads in native code. Each HTTP client has one, and Java 17
- * cannot close a client.
+ * Stops the threads of HTTP clients. An exiting JVM would wait 0.3 s for them, because they are in
+ * native code, and Java 17 cannot close a client.
  */
 final class HttpClientThreads {
   private HttpClientThreads() {}
 
-  /**
-   * Stops those among these threads, unless Ctrl+C has started the hooks, which may send requests.
-   */
+  /** Does nothing if Ctrl+C has started the shutdown hooks, which may still send requests. */
   static void stop(Collection<Thread> threads) {
     if (!isShuttingDown()) {
       threads.stream()

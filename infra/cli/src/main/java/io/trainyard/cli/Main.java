@@ -37,7 +37,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The {@code trainyard} command line. */
 @Command(
     name = "trainyard",
     mixinStandardHelpOptions = true,
@@ -97,7 +96,6 @@ public final class Main implements Callable<Integer> {
     }
   }
 
-  /** All commands, connected to this console. */
   public static CommandLine commandLine(Console console) {
     return commandLine(console, "");
   }

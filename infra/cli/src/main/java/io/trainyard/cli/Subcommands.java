@@ -48,7 +48,7 @@ final class Subcommands {
     return program;
   }
 
-  /** The texts of {@code help.properties}, and the list of model types, to which they refer. */
+  /** The texts of {@code help.properties}, and the list of model types that they refer to. */
   private static final class HelpTexts extends ResourceBundle {
     private static final String MODEL_TYPES = "model-types";
 

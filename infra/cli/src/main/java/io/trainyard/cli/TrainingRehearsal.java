@@ -14,7 +14,7 @@ import picocli.CommandLine;
 
 /**
  * Trains a model of a small table, so that the class archives of the command line, the master and
- * the worker contain the way from a file to its verdict.
+ * the worker contain all classes from reading a file to showing its verdict.
  */
 final class TrainingRehearsal {
   private static final int ROWS = 300;

@@ -19,8 +19,8 @@ public record Service(ServiceKind kind, int number) {
   }
 
   /**
-   * Unique within the cluster, for example {@code worker-1}. Services of which there is only one
-   * have no number.
+   * Returns a name that is unique in the cluster, such as {@code worker-1}. A service of which
+   * there is only one has no number.
    */
   public String name() {
     return switch (kind) {
@@ -30,8 +30,8 @@ public record Service(ServiceKind kind, int number) {
   }
 
   /**
-   * The address where it listens. Each Cassandra node has its own loopback address; the gateway
-   * listens on all addresses of the computer.
+   * Returns the address where it listens. Each Cassandra node has its own loopback address; the
+   * gateway listens on all addresses of the computer.
    */
   public String host() {
     return switch (kind) {

@@ -37,7 +37,6 @@ public record ServiceEndpoints(
     return new ServiceEndpoints(fewer, internalPorts);
   }
 
-  /** {@code host:port}. */
   public String hostPort(Service service) {
     return service.host() + ":" + port(service);
   }
@@ -48,17 +47,17 @@ public record ServiceEndpoints(
       case MASTER, WORKER -> "http://" + hostPort(service);
       case REDIS -> "redis://" + hostPort(service);
       case KAFKA, CASSANDRA, GATEWAY -> hostPort(service);
-      // It has no address of its own, but those of the services that it offers.
+      // A tunnel has no address of its own, so it shows those of the masters behind it.
       case TUNNEL -> String.join(",", addresses(ServiceKind.MASTER));
     };
   }
 
-  /** {@code host:port} of every broker, separated by commas. */
+  /** Returns {@code host:port} of every broker, separated by commas. */
   public String kafkaBootstrap() {
     return String.join(",", addresses(ServiceKind.KAFKA));
   }
 
-  /** {@code host:port} of every node, separated by commas. */
+  /** Returns {@code host:port} of every node, separated by commas. */
   public String cassandraContactPoints() {
     return String.join(",", addresses(ServiceKind.CASSANDRA));
   }
@@ -85,7 +84,6 @@ public record ServiceEndpoints(
     return servicesOf(kind).stream().map(this::address).toList();
   }
 
-  /** The services of one kind in the order of their numbers. */
   public List<Service> servicesOf(ServiceKind kind) {
     return clientPorts.keySet().stream()
         .filter(service -> service.kind() == kind)

@@ -3,7 +3,6 @@ package io.trainyard.localcluster;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
-/** The programs that run as services of the local cluster. */
 public enum ServiceKind {
   KAFKA,
   CASSANDRA,

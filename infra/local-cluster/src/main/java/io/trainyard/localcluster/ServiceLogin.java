@@ -26,7 +26,7 @@ public record ServiceLogin(String user, String password) {
     return settings;
   }
 
-  /** How a broker logs in to others, and whom it admits. */
+  /** Returns the settings with which a broker logs in to others and admits clients. */
   public String kafkaServer() {
     return KAFKA_MODULE.formatted(user, password, " user_%s=\"%s\"".formatted(user, password));
   }
@@ -41,7 +41,7 @@ public record ServiceLogin(String user, String password) {
     return "ServiceLogin[" + user + "]";
   }
 
-  /** The message of SASL PLAIN (RFC 4616), after its length, as Kafka and Cassandra take it. */
+  /** Returns the length and the message of SASL PLAIN (RFC 4616), for Kafka and Cassandra. */
   public byte[] saslPlain() {
     byte[] plain = ("\0" + user + "\0" + password).getBytes(StandardCharsets.UTF_8);
     return ByteBuffer.allocate(Integer.BYTES + plain.length)

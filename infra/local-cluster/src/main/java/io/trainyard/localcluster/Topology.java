@@ -25,7 +25,7 @@ public record Topology(String name, int brokers, int cassandraNodes, int masters
     }
   }
 
-  /** A master that keeps its state in SQLite and files. Its worker runs only on demand. */
+  /** Has only a master, which keeps its state in SQLite and files, and a worker on demand. */
   public static Topology embedded() {
     return new Topology(EMBEDDED, 0, 0, 1, 0);
   }
@@ -39,12 +39,12 @@ public record Topology(String name, int brokers, int cassandraNodes, int masters
     return new Topology("default", 1, 1, 1, 2);
   }
 
-  /** Three brokers and two Cassandra nodes, so that data survives the loss of one of them. */
+  /** Has three brokers and two Cassandra nodes, so that data survives the loss of one of them. */
   public static Topology full() {
     return new Topology("full", 3, 2, 1, 2);
   }
 
-  /** Workers on a computer that has joined the cluster of another one. */
+  /** Has only workers, for a computer that has joined the cluster of another one. */
   public static Topology joined(int workers) {
     return new Topology(JOINED, 0, 0, 0, workers);
   }

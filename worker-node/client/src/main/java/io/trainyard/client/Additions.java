@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the files that a user adds to a dataset, and the labels that their folders tell. */
+/** Finds the files that a user adds to a dataset, and the labels that their folders name. */
 public final class Additions {
 
   private static final Pattern SPLIT =
@@ -37,9 +37,9 @@ public final class Additions {
   }
 
   /**
-   * The same for a dataset with these classes. A folder with the name of a class labels all files
-   * below it, also recordings. A given folder with another name labels nothing, so that "new
-   * photos" does not become a class; a new class needs a folder within it.
+   * Like {@link #of(List)}, for a dataset with these classes. A folder with the name of a class
+   * labels all files below it, also recordings. A given folder with another name labels nothing, so
+   * that "new photos" does not become a class; a new class needs a folder within it.
    */
   public static List<AddedFile> of(List<Path> given, Collection<String> classes) {
     Map<Path, AddedFile> found = new LinkedHashMap<>();
@@ -104,7 +104,7 @@ public final class Additions {
     return FileTypeDetection.hasPictureName(name(file)) || SoundNames.isClip(file);
   }
 
-  /** Composed, as the classes are: macOS stores an umlaut as two characters. */
+  /** Composes the name like those of classes, because macOS stores an umlaut as two characters. */
   private static String name(Path path) {
     return Normalizer.normalize(String.valueOf(path.getFileName()), Normalizer.Form.NFC);
   }

@@ -84,7 +84,7 @@ public final class DatasetFiles {
     return List.copyOf(found);
   }
 
-  /** Such as ECG_TEST.ts for ECG_TRAIN.ts, if it is among the files. */
+  /** Returns a text such as ECG_TEST.ts for ECG_TRAIN.ts, if it is among the files. */
   private static Optional<Path> testOf(Path file, List<Path> given) {
     Matcher name = TRAINING.matcher(String.valueOf(file.getFileName()));
     return name.matches()

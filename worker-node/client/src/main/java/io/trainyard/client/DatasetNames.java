@@ -66,7 +66,7 @@ public record DatasetNames(Map<String, String> byId, Set<String> all) {
     }
   }
 
-  /** Whether a text looks like the id of a dataset or run, or the beginning of one. */
+  /** Returns whether a text looks like the id of a dataset or run, or the beginning of one. */
   public static boolean isId(String text) {
     return ID.matcher(text).matches();
   }

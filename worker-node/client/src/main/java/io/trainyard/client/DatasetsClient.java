@@ -156,7 +156,7 @@ public final class DatasetsClient {
     return calls.json(call.asRepeatable().within(UPLOADING), VersionAnswer.class);
   }
 
-  /** A file in the folder of its class is known by both, as the files of the first version are. */
+  /** A file in the folder of its class is named with that folder, as in the first version. */
   private static void addItems(Multipart form, Path file, int part, VersionRequest changes)
       throws FileNotFoundException {
     Path parent = file.toAbsolutePath().getParent();
@@ -201,7 +201,10 @@ public final class DatasetsClient {
     return calls.json(itemsCall(ref, filter, offset, limit), ItemList.class);
   }
 
-  /** The same with only their labels and answers, up to {@link ItemList#MAX_BRIEF_ITEMS}. */
+  /**
+   * Like {@link #listItems}, but with only labels and predictions, for up to {@link
+   * ItemList#MAX_BRIEF_ITEMS} items.
+   */
   public ItemList listLabels(String ref, ItemFilter filter, int offset, int limit) {
     return calls.json(itemsCall(ref, filter, offset, limit).query("brief", true), ItemList.class);
   }

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 
 /** A file with something to classify. Tables are recognised like those of datasets. */
 public record FileToClassify(Path path, Kind kind) {
-  /** What a file contains. */
   public enum Kind {
     PICTURE,
     /** A table with one item in each row. */
@@ -61,27 +60,27 @@ public record FileToClassify(Path path, Kind kind) {
         .findFirst();
   }
 
-  /** Whether a failure is that refusal, after which the files can be sent one by one. */
+  /** Returns whether a failure is that refusal, after which the files can be sent one by one. */
   public static boolean listsNone(Exception failure) {
     return failure instanceof TrainyardException refusal
         && (refusal.code() == ErrorCode.INVALID_ITEM
             || refusal.code() == ErrorCode.INVALID_DATASET);
   }
 
-  /** Whether its name ends like that of a table. */
+  /** Returns whether its name ends like that of a table. */
   public static boolean hasTableName(Path file) {
     return FileTypeDetection.hasTableName(file.toString());
   }
 
-  /** Whether it is a folder of Parquet files, which are one table. Blocking. */
+  /** Returns whether it is a folder of Parquet files, which are one table. Blocking. */
   public static boolean isFolderOfParts(Path path) {
     return Files.isDirectory(path)
         && FileTypeDetection.hasParquetParts(filesIn(path).stream().map(Path::toString).toList());
   }
 
   /**
-   * Whether the files need {@link #ofRecordings} if the model is one of recordings or sounds.
-   * Blocking.
+   * Returns whether the files need {@link #ofRecordings} if the model is one of recordings or
+   * sounds. Blocking.
    */
   public static boolean mayHaveRecordings(List<Path> given) {
     return given.stream()

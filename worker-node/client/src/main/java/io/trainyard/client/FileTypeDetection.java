@@ -44,7 +44,7 @@ final class FileTypeDetection {
     return name.toLowerCase(Locale.ROOT).endsWith(".npz");
   }
 
-  /** False for a file that cannot be read, so that its use says why. */
+  /** Returns false for a file that cannot be read, so that its use says why. */
   static boolean isPickle(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       return Pickles.matches(file.toString(), in.readNBytes(Pickles.START_BYTES));
@@ -58,7 +58,7 @@ final class FileTypeDetection {
     return TABLE.matcher(name).replaceFirst("");
   }
 
-  /** Whether a file seems to contain text. */
+  /** Returns whether a file seems to contain text. */
   static boolean isText(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] start = in.readNBytes(SNIFFED_BYTES);
@@ -69,7 +69,7 @@ final class FileTypeDetection {
   }
 
   /**
-   * Whether a zip file contains one table, maybe in parts, and nothing else.
+   * Returns whether a zip file contains one table, maybe in parts, and nothing else.
    *
    * @throws TrainyardException INVALID_REQUEST if it contains several tables and no pictures
    */

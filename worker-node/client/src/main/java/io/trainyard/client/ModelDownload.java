@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 
-/** Downloads model files, and verifies them. */
 record ModelDownload(Calls calls, Duration patience) {
   void stored(String modelId, Path target, TransferProgress progress) {
     Call call = Call.of(Route.MODEL_CONTENT, modelId);

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Requests about models. Blocking; thread-safe; failures are TrainyardExceptions. */
 public final class ModelsClient {
-  /** Longer than the master's own time limit. */
+  /** This is longer than the master's own time limit. */
   private static final Duration PREDICTION = Duration.ofSeconds(40);
 
   private static final Duration MANY_PREDICTIONS = Duration.ofHours(6);
@@ -71,8 +71,8 @@ public final class ModelsClient {
   }
 
   /**
-   * A client whose predictions refuse each row with a cell that is missing, cannot be read or has
-   * another unit.
+   * Returns a client whose predictions refuse each row with a cell that is missing, cannot be read
+   * or has another unit.
    */
   public ModelsClient strict() {
     return with("strict", true);
@@ -91,8 +91,8 @@ public final class ModelsClient {
   }
 
   /**
-   * A client whose CSV files of two classes end with the probability of each, unless the master is
-   * older than 0.5.0.
+   * Returns a client whose CSV files of two classes end with the probability of each, unless the
+   * master is older than 0.5.0.
    */
   public ModelsClient withProbabilities() {
     return with(PROBABILITIES, true);
@@ -103,7 +103,6 @@ public final class ModelsClient {
     return with("totals", true);
   }
 
-  /** All models. */
   public ModelList list() {
     return calls.json(Call.of(Route.MODELS), ModelList.class);
   }
@@ -139,7 +138,7 @@ public final class ModelsClient {
   }
 
   /**
-   * Lets a model of two classes answer the second one if that has at least this probability.
+   * Lets a model of two classes predict the second one if that has at least this probability.
    *
    * @param threshold above 0 and below 1; {@value Threshold#EVEN} removes a stored one
    */
@@ -164,7 +163,7 @@ public final class ModelsClient {
 
   /** What the model needs for a prediction: the columns of a table, or a picture. */
   public ModelInputs inputs(String model) {
-    // The first request after the start of the master waits for the maths library, too.
+    // The first request after the master's start also waits for the native libraries.
     return calls.json(Call.of(Route.MODEL_INPUTS, model).within(PREDICTION), ModelInputs.class);
   }
 
@@ -202,7 +201,7 @@ public final class ModelsClient {
   }
 
   /**
-   * Whether the model is better than an earlier one, on the items that both were tested on.
+   * Returns whether the model is better than an earlier one, on the items that both were tested on.
    *
    * @param since the earlier model; null for the nearest one of an earlier version of its dataset
    */

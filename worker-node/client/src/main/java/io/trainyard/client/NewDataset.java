@@ -37,7 +37,7 @@ public record NewDataset(String name, Content content, UploadOptions options) {
         name, new Content.Idx(new Split(images, labels), test), UploadOptions.NONE);
   }
 
-  /** A copy with other options for reading the files. */
+  /** Returns a copy with other options for reading the files. */
   public NewDataset with(UploadOptions how) {
     return new NewDataset(name, content, how);
   }

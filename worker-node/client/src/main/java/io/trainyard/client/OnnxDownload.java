@@ -13,7 +13,6 @@ import java.util.Locale;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Downloads a model in ONNX format. */
 final class OnnxDownload {
   private static final String MODEL = "model.onnx";
 

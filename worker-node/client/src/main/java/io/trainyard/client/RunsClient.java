@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 
 /** Requests about runs. Blocking; thread-safe; failures are TrainyardExceptions. */
 public final class RunsClient {
-  /** Longer than the master's own time limit. */
+  /** This is longer than the master's own time limit. */
   private static final Duration REPORT = Duration.ofSeconds(40);
 
   private final Calls calls;

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public record TextFiles(TablePreparation model) {
   private static final int FIRST_LINE_BYTES = 4096;
 
-  /** Whether there is a .txt file among these files or in these folders. */
+  /** Returns whether there is a .txt file among these files or in these folders. */
   public static boolean areAmong(List<Path> given) {
     return given.stream()
         .filter(Files::isReadable)

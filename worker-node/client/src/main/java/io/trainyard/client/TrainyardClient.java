@@ -51,7 +51,7 @@ public final class TrainyardClient {
   private static HttpClient http(ClientConfig config) {
     HttpClient.Builder builder = HttpClient.newBuilder();
     if (config.addresses().stream().allMatch(node -> "http".equals(node.getScheme()))) {
-      // Never used. Without it, the client would first load TLS and all trusted certificates.
+      // The context is never used. Without it, the client would load TLS and all certificates.
       builder.sslContext(new SSLContext(null, null, "none") {}).sslParameters(new SSLParameters());
     }
     return builder

@@ -19,7 +19,6 @@ public final class FutureWait {
     }
   }
 
-  /** Whether the future completes within the limit. */
   public static boolean completesWithin(CompletableFuture<?> future, Duration limit)
       throws InterruptedException {
     try {

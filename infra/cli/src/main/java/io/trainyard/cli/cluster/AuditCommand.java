@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
-/** {@code trainyard audit}: checks the invariants of the running cluster. */
 @Command(name = "audit", mixinStandardHelpOptions = true)
 public final class AuditCommand extends ClusterCommand {
 

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Formats an audit report for people. */
 public record AuditText(AuditReport report) {
 
   public List<String> lines(Style style) {

@@ -14,7 +14,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard backup}: copies all data into one file. */
 @Command(name = "backup", mixinStandardHelpOptions = true)
 public final class BackupCommand extends ProcessCommand {
   @Parameters(paramLabel = "FILE", descriptionKey = "file")

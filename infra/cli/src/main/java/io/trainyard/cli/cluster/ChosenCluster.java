@@ -51,7 +51,7 @@ public final class ChosenCluster implements ClusterAccess {
   }
 
   /**
-   * Whether the cluster in containers is chosen.
+   * Returns whether the cluster in containers is chosen.
    *
    * @throws UsageException if TRAINYARD_CLUSTER has an unknown value
    */
@@ -59,7 +59,7 @@ public final class ChosenCluster implements ClusterAccess {
     return kind() == ClusterKind.COMPOSE;
   }
 
-  /** Null if the user has chosen none. */
+  /** Returns null if the user has chosen none. */
   public @Nullable ClusterKind kind() {
     String name = console.environment().getOrDefault(ClusterKind.VARIABLE, "");
     if (selected != null || name.isBlank()) {

@@ -66,7 +66,7 @@ public final class DownCommand extends ProcessCommand {
   }
 
   private void purge(TrainyardHome home) throws IOException {
-    // Listed again, because a move may have renamed the folders meanwhile.
+    // The folders are listed again, because a move may have renamed them meanwhile.
     LocalClusterDataPurge purged = LocalClusterDataPurge.of(home, cluster.kind());
     purged.deleteAll();
     console.print(
@@ -96,7 +96,7 @@ public final class DownCommand extends ProcessCommand {
     return console.confirm("Permanently delete " + what + "?");
   }
 
-  /** Nothing is to be started again for work that was interrupted. */
+  /** Also drops the restart that interrupted work has left pending. */
   private int cleanUp(TrainyardHome home) throws IOException, InterruptedException {
     var unused = new InterruptedWork(home, console::print).settle();
     DowntimeFile.forget(home);

@@ -76,7 +76,7 @@ public final class JoinCommand implements Callable<Integer> {
     if (workers != null && workers < 1) {
       throw new UsageException("--workers must be at least 1.");
     }
-    // Before the token is used up, because all three can be refused.
+    // These three can be refused, so they are checked before the token is used up.
     Topology topology = Topology.joined(workers == null ? Topology.standard().workers() : workers);
     ThreadLimit limit = threads == null ? null : new ThreadLimit(threads);
     RequestedPorts ports =

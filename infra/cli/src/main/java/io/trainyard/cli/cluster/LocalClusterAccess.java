@@ -40,7 +40,7 @@ public final class LocalClusterAccess implements ClusterAccess {
   private final Console console;
   private final @Nullable ClusterKind chosen;
 
-  /** A command starts nothing again that the user has stopped while it runs. */
+  /** Once this is true, the command does not restart what the user has stopped meanwhile. */
   private boolean connected;
 
   /**
@@ -51,7 +51,6 @@ public final class LocalClusterAccess implements ClusterAccess {
     this.chosen = chosen;
   }
 
-  /** Returns the options with which the chosen mode starts. */
   public SupervisorOptions options() {
     if (chosen == null) {
       return SupervisorOptions.ofHome(console.home(), ports());

@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Prints the status of the local cluster and of its services. */
 public final class LocalClusterStatusPrinter {
   private static final double GIGABYTE = 1e9;
   private static final String READY = "ready";
@@ -53,7 +52,7 @@ public final class LocalClusterStatusPrinter {
   }
 
   private static String headline(LocalClusterStatus status, String state) {
-    // macOS does not tell.
+    // macOS does not report the memory.
     String memory =
         status.totalMemory() == 0 ? "" : memoryText(status.totalMemory()) + " of memory";
     Optional<MoveProgress> move = status.move();

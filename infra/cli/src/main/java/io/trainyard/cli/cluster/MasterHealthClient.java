@@ -20,12 +20,12 @@ import org.slf4j.LoggerFactory;
 final class MasterHealthClient {
   private static final Logger LOG = LoggerFactory.getLogger(MasterHealthClient.class);
 
-  /** Longer than a master needs to answer while a service hangs. */
+  /** This is longer than a master needs to answer while a service hangs. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private MasterHealthClient() {}
 
-  /** Empty if the master does not answer. */
+  /** Returns empty if the master does not answer. */
   static Optional<Health> fetch(URI master) {
     HttpRequest request =
         HttpRequest.newBuilder(master.resolve(Route.HEALTH.path())).timeout(TIMEOUT).build();

@@ -37,7 +37,7 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
   private static final int SHOWN_EVENTS = 5;
   private static final Logger LOG = LoggerFactory.getLogger(MasterReport.class);
 
-  /** Empty if the master does not answer. */
+  /** Returns empty if the master does not answer. */
   static Optional<MasterReport> fetch(URI master, TrainyardHome home) throws IOException {
     try {
       ClientConfig config = ClientConfig.of(List.of(master), home.token().secret());
@@ -102,7 +102,7 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
             id -> "  " + worker.workerId() + verb + Words.printable(runNames.getOrDefault(id, id)));
   }
 
-  /** Empty if the cluster is up. */
+  /** Returns empty if the cluster is up. */
   List<String> problems() {
     List<String> lines =
         new ArrayList<>(MasterHealthClient.describe(cluster.overallState(), cluster.problems()));

@@ -10,7 +10,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code trainyard prune}: shows the data that nothing names, and deletes it with --yes. */
+/** {@code trainyard prune}: shows the data that nothing refers to, and deletes it with --yes. */
 @Command(name = "prune", mixinStandardHelpOptions = true)
 public final class PruneCommand extends ClusterCommand {
   @Option(names = "--yes")

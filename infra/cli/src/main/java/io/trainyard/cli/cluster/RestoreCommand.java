@@ -14,7 +14,6 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard restore}: replaces all data by that of a backup. */
 @Command(name = "restore", mixinStandardHelpOptions = true)
 public final class RestoreCommand extends ProcessCommand {
   @Parameters(paramLabel = "FILE", descriptionKey = "file")

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints how a start and its move proceed. For one thread, except {@link #interrupted}. */
 final class StartProgressPrinter implements LocalStart.Listener {
-  /** Without a terminal, a move prints a line for each such part of a step. */
+  /** Without a terminal, a move prints a line each time a step advances by this much. */
   private static final int PERCENT_PER_LINE = 25;
 
   private final Console console;

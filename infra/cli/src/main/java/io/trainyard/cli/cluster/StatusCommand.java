@@ -25,7 +25,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
-/** {@code trainyard status}: shows the services of the cluster. */
 @Command(name = "status", mixinStandardHelpOptions = true)
 public final class StatusCommand extends ProcessCommand {
   @Option(names = "--json")

@@ -123,7 +123,7 @@ public final class UpCommand extends ProcessCommand {
       throw new LocalClusterException("--workers must be at least 1.");
     }
     if (SystemRequirements.isWindows() && (full || servicesOnly || share)) {
-      // The start refuses it, and says which computers can.
+      // The start refuses this topology, and says which computers can run it.
       return Topology.standard();
     }
     if (isEmbedded() || (cluster.kind() == null && hasOnlyEmbeddedMode())) {

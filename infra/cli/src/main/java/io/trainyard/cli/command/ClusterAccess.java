@@ -12,13 +12,13 @@ public interface ClusterAccess {
   /** A client of the cluster, which is started first if necessary; prints to this console. */
   TrainyardClient ensureUp(Console progress);
 
-  /** A client of the cluster. Only an embedded mode that has data is started for it. */
+  /** Returns a client of the cluster. Only an embedded mode that has data is started for it. */
   TrainyardClient client();
 
   /** Memory of the local cluster's processes in bytes; empty if there is no local cluster. */
   OptionalLong memoryBytes();
 
-  /** Whether the running one is the embedded mode. */
+  /** Returns whether the running one is the embedded mode. */
   default boolean runsEmbedded() {
     return false;
   }
@@ -28,7 +28,6 @@ public interface ClusterAccess {
     return Optional.empty();
   }
 
-  /** The bearer token of the REST API. */
   String token();
 
   /** The file with the authorization header, for {@code curl -H @file}. */

@@ -13,7 +13,7 @@ public record CommandContext(TerminalOutput terminal, ClusterAccess cluster, Clo
     return cluster.client();
   }
 
-  /** Starts the cluster if necessary. Beside JSON, its progress goes to the error stream. */
+  /** Starts the cluster if necessary. With JSON output, its progress goes to the error stream. */
   public TrainyardClient ensureUp(boolean json) {
     return cluster.ensureUp(json ? terminal.errorConsole() : terminal.console());
   }
@@ -22,7 +22,6 @@ public record CommandContext(TerminalOutput terminal, ClusterAccess cluster, Clo
     return new TimeFormat(clock);
   }
 
-  /** The names of the datasets with these references. */
   public DatasetNames datasetNames(Stream<String> references) {
     return DatasetNames.load(client().datasets(), references);
   }

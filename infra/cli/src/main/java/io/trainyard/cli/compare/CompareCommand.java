@@ -17,7 +17,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard compare}: shows the settings and results of runs side by side. */
 @Command(name = "compare", mixinStandardHelpOptions = true)
 public final class CompareCommand extends ClusterCommand {
   @Parameters(paramLabel = "RUN", arity = "1..*", descriptionKey = "reference.runs")

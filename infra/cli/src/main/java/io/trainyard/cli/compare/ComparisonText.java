@@ -20,7 +20,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Formats a comparison as a table with a column for each run. */
 record ComparisonText(Comparison comparison, DatasetNames datasets) {
   private static final String NONE = "-";
 

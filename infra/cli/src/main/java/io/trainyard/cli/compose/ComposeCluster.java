@@ -105,7 +105,6 @@ public record ComposeCluster(Console console) {
     }
   }
 
-  /** Whether the master answers. */
   boolean isUp() {
     return folder().wasStarted() && answers(folder().addresses().get(0));
   }

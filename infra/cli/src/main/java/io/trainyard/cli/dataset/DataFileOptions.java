@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code dataset add} for a command that adds a file or folder on its way. */
 public final class DataFileOptions {
-  /** This option is left out, because a command that trains has a seed of its own. */
+  /** The option is left out, because a command that trains has a seed of its own. */
   private static final String SEED = "--seed";
 
   @Option(

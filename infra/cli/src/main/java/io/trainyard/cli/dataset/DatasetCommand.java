@@ -5,7 +5,6 @@ import io.trainyard.cli.command.CommandGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code trainyard dataset}: groups the commands for datasets; shows its help on its own. */
 @Command(name = "dataset", mixinStandardHelpOptions = true)
 public final class DatasetCommand extends CommandGroup {
   public static CommandLine with(CommandContext context) {

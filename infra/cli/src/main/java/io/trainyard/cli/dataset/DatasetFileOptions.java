@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The options that name the files of a new dataset. */
 final class DatasetFileOptions {
   @Option(names = "--name", paramLabel = "NAME", descriptionKey = "files.name")
   private @Nullable String name;

@@ -9,7 +9,6 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.internal.label.LabelType;
 import picocli.CommandLine.Command;
 
-/** {@code trainyard dataset list}: lists the datasets. */
 @Command(name = "list", mixinStandardHelpOptions = true)
 public final class DatasetListCommand extends ClusterCommand {
   public DatasetListCommand(CommandContext context) {

@@ -178,7 +178,7 @@ final class DatasetParsingOptions {
   private static Map<String, String> byColumn(String option, List<String> given, String form) {
     Map<String, String> values = new TreeMap<>();
     for (String column : given) {
-      // A name may contain the sign, a value does not.
+      // A name may contain "=", but a value does not.
       int end = column.lastIndexOf('=');
       if (end < 1) {
         throw new UsageException(option + " must be NAME=" + form + ", not \"" + column + "\".");

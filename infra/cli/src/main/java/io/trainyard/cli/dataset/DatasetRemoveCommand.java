@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard dataset rm}: removes a dataset that no run uses. */
 @Command(name = "rm", mixinStandardHelpOptions = true)
 public final class DatasetRemoveCommand implements Callable<Integer> {
   private final CommandContext context;

@@ -11,7 +11,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard dataset show}: shows the details of a dataset. */
 @Command(name = "show", mixinStandardHelpOptions = true)
 public final class DatasetShowCommand extends ClusterCommand {
   @Parameters(paramLabel = "DATASET", descriptionKey = "reference.dataset")

@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Formats stored datasets for people. */
 public final class DatasetText {
   private DatasetText() {}
 
@@ -45,7 +44,7 @@ public final class DatasetText {
         : List.of(first, second);
   }
 
-  /** Such as {@code 2 corrected, 10 added (more cats)}. */
+  /** Returns a text such as {@code 2 corrected, 10 added (more cats)}. */
   static String changes(DatasetView dataset) {
     VersionInfo version = dataset.version();
     if (version == null) {
@@ -87,7 +86,7 @@ public final class DatasetText {
         : QuantityFormat.count(columns, "column") + " to learn from";
   }
 
-  /** Empty if the items of this kind are the user's own. */
+  /** Returns empty if the items of this kind are the user's own. */
   static Optional<String> examples(String kind, long items) {
     return DatasetKind.named(kind)
         .filter(DatasetKind::makesExamples)
@@ -111,7 +110,7 @@ public final class DatasetText {
     return copies == 1 ? "one copy" : copies + " copies";
   }
 
-  /** Such as {@code price, a number from 60,000 to 420,000, median 240,000}. */
+  /** Returns a text such as {@code price, a number from 60,000 to 420,000, median 240,000}. */
   static String numberLabel(String column, NumberLabel label) {
     return "%s, a number from %s to %s, median %s"
         .formatted(

@@ -9,7 +9,6 @@ import io.trainyard.contract.dataset.DatasetView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard dataset versions}: lists the versions of a dataset. */
 @Command(name = "versions", mixinStandardHelpOptions = true)
 public final class DatasetVersionsCommand extends ClusterCommand {
 

@@ -33,7 +33,7 @@ record EditedTable(List<Row> rows) {
    */
   record Row(Path table, int number, char delimiter, Map<String, String> cells) {
 
-    /** Empty if the table has no such column. */
+    /** Returns empty if the table has no such column. */
     String text(String column) {
       String cell = cells.getOrDefault(column, "").strip();
       if (cell.contains("\n")) {
@@ -80,7 +80,7 @@ record EditedTable(List<Row> rows) {
             .formatted(file));
   }
 
-  /** The header is ASCII, so UTF-16 without a mark shows by the place of its first zero. */
+  /** The header is ASCII, so its first zero byte reveals UTF-16 without a byte order mark. */
   private static String decode(byte[] bytes) {
     Charset charset = StandardCharsets.UTF_8;
     if (bytes.length > 1 && (bytes[0] == 0 || bytes[0] == (byte) 0xFE)) {

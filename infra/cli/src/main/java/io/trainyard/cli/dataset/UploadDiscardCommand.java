@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard dataset discard}: deletes an upload that is not published. */
 @Command(name = "discard", mixinStandardHelpOptions = true)
 public final class UploadDiscardCommand implements Callable<Integer> {
   private final CommandContext context;

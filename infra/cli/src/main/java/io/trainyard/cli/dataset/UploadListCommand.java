@@ -9,7 +9,6 @@ import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.contract.internal.label.LabelType;
 import picocli.CommandLine.Command;
 
-/** {@code trainyard dataset uploads}: lists the uploads that are not published. */
 @Command(name = "uploads", mixinStandardHelpOptions = true)
 public final class UploadListCommand extends ClusterCommand {
   public UploadListCommand(CommandContext context) {

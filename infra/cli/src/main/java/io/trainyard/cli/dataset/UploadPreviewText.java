@@ -12,7 +12,6 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Formats an upload that is not published yet for people. */
 final class UploadPreviewText {
   private UploadPreviewText() {}
 

@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard dataset publish}: makes an upload available as a dataset. */
 @Command(name = "publish", mixinStandardHelpOptions = true)
 public final class UploadPublishCommand extends ClusterCommand {
   @Parameters(paramLabel = "UPLOAD", descriptionKey = "upload")

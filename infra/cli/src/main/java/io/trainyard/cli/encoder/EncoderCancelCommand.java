@@ -8,7 +8,6 @@ import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard encoder cancel}: ends the download of weights. */
 @Command(name = "cancel", mixinStandardHelpOptions = true)
 final class EncoderCancelCommand extends ClusterCommand {
   @Parameters(paramLabel = "ENCODER", descriptionKey = "encoder")

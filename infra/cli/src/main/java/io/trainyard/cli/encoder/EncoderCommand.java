@@ -8,7 +8,6 @@ import java.util.Locale;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code trainyard encoder}: groups the commands for encoders; shows its help on its own. */
 @Command(name = "encoder", mixinStandardHelpOptions = true)
 public final class EncoderCommand extends CommandGroup {
   public static CommandLine with(CommandContext context) {

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
-/** {@code trainyard encoder list}: lists the encoders and the state of their weights. */
 @Command(name = "list", mixinStandardHelpOptions = true)
 final class EncoderListCommand extends ClusterCommand {
   EncoderListCommand(CommandContext context) {

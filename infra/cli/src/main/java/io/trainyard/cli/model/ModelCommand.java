@@ -5,7 +5,6 @@ import io.trainyard.cli.command.CommandGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code trainyard model}: groups the commands for models; shows its help on its own. */
 @Command(name = "model", mixinStandardHelpOptions = true)
 public final class ModelCommand extends CommandGroup {
   public static CommandLine with(CommandContext context) {

@@ -15,7 +15,6 @@ import io.trainyard.contract.score.Estimate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
-/** {@code trainyard model list}: lists the trained models. */
 @Command(name = "list", mixinStandardHelpOptions = true)
 public final class ModelListCommand extends ClusterCommand {
   public ModelListCommand(CommandContext context) {

@@ -7,7 +7,6 @@ import io.trainyard.contract.model.ModelView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard model unlabel}: removes a label from its model. */
 @Command(name = "unlabel", mixinStandardHelpOptions = true)
 public final class ModelUnlabelCommand extends ClusterCommand {
   @Parameters(paramLabel = "LABEL", descriptionKey = "label")

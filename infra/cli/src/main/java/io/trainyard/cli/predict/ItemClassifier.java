@@ -46,7 +46,6 @@ final class ItemClassifier {
     this.view = view;
   }
 
-  /** How many files could not be classified. */
   int failures() {
     return failures;
   }

@@ -24,7 +24,6 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard predict}: asks a model about files. */
 @Command(name = "predict", mixinStandardHelpOptions = true)
 public final class PredictCommand extends JsonLinesCommand {
   /** No model has more classes than this. */
@@ -100,7 +99,7 @@ public final class PredictCommand extends JsonLinesCommand {
       throw new UsageException("--dates must be day-first or month-first.");
     }
     List<FileToClassify> given = checkedFiles();
-    // A file has one answer, but three classes tell whether the model has only two.
+    // A CSV file needs one class, but asking for three tells whether the model has only two.
     top = output == null ? Math.min(top, MAX_TOP) : USUAL_TOP;
     TrainyardClient client = context.client();
     String run = ModelLookup.runId(client, model);

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Prints a JSON object per prediction. */
 record PredictionJsonLines(TerminalOutput terminal, int top) implements PredictionView {
 
   @Override

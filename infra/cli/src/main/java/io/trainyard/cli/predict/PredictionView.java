@@ -13,6 +13,5 @@ interface PredictionView {
   /** Says why a file could not be classified; the reason may be shown only by {@link #close}. */
   void failed(Path file, String sentence);
 
-  /** Called after the last prediction. */
   default void close() {}
 }

@@ -117,7 +117,7 @@ final class ProposalTable {
   int save() {
     lines.sort(Comparator.comparing(Line::answer, Proposals.MOST_DOUBTFUL_FIRST));
     try (Writer out = Files.newBufferedWriter(target)) {
-      // Without the mark, Excel garbles the names of files and classes.
+      // Without the byte order mark, Excel garbles the names of files and classes.
       out.write('\uFEFF');
       out.write(
           Csv.lineWithoutFormulas(Stream.concat(COLUMNS.stream(), ownColumns.stream()).toList()));

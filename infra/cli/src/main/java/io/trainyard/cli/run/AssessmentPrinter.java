@@ -34,7 +34,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
   private static final int WIDTH = 80;
   private static final String INDENT = "  ";
 
-  /** Asks the cluster for the assessment. Without one, the result of the run has to do. */
+  /** Asks the cluster for the assessment, and falls back to the result of the run. */
   public static AssessmentPrinter of(CommandContext context, RunView run, RunResult result) {
     TrainyardClient client = context.client();
     Assessment assessment;
@@ -52,7 +52,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     try {
       return dataset == null ? List.of() : client.datasets().find(dataset).labels();
     } catch (TrainyardException e) {
-      // The dataset was removed, or the cluster does not answer: the numbers have to do.
+      // The dataset was removed, or the cluster does not answer, so classes are shown by number.
       return List.of();
     }
   }
@@ -81,7 +81,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     output.print("");
   }
 
-  /** Warns in place of findings, which a run lacks if it was stored without an assessment. */
+  /** Returns warnings for a run that was stored without an assessment, and so has no findings. */
   private List<String> warnings(Estimate estimate) {
     if (!findings(false).isEmpty()) {
       return List.of();

@@ -2,7 +2,6 @@ package io.trainyard.cli.run;
 
 import io.trainyard.cli.command.UsageException;
 
-/** Checks the option {@code --limit} of commands that list runs or log lines. */
 final class ListLimit {
   private static final int MAX = 500;
 

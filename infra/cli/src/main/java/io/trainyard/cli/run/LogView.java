@@ -38,7 +38,6 @@ public interface LogView {
         Words.safe(line.message().stripTrailing()));
   }
 
-  /** Prints the events as lines for people. */
   final class Text implements LogView {
     private final TerminalOutput terminal;
     private final TimeFormat timeFormat;

@@ -11,7 +11,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard report}: saves the report of a run as one HTML file. */
 @Command(name = "report", mixinStandardHelpOptions = true)
 public final class ReportCommand extends ClusterCommand {
   @Parameters(paramLabel = "RUN", descriptionKey = "reference.run")

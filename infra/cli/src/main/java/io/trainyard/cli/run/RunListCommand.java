@@ -28,7 +28,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
-/** {@code trainyard runs}: lists the runs. */
 @Command(name = "runs", mixinStandardHelpOptions = true)
 public final class RunListCommand extends ClusterCommand {
   private static final int WIDE_TERMINAL = 110;

@@ -9,7 +9,6 @@ import io.trainyard.contract.run.RunView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard name}: renames a run. */
 @Command(name = "name", mixinStandardHelpOptions = true)
 public final class RunNameCommand extends SingleRunCommand {
   @Parameters(index = "1", paramLabel = "NAME", descriptionKey = "name")

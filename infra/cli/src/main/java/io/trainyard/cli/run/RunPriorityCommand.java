@@ -9,7 +9,6 @@ import io.trainyard.contract.run.RunView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard priority}: changes the place of a run in the queue. */
 @Command(name = "priority", mixinStandardHelpOptions = true)
 public final class RunPriorityCommand extends SingleRunCommand {
   @Parameters(index = "1", paramLabel = "N", descriptionKey = "n")

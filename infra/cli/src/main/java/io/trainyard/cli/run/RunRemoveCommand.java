@@ -7,7 +7,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard rm}: removes finished runs. */
 @Command(name = "rm", mixinStandardHelpOptions = true)
 public final class RunRemoveCommand implements Callable<Integer> {
   private final CommandContext context;

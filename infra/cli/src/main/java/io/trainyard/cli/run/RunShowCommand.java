@@ -12,7 +12,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard show}: shows the details of a run. */
 @Command(name = "show", mixinStandardHelpOptions = true)
 public final class RunShowCommand extends ClusterCommand {
   @Parameters(paramLabel = "RUN", descriptionKey = "reference.run")

@@ -8,11 +8,10 @@ import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.run.RunState;
 import org.jspecify.annotations.Nullable;
 
-/** Phrases about a run that several commands print. */
 public final class RunText {
   private RunText() {}
 
-  /** Such as {@code RUNNING: runs on worker-1}, or only {@code SUCCEEDED}. */
+  /** Returns a text such as {@code RUNNING: runs on worker-1}, or only {@code SUCCEEDED}. */
   public static String state(RunState state, @Nullable String reason, Style style) {
     if (reason == null || reason.isEmpty() || onlyRepeats(state, reason)) {
       return style.state(state);
@@ -26,8 +25,8 @@ public final class RunText {
   }
 
   /**
-   * Such as {@code " (attempt 2, from iteration 430)"}. Empty for a first attempt that starts at
-   * the beginning, and for all states except RUNNING.
+   * Returns a text such as {@code " (attempt 2, from iteration 430)"}. Empty for a first attempt
+   * that starts at the beginning, and for all states except RUNNING.
    */
   public static String restart(RunChange change) {
     Long from = change.resumedFrom();

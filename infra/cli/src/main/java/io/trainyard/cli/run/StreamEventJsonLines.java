@@ -15,7 +15,7 @@ public final class StreamEventJsonLines {
 
   private StreamEventJsonLines() {}
 
-  /** Empty for events that programs do not need. */
+  /** Returns empty for events that programs do not need. */
   public static Optional<ObjectNode> of(StreamEvent event) {
     if (event instanceof StreamEvent.Log log) {
       return Optional.of(named("log", log.line()));

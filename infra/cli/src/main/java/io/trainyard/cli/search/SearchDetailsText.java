@@ -11,13 +11,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Describes the plan and the outcome of a search. */
 final class SearchDetailsText {
   private static final int MAX_NAMED_RUNS = 6;
 
   private SearchDetailsText() {}
 
-  /** Such as {@code asha, 30 trials of up to 9 epochs, 60 minutes}. */
+  /** Returns a text such as {@code asha, 30 trials of up to 9 epochs, 60 minutes}. */
   static String plan(SearchView search) {
     Integer minutes = search.minutes();
     return "%s, %s of up to %s%s"
@@ -28,7 +27,7 @@ final class SearchDetailsText {
             minutes == null ? "" : ", " + QuantityFormat.count(minutes, "minute"));
   }
 
-  /** Such as {@code learning rate 0.0001..0.01; dropout 0,0.2,0.5}. */
+  /** Returns a text such as {@code learning rate 0.0001..0.01; dropout 0,0.2,0.5}. */
   static String space(SearchView search) {
     return Words.safe(
         search.space().entrySet().stream()

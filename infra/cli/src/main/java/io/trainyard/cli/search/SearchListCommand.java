@@ -10,7 +10,6 @@ import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchView;
 import picocli.CommandLine.Command;
 
-/** {@code trainyard search list}: lists the searches. */
 @Command(name = "list", mixinStandardHelpOptions = true)
 public final class SearchListCommand extends ClusterCommand {
   public SearchListCommand(CommandContext context) {

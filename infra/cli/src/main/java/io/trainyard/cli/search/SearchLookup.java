@@ -6,11 +6,9 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.search.SearchView;
 
-/** Finds the search that a user names. */
 final class SearchLookup {
   private SearchLookup() {}
 
-  /** The search with its trials. */
   static SearchView find(SearchesClient searches, String reference) {
     return searches.find(reference.equals(RunLookup.LAST) ? newest(searches) : reference);
   }

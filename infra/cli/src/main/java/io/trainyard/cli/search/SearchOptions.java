@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 /** What a new search varies, and what all of its trials have in common. */
 final class SearchOptions {
-  /** Optional for the parser only, because {@code search list} and the like do not need it. */
+  /** The parser treats it as optional, because {@code search list} and the like do not need it. */
   @Parameters(
       index = "0",
       arity = "0..1",

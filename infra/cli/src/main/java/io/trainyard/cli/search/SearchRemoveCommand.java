@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard search rm}: removes a search that has ended. */
 @Command(name = "rm", mixinStandardHelpOptions = true)
 public final class SearchRemoveCommand implements Callable<Integer> {
   private final CommandContext context;

@@ -15,7 +15,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard search show}: shows a search and its trials. */
 @Command(name = "show", mixinStandardHelpOptions = true)
 public final class SearchShowCommand extends ClusterCommand {
   private static final int LABEL_WIDTH = 11;

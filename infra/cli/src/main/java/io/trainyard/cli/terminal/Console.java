@@ -87,7 +87,7 @@ public record Console(
     }
   }
 
-  /** Whether the user answers {@code y} or {@code yes}. */
+  /** Returns whether the user answers {@code y} or {@code yes}. */
   public boolean confirm(String question) throws IOException {
     writer.print(question + " [y/N] ");
     writer.flush();

@@ -62,7 +62,6 @@ public record TerminalOutput(
         labelWidth);
   }
 
-  /** Prints a sentence, wrapped to fit the terminal. */
   public void printSentence(String text) {
     printWrapped(text, SENTENCE_INDENT);
   }
@@ -72,12 +71,10 @@ public record TerminalOutput(
     console.errorWriter().println(text);
   }
 
-  /** Prints a value as one line of JSON. */
   public void printJson(Object value) {
     print(Json.text(value));
   }
 
-  /** Prints a result, either as JSON or as text. */
   public void printResult(boolean json, Object value, List<String> text) {
     if (json) {
       printJson(value);

@@ -58,7 +58,6 @@ public final class TransferProgressLine implements TransferProgress, AutoCloseab
             QuantityFormat.bytes(total));
   }
 
-  /** Removes the line. */
   @Override
   public void close() {
     if (shown) {

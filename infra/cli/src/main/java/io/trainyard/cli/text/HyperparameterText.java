@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 public final class HyperparameterText {
   private HyperparameterText() {}
 
-  /** Such as {@code dropout 0.2; units 64,32}; empty without values. */
+  /** Returns a text such as {@code dropout 0.2; units 64,32}; empty without values. */
   public static String of(Map<String, Object> values) {
     return values.entrySet().stream()
         .map(entry -> name(entry.getKey()) + " " + value(entry.getKey(), entry.getValue()))

@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Formats scores and names their metrics. */
 public final class ScoreText {
   private ScoreText() {}
 

@@ -35,7 +35,7 @@ public final class Table {
   }
 
   /**
-   * A copy that fits into this number of columns, as far as shortening the longest texts in
+   * Returns a copy that fits into this number of columns, as far as shortening the longest texts in
    * flexible columns allows it.
    */
   public Table fitted(int columns, String ellipsis) {

@@ -8,7 +8,6 @@ import io.trainyard.contract.token.TokenView;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 
-/** {@code trainyard token list}: lists the predict tokens. */
 @Command(name = "list", mixinStandardHelpOptions = true)
 public final class TokenListCommand extends ClusterCommand {
   public TokenListCommand(CommandContext context) {

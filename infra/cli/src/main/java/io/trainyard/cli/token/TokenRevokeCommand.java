@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard token revoke}: ends a predict token. */
 @Command(name = "revoke", mixinStandardHelpOptions = true)
 public final class TokenRevokeCommand implements Callable<Integer> {
   private final CommandContext context;

@@ -40,7 +40,7 @@ record EncoderStep(
           ReasonCode.WEIGHTS_STORING.name(),
           "storing");
 
-  /** Empty if the run is in none of these steps. */
+  /** Returns empty if the run is in none of these steps. */
   static Optional<EncoderStep> of(RunView run) {
     RunProgress progress = run.progress();
     EncodingProgress encoding = progress == null ? null : progress.encoding();
@@ -79,7 +79,7 @@ record EncoderStep(
 
   String bar(int width, boolean unicode) {
     double fraction = total <= 0 ? 0 : Math.min(1, (double) done / total);
-    // The reason for a pause needs the room of the title.
+    // The reason for a pause takes the place of the title.
     return ProgressBar.line(
         retry == null ? title() + " " : "weights ", fraction, details(), width, unicode);
   }

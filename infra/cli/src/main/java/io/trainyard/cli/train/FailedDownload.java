@@ -17,7 +17,7 @@ final class FailedDownload {
 
   private FailedDownload() {}
 
-  /** Whether the same request would get a run without that encoder now. */
+  /** Returns whether the same request would get a run without that encoder now. */
   static boolean leavesAnotherChoice(RunView ended, TrainyardClient client) {
     RunError error = ended.error();
     ModelChoice choice = ended.choice();

@@ -146,7 +146,7 @@ record FollowedRunState(
         workersAt(point));
   }
 
-  /** Only some metrics have the contributions. */
+  /** Only some metrics contain what each worker contributes. */
   private @Nullable RunWorkers workersAt(Metric.Iteration point) {
     Integer count = point.workers();
     if (count == null || point.contributions() != null) {

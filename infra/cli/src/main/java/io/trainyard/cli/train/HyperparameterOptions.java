@@ -38,7 +38,6 @@ public final class HyperparameterOptions {
         .forEach(hyperparameter -> options.put(hyperparameter, option(hyperparameter)));
   }
 
-  /** Adds the options to the one command that has them. */
   public void addTo(CommandSpec command) {
     Arrays.stream(Group.values())
         .map(this::section)
@@ -129,7 +128,7 @@ public final class HyperparameterOptions {
     return type instanceof WholeNumbers ? "N[,N...]" : type instanceof WholeNumber ? "N" : "NUMBER";
   }
 
-  /** Such as {@code 0}, or {@code 512,256 for mlp; 128 for cnn and lstm}. */
+  /** Returns a text such as {@code 0}, or {@code 512,256 for mlp; 128 for cnn and lstm}. */
   private static <T> String defaults(HyperparameterDefinition<T> hyperparameter) {
     Map<String, List<String>> models = new LinkedHashMap<>();
     for (ModelType model : ModelType.values()) {

@@ -14,7 +14,6 @@ public interface PreparationView {
 
   void stored(StoreAnswer dataset);
 
-  /** Prints one JSON object per event, or lines for people. */
   static PreparationView of(TerminalOutput terminal, boolean json) {
     return json ? new Json(terminal) : new Text(terminal);
   }

@@ -7,7 +7,6 @@ import io.trainyard.contract.score.Score;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Formats the progress bar of a run. */
 final class ProgressBarLine {
   private ProgressBarLine() {}
 

@@ -27,7 +27,7 @@ public final class TrainCommand implements Callable<Integer> {
 
   @Mixin private final FollowOptions how = new FollowOptions();
 
-  /** Set once it is stored; a second run follows if the download of weights fails. */
+  /** The stored dataset, kept for the second run that follows if the download of weights fails. */
   private @Nullable String dataset;
 
   private @Nullable String firstRunId;

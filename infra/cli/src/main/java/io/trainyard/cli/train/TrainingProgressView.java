@@ -11,7 +11,7 @@ interface TrainingProgressView {
 
   void show(EncoderStep step);
 
-  /** Makes room for the next line of text. */
+  /** Removes the bar before the next line of text is printed. */
   void clear();
 
   /** A progress bar that is redrawn at most ten times a second. */

@@ -34,7 +34,6 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the events of a run as lines for people. */
 final class TrainingTextView implements TrainingView {
   private static final Set<String> SHOWN_LEVELS = Set.of("WARN", "ERROR");
   private static final Set<String> LOOKUPS =
@@ -122,7 +121,7 @@ final class TrainingTextView implements TrainingView {
   @Override
   public void event(StreamEvent event, FollowedRunState now) {
     if (event instanceof StreamEvent.Change change) {
-      // Only a polled run tells a download, which has a bar, from other reasons for waiting.
+      // Only a polled run distinguishes a download, which has a bar, from other reasons to wait.
       if (!polled || now.state() != RunState.QUEUED || shown != RunState.QUEUED) {
         state(now.state(), now.reason() + more(change.change()), now.attempt());
       }
@@ -158,7 +157,7 @@ final class TrainingTextView implements TrainingView {
     }
   }
 
-  /** Whether the run is queued only until the master assigns it to a free worker. */
+  /** Returns whether the run is queued only until the master assigns it to a free worker. */
   private static boolean hasFreeWorker(RunView run) {
     CodedReason reason = run.codedReason();
     return reason != null
@@ -211,7 +210,7 @@ final class TrainingTextView implements TrainingView {
     }
   }
 
-  /** The lines of such epochs would push the model's choice and the warnings off the screen. */
+  /** Many quick epochs would push the choice of the model and the warnings off the screen. */
   private static boolean isQuickAndOneOfMany(Metric.Epoch epoch) {
     boolean shown =
         epoch.epoch() == 1 || epoch.epoch() == epoch.epochs() || epoch.epoch() % 10 == 0;

@@ -27,8 +27,8 @@ import picocli.CommandLine.Option;
 @Command(name = "desktop", mixinStandardHelpOptions = true)
 public final class DesktopCommand extends ProcessCommand {
   /**
-   * Only the quick compiler. The optimizing one delays the first frame and then keeps a core busy
-   * for a long time, which costs more frames than its faster code gains.
+   * Allows only the quick compiler. The optimizing one delays the first frame and then keeps a core
+   * busy for a long time, which costs more frames than its faster code gains.
    */
   public static final String COMPILER = "-XX:TieredStopAtLevel=1";
 
@@ -105,7 +105,7 @@ public final class DesktopCommand extends ProcessCommand {
     return command;
   }
 
-  /** Whether a process with this environment can open a window. */
+  /** Returns whether a process with this environment can open a window. */
   static boolean hasDisplay(String system, Map<String, String> environment) {
     boolean x11 = !environment.getOrDefault("DISPLAY", "").isBlank();
     return !system.toLowerCase(Locale.ROOT).startsWith("linux") || x11;

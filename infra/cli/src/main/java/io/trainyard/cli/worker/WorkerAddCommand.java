@@ -12,7 +12,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
-/** {@code trainyard worker add}: starts more workers in the running local cluster. */
 @Command(name = "add", mixinStandardHelpOptions = true)
 public final class WorkerAddCommand extends ProcessCommand {
   @Option(names = "--count", paramLabel = "N")
@@ -51,7 +50,7 @@ public final class WorkerAddCommand extends ProcessCommand {
     return ExitCode.OK;
   }
 
-  /** False also while the status does not list the new worker yet. */
+  /** Returns false also while the status does not list the new worker yet. */
   private static boolean isUp(String worker, LocalClusterStatus ready) {
     return ready.services().stream()
         .anyMatch(service -> service.name().equals(worker) && service.isUp());

@@ -8,7 +8,6 @@ import io.trainyard.cli.terminal.Console;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code trainyard worker}: groups the commands for workers; shows its help on its own. */
 @Command(name = "worker", mixinStandardHelpOptions = true)
 public final class WorkerCommand extends CommandGroup {
   public static CommandLine with(Console console, ChosenCluster cluster, CommandContext context) {

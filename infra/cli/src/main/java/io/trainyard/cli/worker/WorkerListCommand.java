@@ -13,7 +13,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
-/** {@code trainyard worker list}: lists the workers that the master knows. */
 @Command(name = "list", mixinStandardHelpOptions = true)
 public final class WorkerListCommand extends ClusterCommand {
   public WorkerListCommand(CommandContext context) {
@@ -35,7 +34,7 @@ public final class WorkerListCommand extends ClusterCommand {
     Table table =
         new Table("WORKER", "STATE", ">FREE", "RUN", "~NAME", ">ITEMS/S", "ADDRESS", "HEARTBEAT");
     for (WorkerView worker : workers.workers()) {
-      // What a lost worker did last is over.
+      // A lost worker no longer trains its last run.
       RunProgress run = worker.isUp() ? worker.run() : null;
       table.row(
           worker.workerId(),

@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard worker remove}: stops a worker of the running local cluster. */
 @Command(name = "remove", aliases = "rm", mixinStandardHelpOptions = true)
 public final class WorkerRemoveCommand extends ProcessCommand {
   @Parameters(paramLabel = "WORKER", descriptionKey = "worker")

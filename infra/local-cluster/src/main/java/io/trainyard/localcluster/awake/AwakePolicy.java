@@ -9,10 +9,10 @@ import java.util.Optional;
 
 /** Decides whether this computer must stay awake. For one thread. */
 final class AwakePolicy {
-  /** A computer that nobody has touched for long can sleep at once, even between two runs. */
+  /** Stays awake this long after work, because an idle computer could sleep between two runs. */
   static final Duration AFTER_WORK = Duration.ofMinutes(1);
 
-  /** A computer that fell asleep during an outage would not notice its end. */
+  /** Stays awake this long in an outage, because a sleeping computer would not notice its end. */
   static final Duration MAX_OUTAGE = Duration.ofMinutes(10);
 
   private final Optional<String> joinedAs;

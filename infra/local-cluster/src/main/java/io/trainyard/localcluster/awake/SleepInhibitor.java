@@ -21,8 +21,8 @@ interface SleepInhibitor {
   }
 
   /**
-   * Linux desktops measure idle time themselves, so the lock on sleep comes first. A remote login
-   * may take only the one on idleness, which systemd's own timer heeds.
+   * Desktops measure idle time themselves, so the lock on sleep comes first. A remote login may
+   * take only the lock on idleness, which systemd's own timer respects.
    */
   static List<List<String>> commandsOf(String system) {
     return SystemRequirements.isMac(system)

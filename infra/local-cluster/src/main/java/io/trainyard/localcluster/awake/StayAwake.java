@@ -54,7 +54,7 @@ public final class StayAwake {
   }
 
   private void tick() {
-    // The embedded mode has a worker while it trains, and leaves its master alone otherwise.
+    // Without a worker, the embedded mode trains nothing, so its master is not asked.
     if (!cluster.endpoints().isEmbedded() || !cluster.workers().isEmpty()) {
       MasterQuery.masterToAsk(cluster.supervisor().snapshot().services())
           .ifPresentOrElse(this::ask, policy::observeOutage);

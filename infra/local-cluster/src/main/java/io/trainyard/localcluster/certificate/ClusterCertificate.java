@@ -34,7 +34,6 @@ public record ClusterCertificate(Path keyStore, Path trustStore) {
     return in(folder.root().resolve(FOLDER), folder.passwordFile());
   }
 
-  /** Deletes the certificate; a new one is created when it is next needed. */
   public static void delete(LocalClusterFolder folder) throws IOException {
     PatientFiles.deleteTree(folder.root().resolve(FOLDER));
   }
@@ -81,14 +80,14 @@ public record ClusterCertificate(Path keyStore, Path trustStore) {
     PatientFiles.move(part, keyStore, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** Java has no public method that creates a certificate, but each Java has this tool. */
+  /** Runs keytool, because Java has no public method that creates a certificate. */
   private static void generate(Path file, Path passwordFile) throws IOException {
     Path java =
         ServiceJava.ofThisMachine().find().orElseGet(JavaInstallation::ofThisProcess).executable();
     List<String> command =
         List.of(
             java.resolveSibling("keytool").toString(),
-            // It ends before the optimising compiler pays.
+            // The tool ends before the optimising compiler would pay off.
             "-J-XX:TieredStopAtLevel=1",
             "-J-XX:+UseSerialGC",
             "-genkeypair",

@@ -39,7 +39,7 @@ public record LocalSecrets(TrainyardHome home) {
     try (lock) {
       endSharing();
       for (LocalClusterFolder folder : folders()) {
-        // First, because only the old password opens it.
+        // The certificate is deleted first, because only the old password opens it.
         ClusterCertificate.delete(folder);
         folder.deletePassword();
       }

@@ -73,7 +73,6 @@ public record ComposeFolder(Path folder, Path secrets) {
         new ComposeFolder(folder.normalize(), there ? beside : own.toAbsolutePath()));
   }
 
-  /** Returns whether the secrets are in the folder that the compose file uses by default. */
   boolean hasOwnSecrets() {
     return secrets.equals(folder.resolve("secrets"));
   }
@@ -87,10 +86,6 @@ public record ComposeFolder(Path folder, Path secrets) {
     return secrets.resolve("auth-header");
   }
 
-  /**
-   * The file with the password of the user {@code trainyard} in Kafka, Cassandra, Redis and the web
-   * pages for monitoring.
-   */
   public Path servicePasswordFile() {
     return secrets.resolve("service-password");
   }

@@ -38,13 +38,13 @@ public final class Downtime implements AutoCloseable {
     this.starts = HomeLock.againstStarts(home);
   }
 
-  /** Returns when all has stopped, for work that leaves nothing to take back. */
+  /** Returns when all services have stopped. This is for work that needs no rollback. */
   public void stop() throws IOException, InterruptedException {
     takeOver();
     shutDown();
   }
 
-  /** Returns once the job is finished. After a failure or an interrupt, it is taken back. */
+  /** Returns once the job is finished. After a failure or an interrupt, the job is undone. */
   public void run(Job job) throws IOException, InterruptedException {
     takeOver();
     try {
@@ -92,7 +92,7 @@ public final class Downtime implements AutoCloseable {
     state = DowntimeFile.withoutJob(interrupted.settle().orElse(null));
   }
 
-  /** The state comes first, because a write that fails may still have replaced the file. */
+  /** Sets the field first, because a write that fails may still have replaced the file. */
   private void record(DowntimeFile next) throws IOException {
     state = next;
     next.write(home);
@@ -112,7 +112,7 @@ public final class Downtime implements AutoCloseable {
     LocalCluster.cleanUp(home);
   }
 
-  /** A stop would cancel a start or a move that another command has begun. */
+  /** Waits for a start or a move that another command has begun, which a stop would cancel. */
   private static Optional<LocalClusterStatus> afterStart(SupervisorClient supervisor)
       throws IOException, InterruptedException {
     StatusWatch watch = supervisor.watch();

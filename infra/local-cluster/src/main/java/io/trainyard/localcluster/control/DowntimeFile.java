@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The content of {@code downtime.json}: what a process still owes a home that it stops. Only the
- * holder of the launch lock changes it, and a job holds that lock to its end. So whoever gets the
- * lock and finds a job knows that it was interrupted.
+ * The content of {@code downtime.json}: the job and the restart that are pending while a home is
+ * stopped. Only the holder of the launch lock changes it, and a job holds that lock to its end. So
+ * whoever gets the lock and finds a job knows that it was interrupted.
  *
  * @param committed whether the job is to be finished; otherwise it is to be taken back
  * @param restart null if nothing ran
@@ -81,7 +81,10 @@ public record DowntimeFile(
     }
   }
 
-  /** After a start or a wanted stop. Needs the launch lock, and {@link InterruptedWork#settle}. */
+  /**
+   * Deletes the record after a start or a requested stop. The caller holds the launch lock and has
+   * called {@link InterruptedWork#settle}.
+   */
   public static void forget(TrainyardHome home) throws IOException {
     if (PatientFiles.delete(home.downtimeFile())) {
       FileTree.syncNames(home.folder());

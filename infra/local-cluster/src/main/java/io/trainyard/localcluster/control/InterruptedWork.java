@@ -22,7 +22,7 @@ public record InterruptedWork(TrainyardHome home, Consumer<String> notes) {
   record Outcome(boolean finished, String sentence) {}
 
   /**
-   * For the start of each command. Never waits, and leaves work alone that is still under way. In
+   * Runs at the start of each command. Never waits, and ignores work that is still under way. In
    * the usual case, it only looks at a few file names.
    *
    * @return what ran before, if it was stopped and not started again

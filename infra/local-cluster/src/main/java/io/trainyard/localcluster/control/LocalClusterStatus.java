@@ -90,8 +90,9 @@ public record LocalClusterStatus(
   }
 
   /**
-   * What the master says of a service with a running process that does not serve. The supervisor
-   * notices it later. Of several processes, the master does not say which fails, so none is DOWN.
+   * Returns the master's opinion of a service whose process runs but does not serve, which the
+   * supervisor notices only later. The master does not say which of several processes fails, so
+   * none of them is DOWN.
    */
   public Optional<Health.State> faultOf(ServiceStatus service, Health.Dependency check) {
     boolean alone = services.stream().filter(other -> other.kind() == service.kind()).count() == 1;

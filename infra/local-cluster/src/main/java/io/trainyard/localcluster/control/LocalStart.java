@@ -43,13 +43,13 @@ public final class LocalStart {
     /** Says what has become of a backup, a restore or a move that was interrupted. */
     default void note(String sentence) {}
 
-    /** All checks have passed, and the other mode stops now. */
+    /** Is called when all checks have passed, before the other mode stops. */
     default void stopping(LocalClusterStatus other) {}
 
     default void launching(StartPlan plan) {}
 
     /**
-     * At each change and each second until it is ready.
+     * Is called at each change, and each second, until the start is complete.
      *
      * @throws InterruptedException ends the wait; the start continues
      */
@@ -111,7 +111,7 @@ public final class LocalStart {
       throws IOException, InterruptedException {
     Optional<LocalClusterStatus> running = supervisor.status().filter(now -> now.phase().isAlive());
     if (running.isEmpty()) {
-      // One that has failed or is stopping may still change the folders.
+      // A supervisor that has failed or is stopping may still change the folders.
       new LocalClusterShutdown(supervisor).shutDown();
     }
     var unused = new InterruptedWork(wanted.home(), listener::note).settle();
@@ -119,7 +119,7 @@ public final class LocalStart {
       try {
         replace(running, defaults);
       } finally {
-        // Also after a refusal, which every later command would repeat otherwise.
+        // This also happens after a refusal, which every later command would otherwise repeat.
         DowntimeFile.forget(wanted.home());
       }
     }
@@ -172,7 +172,7 @@ public final class LocalStart {
     }
   }
 
-  /** The supervisor has ended. A caller that changes the mode launches the next in its turn. */
+  /** Finds the next supervisor after this one has ended, as after a change of the mode. */
   private LocalClusterStatus successor() throws IOException, InterruptedException {
     inTurn(() -> {});
     Optional<LocalClusterStatus> next = supervisor.status();

@@ -33,7 +33,7 @@ public record Restart(
     return new Restart(status.topology(), status.workers(), ports, status.threads());
   }
 
-  /** Moves no data, also if a restore has brought that of the other mode. */
+  /** Returns options that move no data, even if a restore has brought data of the other mode. */
   SupervisorOptions options(TrainyardHome home) {
     Topology kind = kindOf(topology);
     Topology before = withWorkers(kind, workers);

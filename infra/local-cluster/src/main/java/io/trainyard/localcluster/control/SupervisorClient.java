@@ -27,7 +27,7 @@ public final class SupervisorClient {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int ATTEMPTS = 3;
 
-  /** At five seconds each, these attempts take one minute. */
+  /** Each attempt takes five seconds, so all take one minute. */
   private static final int WATCH_ATTEMPTS = 12;
 
   private final TrainyardHome home;
@@ -114,7 +114,7 @@ public final class SupervisorClient {
         if (Thread.currentThread().isInterrupted()) {
           throw e; // The caller no longer waits for an answer.
         }
-        // Not a constant, because setting up the log would delay every command.
+        // The logger is no constant, because setting up the log would delay every command.
         LoggerFactory.getLogger(SupervisorClient.class)
             .atDebug()
             .setCause(e)
@@ -173,7 +173,7 @@ public final class SupervisorClient {
         Objects.requireNonNullElse(worker, ""));
   }
 
-  /** If the supervisor exits while it answers, Java 17 gives a short body, and 25 an exception. */
+  /** If the supervisor exits while it answers, Java 17 returns a short body, and Java 25 throws. */
   private static byte[] readBody(HttpURLConnection connection) throws IOException {
     try (InputStream in = connection.getInputStream()) {
       try {

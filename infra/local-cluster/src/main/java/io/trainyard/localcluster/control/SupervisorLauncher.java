@@ -84,8 +84,8 @@ public record SupervisorLauncher(SupervisorOptions options) {
   }
 
   /**
-   * In a new session, or in a shell that ignores the terminal's signals. On Windows, Java gives a
-   * process with redirected streams a hidden console of its own.
+   * Starts the process in a new session, or in a shell that ignores the terminal's signals. On
+   * Windows, Java gives a process with redirected streams a hidden console of its own.
    */
   static List<String> detachedCommandPrefix(String system, Map<String, String> environment) {
     if (SystemRequirements.isWindows(system)) {

@@ -29,7 +29,7 @@ public final class SupervisorMain {
     SupervisorOptions options =
         SupervisorOptions.parse(WideArguments.of(SupervisorMain.class, args));
     try {
-      // Never closed: the operating system releases it when this process exits.
+      // The lock is never closed: the operating system releases it when this process exits.
       HomeLock.acquire(options.home().supervisorLock(), EXIT_OF_PREDECESSOR);
     } catch (LocalClusterException e) {
       LOG.info("{}", e.getMessage());

@@ -37,8 +37,8 @@ public record SupervisorOptions(
   }
 
   /**
-   * What to start in this folder. On a computer that has joined the cluster of another one, these
-   * are always workers for that cluster.
+   * Returns the options for this home. A computer that has joined the cluster of another one always
+   * starts workers for that cluster.
    */
   public static SupervisorOptions of(TrainyardHome home, Topology topology, RequestedPorts ports) {
     Topology joined =
@@ -47,12 +47,12 @@ public record SupervisorOptions(
     return new SupervisorOptions(home, isJoined ? joined : topology, ports, null, true, false);
   }
 
-  /** Whatever runs in this folder, else what {@link HomeMode} says. It never moves data. */
+  /** Returns the options of what runs here, or else of {@link HomeMode}. They move no data. */
   public static SupervisorOptions ofHome(TrainyardHome home, RequestedPorts ports) {
     return new SupervisorOptions(home, null, ports, null, true, false);
   }
 
-  /** What a supervisor with these options would do now. */
+  /** Returns what a supervisor with these options would do now. */
   public StartPlan plan() {
     return topology == null ? HomeMode.of(home).plan() : HomeMode.of(home).plan(topology);
   }
@@ -75,7 +75,7 @@ public record SupervisorOptions(
     return new SupervisorOptions(home, topology, ports, threads, allowed, expectsWork);
   }
 
-  /** Variables that replace those of the user. */
+  /** Returns variables that replace those of the user. */
   Map<String, String> environment() {
     return threads == null
         ? Map.of()

@@ -47,7 +47,7 @@ final class SupervisorRuntime implements SupervisorServer.Commands, DataMove.Lis
   private final List<String> notes;
   private final CompletableFuture<Void> stopRequested = new CompletableFuture<>();
 
-  /** Held during the start, so that the shutdown finds all that was started. */
+  /** This lock is held during the start, so that the shutdown finds all that was started. */
   private final Object starting = new Object();
 
   private final StatusRevision revision = new StatusRevision();

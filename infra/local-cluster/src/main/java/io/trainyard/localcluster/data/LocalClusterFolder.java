@@ -41,7 +41,7 @@ public record LocalClusterFolder(Path root) {
     return new LocalClusterFolder(home.localClusterFolder(topology.name()));
   }
 
-  /** Where a move builds its target. No version takes this folder for data. */
+  /** Returns the folder in which a move builds its target. No version mistakes it for data. */
   public static LocalClusterFolder ofMove(TrainyardHome home) {
     return new LocalClusterFolder(home.localClusterFolder(MOVING));
   }
@@ -68,7 +68,7 @@ public record LocalClusterFolder(Path root) {
     return scratch().resolve("demand");
   }
 
-  /** A command creates it before it brings work, and the supervisor deletes it. */
+  /** A command creates this file before it submits work, and the supervisor deletes it. */
   public Path expectedWorkFile() {
     return scratch().resolve("expected-work");
   }
@@ -108,9 +108,7 @@ public record LocalClusterFolder(Path root) {
     return readOrCreate(CLUSTER_ID_FILE);
   }
 
-  /**
-   * How the cluster's members log in to its services. The password is made once for each folder.
-   */
+  /** Returns the login of the cluster's services. The password is created once for each folder. */
   public ServiceLogin login() throws IOException {
     return new ServiceLogin(ServiceLogin.USER, readOrCreate(PASSWORD_FILE));
   }
@@ -120,7 +118,6 @@ public record LocalClusterFolder(Path root) {
     return root.resolve(PASSWORD_FILE);
   }
 
-  /** Deletes the password; a new one is created when it is next needed. */
   public void deletePassword() throws IOException {
     PatientFiles.delete(kafkaClientFile());
     PatientFiles.delete(root.resolve(PASSWORD_FILE));

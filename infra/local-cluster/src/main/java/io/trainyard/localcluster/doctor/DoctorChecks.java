@@ -78,7 +78,7 @@ public final class DoctorChecks {
     return findings;
   }
 
-  /** In the embedded mode, missing what only a cluster needs is no failure. */
+  /** In the embedded mode, it is no failure if something that only a cluster needs is missing. */
   private boolean isEmbedded(TrainyardHome home) {
     return chosen == null
         ? HomeMode.of(home).topology().isEmbedded()

@@ -17,7 +17,7 @@ public record DoctorFinding(
     @JsonProperty("verdict") CheckStatus status,
     String found,
     @Nullable String remedy) {
-  /** Unless this check is OK, nothing says that the computer can train. */
+  /** Only if this check is OK does the report say that the computer can train. */
   public static final String NATIVE_LIBRARIES = "Maths";
 
   public static DoctorFinding ok(String check, String found) {

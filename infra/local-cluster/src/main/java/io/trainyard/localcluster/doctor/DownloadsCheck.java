@@ -82,7 +82,7 @@ record DownloadsCheck(Map<String, String> environment, Optional<JavaDownload> ja
         return Optional.empty();
       } catch (DownloadException e) {
         if (e.server() == DownloadException.Server.BUSY) {
-          // The way there is open, and a download would wait for its turn.
+          // The server can be reached, and a real download would wait until it is no longer busy.
           return Optional.empty();
         }
         failures.add(host + ": " + e.getMessage());

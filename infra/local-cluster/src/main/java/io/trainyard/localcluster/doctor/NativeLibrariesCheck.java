@@ -51,7 +51,7 @@ record NativeLibrariesCheck(NativeCheckLaunchConfig launch) {
         encoders(report.path("encoders")));
   }
 
-  /** Photos, texts and sounds take an encoder by default, so their runs would fail. */
+  /** Runs on photos, texts and sounds use an encoder by default, so they would fail. */
   private static DoctorFinding encoders(JsonNode failure) {
     return failure.isMissingNode()
         ? DoctorFinding.ok(ENCODERS, "ONNX Runtime and the tokenizers load")

@@ -37,7 +37,7 @@ record SupportedClustersCheck(String system, DockerStatus dockerStatus) {
     if (!SystemRequirements.supportsLocalCluster(system)) {
       return onWindows(wanted);
     }
-    // The embedded mode is no worse for what only a cluster needs.
+    // What only a cluster needs is no fault in the embedded mode.
     boolean embedded = wanted == ClusterKind.EMBEDDED;
     if (missing.isPresent() && !embedded) {
       return DoctorFinding.warning(

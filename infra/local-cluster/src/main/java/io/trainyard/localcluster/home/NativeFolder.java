@@ -12,7 +12,7 @@ import java.util.UUID;
 
 /**
  * A folder for DLLs. A JVM on Windows loads these only if their path is in the code page and has
- * less than 260 characters. That of the package has UTF-8 as its code page.
+ * less than 260 characters. The JVM of the package uses UTF-8 as its code page.
  */
 public final class NativeFolder {
   /** Windows allows 260 characters in a path, and the libraries' names need the rest. */
@@ -20,7 +20,7 @@ public final class NativeFolder {
 
   private NativeFolder() {}
 
-  /** The wanted one if it serves, else one in the installation, from which Java has started. */
+  /** Returns the wanted folder if DLLs load from it, or else a folder in the installation. */
   public static Path insteadOf(Path wanted) {
     if (!SystemRequirements.isWindows()
         || serves(wanted.toString(), Charset.forName(System.getProperty("sun.jnu.encoding")))) {

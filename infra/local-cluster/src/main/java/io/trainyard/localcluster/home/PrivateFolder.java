@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Folders that only their owner can open. */
 public final class PrivateFolder {
   private PrivateFolder() {}
 

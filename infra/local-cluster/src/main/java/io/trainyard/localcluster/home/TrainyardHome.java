@@ -97,7 +97,7 @@ public record TrainyardHome(Path folder) {
     return folder.resolve("supervisor.json");
   }
 
-  /** What the supervisor tells the master. The file exists only while they run. */
+  /** The supervisor reports to the master in this file, which exists only while they run. */
   public Path serviceReport() {
     return folder.resolve(ServiceReport.FILE);
   }

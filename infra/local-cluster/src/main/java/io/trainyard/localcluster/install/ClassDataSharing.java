@@ -78,8 +78,8 @@ public record ClassDataSharing(Installation installation, Path userFolder) {
     if (found.isPresent()) {
       return with("-XX:SharedArchiveFile=" + found.get());
     }
-    // A JVM that writes one resolves each path of its class path again for each class. On Windows,
-    // that makes the first start many times as long.
+    // A JVM that writes an archive resolves its class path again for each class. On Windows, that
+    // makes the first start many times as long.
     if (!writes
         || "false".equals(System.getenv("TRAINYARD_WRITE_ARCHIVES"))
         || SystemRequirements.isWindows()

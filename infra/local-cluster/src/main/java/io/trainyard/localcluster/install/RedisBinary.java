@@ -43,7 +43,7 @@ public final class RedisBinary {
   }
 
   /**
-   * Of equal versions, the installation's own.
+   * Prefers the installation's own Redis among equal versions.
    *
    * @throws LocalClusterException if no Redis runs on this computer
    */
@@ -77,7 +77,7 @@ public final class RedisBinary {
         .filter(Files::isExecutable);
   }
 
-  /** Copies, because the files of an installation need not be executable. */
+  /** Copies the programs, because the files of an installation need not be executable. */
   private List<Path> bundled() {
     try {
       var unused = copyAll("lib");

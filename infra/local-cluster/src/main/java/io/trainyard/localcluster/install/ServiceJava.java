@@ -30,7 +30,7 @@ public final class ServiceJava {
   private static final List<String> USER_FOLDERS =
       List.of(".sdkman/candidates/java", ".jdks", ".gradle/jdks");
 
-  /** Where a Java for macOS is inside of its folder. */
+  /** The path of the Java home within a JDK's folder on macOS. */
   static final String MAC_HOME = "Contents/Home";
 
   private static final List<String> MAC_FOLDERS =
@@ -83,7 +83,7 @@ public final class ServiceJava {
         SYSTEM_FOLDERS.stream().flatMap(folder -> foldersIn(root.resolve(folder)).stream());
     Stream<Path> ofUser =
         USER_FOLDERS.stream().flatMap(folder -> foldersIn(userHome.resolve(folder)).stream());
-    // Only this one is complete: an interrupted download leaves a part of a Java beside it.
+    // Only this folder is complete: an interrupted download leaves a part of a Java beside it.
     Stream<Path> downloaded = Stream.of(userHome.resolve(DOWNLOADS).resolve(JavaDownload.NAME));
     Stream<Path> ofMac =
         Stream.concat(

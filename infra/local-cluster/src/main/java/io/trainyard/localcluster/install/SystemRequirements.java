@@ -41,7 +41,7 @@ public final class SystemRequirements {
     return isWindows(System.getProperty("os.name"));
   }
 
-  /** The advice, or nothing on a computer that cannot follow it because it has no local cluster. */
+  /** Returns the advice, or an empty text on a computer that cannot run a local cluster. */
   public static String ifClustersRun(String advice) {
     return isWindows() ? "" : advice;
   }

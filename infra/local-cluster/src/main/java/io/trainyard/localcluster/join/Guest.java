@@ -44,7 +44,7 @@ public record Guest(TrainyardHome own) {
     return cluster.membership().computer();
   }
 
-  /** The gateways of all versions refuse only in sentences, which begin alike. */
+  /** Recognises a refusal by the start of its sentence, which is the same in all versions. */
   private static JoinedCluster ask(Invitation invitation, String name) {
     JoinToken token = invitation.token();
     GatewayAddress gateway = invitation.gateway();

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * ring delay it would be zero, and two nodes that start slowly would forget each other for good.
  */
 record CassandraLaunchConfig(LocalClusterConfig config) {
-  /** Bytes, as each node would measure at its start, which takes a second. */
+  /** A node would measure this at each start, which takes a second. */
   private static final int MEMTABLE_ROW_OVERHEAD_BYTES = 180;
 
   List<String> command(Service node) throws IOException {

@@ -20,7 +20,6 @@ public record LocalClusterConfig(
     ServiceEndpoints endpoints,
     Installation installation) {
 
-  /** The class archives that the JVMs of the cluster use or write. */
   ClassDataSharing archives() {
     return new ClassDataSharing(installation, home.classArchives());
   }

@@ -83,8 +83,8 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
     return flags(
         natives,
         // A dataset is in arrays of 5 MB. Allocated in the young generation, they would all be
-        // copied to the old one, and each loading would cause a full garbage collection that
-        // delays all reads. The networks that workers exchange are smaller and soon garbage.
+        // copied to the old one, and each loading would cause a full garbage collection that delays
+        // all reads. The networks that workers exchange are smaller and short-lived.
         "-XX:PretenureSizeThreshold=4500k",
         "-XX:NewSize=43m",
         "-Xms256m",
@@ -106,7 +106,7 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
   private List<String> flags(Path natives, String... ofRole) {
     Stream<String> common =
         Stream.of(
-            // The size of a node's classes. From the default size, each increase is a full
+            // This fits a node's classes. Each increase from the default would cost a full
             // collection.
             "-XX:MetaspaceSize=96m",
             "-XX:MaxDirectMemorySize=256m",
@@ -114,16 +114,16 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
             // about a million calls. Vectors need it much sooner: see package io.trainyard.simd.
             "-XX:Tier4InvocationThreshold=1000000",
             "-XX:Tier4CompileThreshold=2000000",
-            // Far above the others, or each method with a loop would be compiled twice.
+            // This is far above the others, or each method with a loop would be compiled twice.
             "-XX:Tier4BackEdgeThreshold=10000000",
-            // Fewer checks of these thresholds, because each tries all the patterns below.
+            // Checks these thresholds less often, because each check tries all the patterns below.
             "-XX:Tier3InvokeNotifyFreqLog=13",
             "-XX:Tier3BackedgeNotifyFreqLog=19",
             // With these thresholds, the JVM would not yet trust the types that it has seen in the
             // Vector API when it compiles the layers, and they would stay half as fast.
             "-XX:ProfileMaturityPercentage=0",
             "-XX:CompileCommand=quiet",
-            // These pay early: the rest of a training step, and the hashes of blobs.
+            // Optimising pays off early for a training step and for the hashes of blobs.
             "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.engine.*::*,0.1",
             "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.data.item.*::*,0.1",
             "-XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.02",
@@ -132,7 +132,7 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
             "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.001",
             "-XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false",
             "-XX:CompileCommand=dontinline,io.trainyard.simd.*::*",
-            // Or a step would wait while the whole pool is compiled into its caller.
+            // Otherwise, a step would wait while the whole pool is compiled into its caller.
             "-XX:CompileCommand=dontinline,io.trainyard.data.threads.ComputeThreads::*",
             "--add-modules=jdk.incubator.vector",
             // See docs/decisions/0021-one-fast-path.md.

@@ -101,7 +101,7 @@ final class NodeLaunchConfig {
             : prefix.substring(0, prefix.length() - 1);
     env.put("TRAINYARD_COMPUTER", computer);
     if (!prefix.isEmpty()) {
-      // Not reachable from other computers, but distinct from the addresses of nodes there.
+      // Other computers cannot reach this address, but it differs from those of their nodes.
       env.put("TRAINYARD_HTTP_ADVERTISED_URL", "http://" + computer + ":" + endpoints.port(node));
     }
     env.put("TRAINYARD_HTTP_HOST", node.host());

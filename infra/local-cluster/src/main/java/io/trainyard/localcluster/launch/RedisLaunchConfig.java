@@ -18,9 +18,9 @@ record RedisLaunchConfig(LocalClusterConfig config, String searchPath) {
   private static final String MAX_MEMORY = "512mb";
 
   /**
-   * Only what nodes, the readiness check and exporters send. Above all no scripts: most holes of
-   * Redis were in Lua. Containers and Kubernetes have the same list, and Redis 6 must know each
-   * name.
+   * The only commands that nodes, the readiness check and exporters send. Scripts are forbidden,
+   * because most vulnerabilities of Redis were in Lua. Containers and Kubernetes have the same
+   * list, and Redis 6 must know each name.
    */
   private static final String COMMANDS =
       "-@all +hello +auth +ping +get +set +exists +unlink +expire +pexpire +rpush +lpop +blpop"
@@ -43,7 +43,7 @@ record RedisLaunchConfig(LocalClusterConfig config, String searchPath) {
     return command;
   }
 
-  /** A file, because everybody can read the command line of a process. */
+  /** The users are in a file, because everybody can read the command line of a process. */
   private Path usersFile(Service redis) throws IOException {
     ServiceLogin login = config.folder().login();
     Path file = config.folder().config(redis, "users.conf");

@@ -25,7 +25,7 @@ public record HomeMode(TrainyardHome home, BooleanSupplier onNetworkDrive) {
     return new HomeMode(home, () -> NetworkDrive.holds(home.folder()));
   }
 
-  /** What the home has: a joined cluster, else the first topology with data, else the embedded. */
+  /** Returns the joined cluster, else the first topology with data, else the embedded mode. */
   public Topology topology() {
     if (isJoined()) {
       return Topology.joined(Topology.standard().workers());
@@ -39,7 +39,7 @@ public record HomeMode(TrainyardHome home, BooleanSupplier onNetworkDrive) {
     return !SystemRequirements.isWindows() && onNetworkDrive.getAsBoolean();
   }
 
-  /** Whether a command that only reads, or a window, starts it: it is quick, and has data. */
+  /** Returns whether a reading command or a window starts it, because it is quick and has data. */
   public boolean startsForReading() {
     return !isJoined() && hasData(Topology.embedded());
   }
@@ -76,7 +76,7 @@ public record HomeMode(TrainyardHome home, BooleanSupplier onNetworkDrive) {
         : plan(topology);
   }
 
-  /** The start of this topology. If it has no data, that of the other mode moves into it. */
+  /** Plans the start of this topology. If it has no data, that of the other mode moves into it. */
   public StartPlan plan(Topology wanted) {
     if (wanted.isJoined()) {
       return new StartPlan(this, wanted, null, List.of());

@@ -88,7 +88,7 @@ public record MoveCommit(String from, String to, @Nullable String keptAs) {
         || Files.exists(trash(home));
   }
 
-  /** Sentences for the user about what {@link #recover} makes of an unfinished move. */
+  /** Returns sentences that tell the user what {@link #recover} does with an unfinished move. */
   public static String outcome(TrainyardHome home) {
     boolean finished = pending(home).isPresent() || Files.exists(trash(home));
     return "A move between the modes was interrupted, and has now been %s. The data is in %s."

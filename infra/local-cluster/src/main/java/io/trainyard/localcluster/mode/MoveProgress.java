@@ -7,7 +7,6 @@ package io.trainyard.localcluster.mode;
  * @param percent of this step
  */
 public record MoveProgress(String from, Step step, int percent) {
-  /** The steps of a move, in their order. */
   public enum Step {
     /** The services of the cluster start. */
     PREPARE,

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 /** Recognises drives on which processes cannot share the write-ahead log of SQLite. */
 public final class NetworkDrive {
 
-  /** As Linux and macOS name them; 9p and drvfs are the drives of Windows in WSL. */
+  /** The types of file systems on Linux and macOS; 9p and drvfs are Windows drives in WSL. */
   private static final Pattern TYPES =
       Pattern.compile(
           "nfs\\d?|cifs|smb\\w*|afpfs|afs|ncpfs|webdav|davfs|9p|drvfs|vboxsf|ceph|glusterfs|lustre"
@@ -26,7 +26,7 @@ public final class NetworkDrive {
       return isRemote(real.toString(), Files.getFileStore(real).type())
           || (Kernel32.isAvailable() && Kernel32.isOnRemoteDrive(real));
     } catch (IOException e) {
-      // Not a constant, because setting up the log would delay every start.
+      // The logger is no constant, because setting up the log would delay every start.
       LoggerFactory.getLogger(NetworkDrive.class)
           .atDebug()
           .setCause(e)

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record StartPlan(
     HomeMode mode, Topology topology, @Nullable Topology source, List<String> notes) {
-  /** The logs that the services allocate ahead, and a reserve. */
+  /** Room for the logs that the services allocate ahead, and a reserve. */
   private static final long SPARE_BYTES = 1_000_000_000L;
 
   public StartPlan {
@@ -67,7 +67,7 @@ public record StartPlan(
           "The cluster is shared, and other computers cannot join the embedded mode. Type"
               + " `trainyard unshare` first.");
     }
-    // Twice, because Cassandra first writes a log, and the other side may compress less.
+    // The factor is 2, because Cassandra first writes a log, and the target may compress less.
     long needed =
         2 * size(folder) / from.replicationFactor() * topology.replicationFactor() + SPARE_BYTES;
     if (freeBytes < needed) {

@@ -68,9 +68,9 @@ public final class PortGuard implements AutoCloseable {
   }
 
   /**
-   * Redis cannot share its port, so its clients check whose it is. Those of workers do, too,
-   * because other programs of the user that share ports often want the one of the first worker. The
-   * gateway proves who it is with TLS.
+   * Redis cannot share its port, so its clients check who owns it. Clients of workers do the same,
+   * because other programs of the user often want the port of the first worker. The gateway proves
+   * its identity with TLS.
    */
   private static boolean isGuarded(Service service, boolean joined) {
     return switch (service.kind()) {
@@ -97,7 +97,7 @@ public final class PortGuard implements AutoCloseable {
     retry();
   }
 
-  /** A port is free only a minute after connections that did not share it. */
+  /** Tries again, because connections that did not share a port block it for a minute. */
   public synchronized void retry() {
     waiting.removeIf(this::guard);
   }

@@ -22,7 +22,7 @@ public record ComputerMemory(long total, long available) {
     var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     long total = system.getTotalMemorySize();
     if (SystemRequirements.isWindows()) {
-      // Only there does the free memory include the cache of files.
+      // Only on Windows does the free memory include the cache of files.
       return new ComputerMemory(total, system.getFreeMemorySize());
     }
     return new ComputerMemory(total, Math.min(total, reportedAvailable().orElse(total)));

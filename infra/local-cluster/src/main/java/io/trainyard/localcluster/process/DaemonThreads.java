@@ -2,7 +2,6 @@ package io.trainyard.localcluster.process;
 
 import java.util.concurrent.ThreadFactory;
 
-/** Threads that do not keep the program alive. */
 public final class DaemonThreads {
   private DaemonThreads() {}
 

@@ -16,7 +16,7 @@ public record ServiceLogFile(Path path) {
   private static final long MAX_BYTES_AT_START = 5L << 20;
   private static final long MAX_BYTES_WHILE_OPEN = 50L << 20;
 
-  /** Moves a large log aside. Only before the service opens it. */
+  /** Moves a large log aside. Call it only before the service opens the log. */
   void rotateIfLarge() throws IOException {
     if (Files.exists(path) && Files.size(path) > MAX_BYTES_AT_START) {
       PatientFiles.move(path, previous(), StandardCopyOption.REPLACE_EXISTING);

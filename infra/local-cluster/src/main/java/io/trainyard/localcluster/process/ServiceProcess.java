@@ -10,7 +10,7 @@ public interface ServiceProcess {
 
   boolean isAlive();
 
-  /** Only valid after the process has exited. */
+  /** Is valid only after the process has exited. */
   int exitCode();
 
   /** The processor time used so far. Empty if the system does not report it. */

@@ -28,7 +28,6 @@ public final class StartedProcessesFile {
     }
   }
 
-  /** Does not read the file. {@link #read} does. */
   public StartedProcessesFile(Path file) {
     this.file = file;
   }

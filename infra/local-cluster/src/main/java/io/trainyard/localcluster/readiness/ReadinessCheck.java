@@ -16,7 +16,7 @@ import java.io.IOException;
 public interface ReadinessCheck {
   boolean isReady();
 
-  /** Forgets what it knows of a process that ends. */
+  /** Forgets the state of a process that ends. */
   default void reset() {}
 
   /**

@@ -91,7 +91,7 @@ public final class DataMove {
     }
   }
 
-  /** What was left out may be mended, for example from a backup, as long as the source exists. */
+  /** Keeps the source if anything was left out, so that the user can still repair that. */
   private void commit() throws IOException {
     String kept =
         output.leftOut() ? source.aside(Clock.systemUTC()).getFileName().toString() : null;
@@ -125,7 +125,7 @@ public final class DataMove {
       copyAndAudit(services.workers().config(), toCluster ? source : copy);
       report(MoveProgress.Step.COMMIT);
     }
-    // What the audit has read may have been only in their memory.
+    // The data that the audit has read may have been only in the services' memory.
     if (toCluster && services.abruptEnd().isPresent()) {
       throw new LocalClusterException(services.abruptEnd().get() + "; see " + copy.logs() + ".");
     }

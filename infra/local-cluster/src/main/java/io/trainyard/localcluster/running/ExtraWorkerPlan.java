@@ -27,7 +27,7 @@ final class ExtraWorkerPlan {
   /** The memory that a worker needs in addition to its heap. */
   private static final long OUTSIDE_HEAP_BYTES = 400L << 20;
 
-  /** Left to the other processes of the cluster, which grow during a search, too. */
+  /** The memory that is left to the cluster's other processes, which also grow during a search. */
   private static final long RESERVE_BYTES = 2L << 30;
 
   private final ThreadLimit limit;
@@ -56,11 +56,11 @@ final class ExtraWorkerPlan {
    */
   int toStart(List<SearchView> searches, int workers, int extra, ComputerMemory memory) {
     long trials = searches.stream().mapToLong(ExtraWorkerPlan::trialsLeft).sum();
-    // Half of the memory is the user's, also where the system does not say what is available.
+    // Half of the memory stays with the user, even if the system does not say what is available.
     long spare = Math.min(memory.available(), memory.total() / 2) - RESERVE_BYTES;
     long fitting = spare / (NodeJvmTuning.workerHeapBytes(limit) + OUTSIDE_HEAP_BYTES);
     long wanted = Math.min(trials, mostWorkers()) - workers;
-    // Those that run count fully, because they may not have taken their memory yet.
+    // Running extra workers count fully, because they may not have taken their memory yet.
     return (int) Math.max(0, Math.min(wanted, fitting - extra));
   }
 

@@ -52,7 +52,7 @@ public final class ExtraWorkers {
   private void tick() {
     Snapshot now = cluster.supervisor().snapshot();
     Optional<String> master = MasterQuery.masterToAsk(now.services());
-    // The embedded mode has a worker during a search, and leaves its master alone otherwise.
+    // Without a worker, the embedded mode runs no search, so its master is not asked.
     if (now.phase() != LocalClusterPhase.READY || master.isEmpty() || cluster.workers().isEmpty()) {
       return;
     }

@@ -184,7 +184,6 @@ public final class LocalCluster implements AutoCloseable {
     return workers.config().endpoints();
   }
 
-  /** How clients log in to the services. */
   public ServiceLogin login() throws IOException {
     return workers.config().folder().login();
   }

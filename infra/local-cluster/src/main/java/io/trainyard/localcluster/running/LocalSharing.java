@@ -44,7 +44,7 @@ public final class LocalSharing {
   /** Withdraws all invitations and disconnects all other computers. */
   public synchronized void close() throws IOException {
     checkOwnCluster();
-    // First, so that a gateway that still runs admits nobody.
+    // The file is deleted first, so that a gateway that still runs admits nobody.
     PatientFiles.delete(services.config().folder().sharedClusterFile());
     if (!services.config().endpoints().servicesOf(ServiceKind.GATEWAY).isEmpty()) {
       services.stop(GATEWAY);

@@ -166,14 +166,14 @@ public final class LocalWorkers {
     }
     extra.remove(name);
     if (worker.equals(onDemand)) {
-      // It returns with the next run, so the user has chosen no number of workers.
+      // The worker returns with the next run, so this is no choice of a number of workers.
       onDemand = null;
     } else {
       changedByUser = true;
     }
     stop(worker);
     if (countRegular() == 0 && !embedded) {
-      // One must stay after the search.
+      // One worker must stay after the search.
       extra.remove(0);
     }
   }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the lines that the program for moves prints. For one thread. */
+/** Parses the output of the process that copies the data. For one thread. */
 final class MoveOutput {
   private static final Pattern PROGRESS = Pattern.compile("move (copy|audit) (\\d{1,3})");
   private static final String NOTE = "note ";
@@ -23,7 +23,7 @@ final class MoveOutput {
     this.listener = listener;
   }
 
-  /** Ignores the lines of its log. */
+  /** Ignores log lines. */
   void read(String line) {
     Matcher progress = PROGRESS.matcher(line);
     if (progress.matches()) {
@@ -43,7 +43,7 @@ final class MoveOutput {
     return leftOut;
   }
 
-  /** Why it ended with this exit code, as a sentence. */
+  /** Returns a sentence that says why the process ended with this exit code. */
   String failure(int exitCode) {
     return failure.orElse("The program that copies it ended with exit code " + exitCode + ".");
   }

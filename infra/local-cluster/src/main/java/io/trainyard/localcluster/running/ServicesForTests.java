@@ -53,7 +53,6 @@ public final class ServicesForTests implements AutoCloseable {
     return cluster.endpoints();
   }
 
-  /** How clients log in to the services. */
   public ServiceLogin login() throws IOException {
     return cluster.login();
   }

@@ -45,7 +45,7 @@ final class WorkerExitReporter implements ChildProcessListener {
   private final LocalAccessToken token;
   private final List<String> abruptEnds = new CopyOnWriteArrayList<>();
 
-  /** Made at its first use, because that takes long enough to delay the start of the master. */
+  /** The client is created at its first use, because creating it would delay the master's start. */
   private static final class Http {
     static final HttpClient CLIENT = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
   }
@@ -85,7 +85,7 @@ final class WorkerExitReporter implements ChildProcessListener {
     }
     if (service.kind() == ServiceKind.WORKER) {
       for (String master : endpoints.addresses(ServiceKind.MASTER)) {
-        // No retry: without the report, the master notices the missing heartbeats.
+        // There is no retry: without the report, the master notices the missing heartbeats.
         var unused = send(master, service, new WorkerExit(pid, null));
       }
     }

@@ -19,7 +19,7 @@ import javax.net.ssl.SSLSocketFactory;
  * because another network can have another computer at the same address. Blocking.
  */
 final class AddressSearch {
-  /** How much later than the first answer that of a better address may come. */
+  /** How long to wait for a better address after the first one has answered. */
   private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final CompletionService<GatewayClient> ended;

@@ -12,7 +12,6 @@ public final class ComputerName {
 
   private ComputerName() {}
 
-  /** Derives the name from the host name. */
   public static String ofThisComputer(Map<String, String> environment) {
     String host = environment.getOrDefault("HOSTNAME", "");
     if (host.isEmpty()) {

@@ -62,7 +62,6 @@ final class Gateway implements AutoCloseable {
     this.timer = timer;
   }
 
-  /** Accepts connections until {@link #close}. */
   void run() throws IOException {
     while (!server.isClosed()) {
       Socket socket;
@@ -152,7 +151,7 @@ final class Gateway implements AutoCloseable {
   private GatewayAnswer answerTo(GatewayRequest request, Socket socket) throws IOException {
     return switch (request.action()) {
       case INVITE -> {
-        // Computers that have joined know the password, too.
+        // Only this computer may ask, because joined computers know the password, too.
         if (!isOwner(request) || !socket.getInetAddress().isLoopbackAddress()) {
           throw new GatewayRefusal("Only the sharing computer can invite others.");
         }
@@ -177,7 +176,7 @@ final class Gateway implements AutoCloseable {
   }
 
   private Membership join(GatewayRequest request, Socket socket) throws IOException {
-    // First, because no other remedy helps with a wrong token, and strangers learn nothing.
+    // This is checked first, so that strangers learn nothing and a wrong token is named as such.
     members.checkInvitation(request.secret());
     ProgramProtocol.OWN.admit(request.protocolOrUnstated());
     String name = request.name();

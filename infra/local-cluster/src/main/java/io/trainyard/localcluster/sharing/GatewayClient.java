@@ -100,7 +100,7 @@ public final class GatewayClient {
 
   private GatewayAnswer send(Action action, String secret, @Nullable String name)
       throws IOException {
-    // Before the gateway's time limit starts, because the first one loads many classes.
+    // The request is built before the gateway's time limit starts, because that loads many classes.
     byte[] request = MessageLine.of(new GatewayRequest(action, secret, name, null));
     return exchange(socket -> send(socket, request));
   }

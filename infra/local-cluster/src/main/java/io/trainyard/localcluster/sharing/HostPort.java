@@ -2,7 +2,6 @@ package io.trainyard.localcluster.sharing;
 
 import java.net.InetSocketAddress;
 
-/** Reads addresses such as {@code 127.0.0.1:9092} from configuration files. */
 final class HostPort {
   private HostPort() {}
 

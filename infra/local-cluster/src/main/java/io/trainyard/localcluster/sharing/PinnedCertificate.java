@@ -16,7 +16,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * the cluster can have any address, and a computer a wrong clock.
  */
 final class PinnedCertificate extends X509ExtendedTrustManager {
-  /** Only the latest ones are resumed, and a tunnel gets a new one with each ping. */
+  /** Few are kept, because only the latest sessions are resumed, and each ping makes a new one. */
   private static final int MAX_SESSIONS = 32;
 
   private final String fingerprint;

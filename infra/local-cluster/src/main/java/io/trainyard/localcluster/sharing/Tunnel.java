@@ -38,7 +38,7 @@ final class Tunnel {
   private final LongSupplier nanos;
   private final Runnable failure;
 
-  /** Incomplete while the gateway cannot be reached. Then only the pings try to connect. */
+  /** The future is incomplete while the gateway cannot be reached. Only pings try then. */
   private volatile CompletableFuture<TunnelLink> link = new CompletableFuture<>();
 
   private volatile @Nullable String lastProblem;
@@ -107,7 +107,7 @@ final class Tunnel {
       lastProblem = null;
     } catch (IOException | GatewayRefusal e) {
       logOnce(String.valueOf(e.getMessage()));
-      // Asking more often would not change the gateway's mind.
+      // The gateway would refuse again, so asking more often does not help.
       if (e instanceof GatewayRefusal) {
         return PING_INTERVAL;
       }

@@ -14,9 +14,8 @@ import java.util.function.LongSupplier;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * The way to the gateway between two failures of the network, with all connections that take it.
- * They end with it, because TCP would wait for about as long again as the failure has lasted.
- * Thread-safe.
+ * The connections to the gateway between two failures of the network. A failure closes them all,
+ * because TCP would otherwise wait about as long again as the failure has lasted. Thread-safe.
  */
 final class TunnelLink {
   static final Duration SILENCE = Duration.ofSeconds(10);

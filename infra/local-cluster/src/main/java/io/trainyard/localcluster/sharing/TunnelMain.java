@@ -44,7 +44,7 @@ public final class TunnelMain {
     for (Map.Entry<String, String> service : config.services().entrySet()) {
       tunnel.offer(service.getKey(), HostPort.parse(service.getValue()));
     }
-    // Two threads, because a ping blocks for seconds while the network is down.
+    // There are two threads, because a ping blocks for seconds while the network is down.
     ScheduledExecutorService timer = Executors.newScheduledThreadPool(2);
     var unused =
         timer.scheduleWithFixedDelay(tunnel::closeIfSilent, 0, CHECK_SECONDS, TimeUnit.SECONDS);

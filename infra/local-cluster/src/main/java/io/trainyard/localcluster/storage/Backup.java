@@ -37,8 +37,8 @@ public record Backup(TrainyardHome home) {
   static final int FORMAT = 1;
 
   /**
-   * The names in the home. All else stays out: files of the user's own, and the access token and
-   * the sharing, so that a restore lets nobody back in.
+   * The entries of the home that a backup contains. The user's own files, the access token and the
+   * sharing stay out, so that a restore gives nobody their access back.
    */
   static final List<String> ROOTS =
       List.of("box-embedded", "box-default", "box-full", "desktop.json");
@@ -144,7 +144,7 @@ public record Backup(TrainyardHome home) {
     for (Path path : entries()) {
       boolean folder = Files.isDirectory(path);
       ZipEntry entry = new ZipEntry(nameOf(path) + (folder ? "/" : ""));
-      // The garbage collection goes by these times.
+      // The garbage collection of blobs uses these times.
       zip.putNextEntry(entry.setLastModifiedTime(Files.getLastModifiedTime(path)));
       if (!folder) {
         try (InputStream in = Files.newInputStream(path)) {

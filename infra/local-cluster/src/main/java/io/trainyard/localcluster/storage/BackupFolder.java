@@ -14,7 +14,7 @@ import java.util.zip.ZipException;
 
 /** An unpacked backup. Other files may lie beside it, as after "Extract here". */
 record BackupFolder(Path root) implements BackupSource {
-  /** Programs that unpack put it into one more folder each time. */
+  /** Searches inner folders, because programs that unpack an archive often add a folder. */
   static BackupFolder in(Path folder) throws IOException {
     try (Stream<Path> entries = Files.list(folder)) {
       List<Path> content =

@@ -46,7 +46,7 @@ record BackupUnpacker(Path folder, Backup.Manifest manifest, Copier copier) {
     if (entry.crc().orElse(crc) != crc) {
       throw new ZipException(Words.printable(entry.name()) + " is damaged");
     }
-    // The garbage collection goes by these times, which other programs may have lost or shifted.
+    // The garbage collection of blobs uses these times, which other programs may have changed.
     Files.setLastModifiedTime(
         target, Collections.min(List.of(entry.time(), FileTime.from(manifest.createdAt()))));
     return crc;

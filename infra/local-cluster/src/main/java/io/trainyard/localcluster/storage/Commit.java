@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * All that another process must know to finish a {@link Job} or to take it back. It is stored as
- * JSON. Both ways can be repeated from any point.
+ * JSON. Both can be repeated from any point.
  */
 public sealed interface Commit permits BackupCommit, RestoreCommit {
   /** Returns words that fit into the middle of a sentence. */

@@ -26,7 +26,7 @@ import java.util.zip.ZipException;
 /**
  * Replaces the data of a home by that of a {@link Backup}, and deletes nothing. Blocking.
  *
- * @param file what {@link BackupSource#open} takes
+ * @param file a ZIP file, a folder, or the manifest in a folder
  */
 public record Restore(TrainyardHome home, Path file) {
   static final String BEFORE = "before-restore-";

@@ -12,7 +12,7 @@ final class HangDetector {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration MIN_WORK = Duration.ofMillis(100);
 
-  /** After a longer time without a check, the supervisor did not run either, so it counts anew. */
+  /** After a longer gap between checks, the supervisor was paused too, so it counts anew. */
   private static final Duration LONGEST_GAP = Duration.ofSeconds(10);
 
   private Duration worked = Duration.ZERO;

@@ -1,6 +1,5 @@
 package io.trainyard.localcluster.supervise;
 
-/** The state of the local cluster as a whole. */
 public enum LocalClusterPhase {
   STARTING,
   /** All services have been ready once. From now on the supervisor restarts each one that exits. */

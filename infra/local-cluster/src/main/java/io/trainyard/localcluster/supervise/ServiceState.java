@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The state of one service. */
 sealed interface ServiceState {
   /** Not started yet, because other services must be ready first. */
   record Waiting() implements ServiceState {}
@@ -36,7 +35,7 @@ sealed interface ServiceState {
     return this instanceof Running running ? Optional.of(running.child()) : Optional.empty();
   }
 
-  /** What users and JSON see of it. */
+  /** Returns the state as users and JSON see it. */
   default State reported() {
     if (this instanceof Waiting) {
       return State.WAITING;

@@ -27,7 +27,7 @@ final class SupervisedService {
   private static final Duration INTERVAL_WHILE_UP = Duration.ofSeconds(5);
   private static final int FAILED_CHECKS_UNTIL_SILENT = 3;
 
-  /** This gives one to two minutes to a process that computes but does not answer. */
+  /** These checks give one to two minutes to a process that computes but does not answer. */
   private static final int FAILED_CHECKS_UNTIL_FROZEN = 12;
 
   private final LaunchSpec launchSpec;
@@ -71,7 +71,6 @@ final class SupervisedService {
     return launchSpec;
   }
 
-  /** What its newest process has logged. */
   StartLog startLog() {
     return startLog;
   }
@@ -84,7 +83,6 @@ final class SupervisedService {
     return restarts;
   }
 
-  /** Returns whether the service has been ready since the cluster started. */
   boolean wasEverUp() {
     return everUp;
   }
@@ -152,8 +150,8 @@ final class SupervisedService {
   }
 
   /**
-   * For the embedded mode, where a frozen node can hold the lock of the database. It counts checks,
-   * not time, so that the sleep of the computer kills nothing. {@link #tick} restarts the service.
+   * Kills a frozen node of the embedded mode, which could hold the lock of the database. Counts
+   * checks, not time, so that the sleep of the computer kills nothing. {@link #tick} restarts it.
    */
   void killIfFrozen() {
     if (state instanceof Silent silent

@@ -155,7 +155,7 @@ public final class SupervisorThread implements AutoCloseable {
   public void close() {
     if (!thread.isShutdown()) {
       thread.execute(supervisor::stop);
-      // Not interruptible: that would leave processes running. Each of them has a time limit.
+      // The wait ignores interrupts, which would leave processes running. Each has a time limit.
       ended.join();
       thread.shutdown();
       probes.shutdown();

@@ -26,7 +26,7 @@ public final class Kernel32 {
 
   private Kernel32() {}
 
-  /** False on other systems, and where a policy forbids DLLs in the user's folders. */
+  /** Returns false on other systems, and where a policy forbids DLLs in the user's folders. */
   public static boolean isAvailable() {
     return AVAILABLE;
   }

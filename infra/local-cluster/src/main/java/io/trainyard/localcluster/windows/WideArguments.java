@@ -21,7 +21,7 @@ public final class WideArguments {
         : given;
   }
 
-  /** The Tab key of PowerShell ends a folder with a backslash, which would escape its quote. */
+  /** PowerShell completes a folder with a backslash, which would escape the closing quote. */
   static String closeFolders(String line) {
     return QUOTED_FOLDER
         .matcher(line)

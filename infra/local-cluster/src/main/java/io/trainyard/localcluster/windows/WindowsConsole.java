@@ -21,7 +21,7 @@ public final class WindowsConsole extends Writer {
     this.handle = handle;
   }
 
-  /** Empty on other systems, and if the stream goes to a file or pipe. */
+  /** Returns empty on other systems, and if the stream goes to a file or pipe. */
   public static Optional<WindowsConsole> of(int stream) {
     if (!Kernel32.isAvailable()) {
       return Optional.empty();

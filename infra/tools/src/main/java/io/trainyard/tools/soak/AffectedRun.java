@@ -17,7 +17,7 @@ import java.util.Optional;
 record AffectedRun(String runId, int attempt, long iteration) {
   private static final int MAX_RUNS = 20;
 
-  /** Empty if the worker has no run or the cluster does not answer. */
+  /** Returns empty if the worker has no run or the cluster does not answer. */
   static Optional<AffectedRun> of(String worker, RunsClient runs) {
     try {
       return runs.list(RunQuery.all(MAX_RUNS).in(RunState.RUNNING)).runs().stream()

@@ -58,7 +58,7 @@ record DeclaredStreamGap(
     return newest == null ? Instant.MIN : newest.minus(MAX_DELAY);
   }
 
-  /** Whether the partition and time of this metric fit the gap. */
+  /** Returns whether the partition and time of this metric fit the gap. */
   boolean mayExplain(Metric point, int itsPartition) {
     return (partition == null || partition == itsPartition)
         && !point.at().isBefore(earliest)

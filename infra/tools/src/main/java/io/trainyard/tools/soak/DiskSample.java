@@ -18,7 +18,7 @@ record DiskSample(Map<String, Long> parts, Map<String, Long> topics) {
   private static final Pattern KAFKA_SEGMENT =
       Pattern.compile("data/kafka-\\d+/([^/]+)-\\d+/\\d+\\.log(\\.deleted)?");
 
-  /** Not counted: an index is a sparse file of 10 MB that occupies a few kB. */
+  /** Indexes are not counted, because each is a sparse file of 10 MB that occupies a few kB. */
   private static final Pattern KAFKA_INDEX =
       Pattern.compile("data/kafka-\\d+/.*\\.(time)?index(\\.deleted)?");
 

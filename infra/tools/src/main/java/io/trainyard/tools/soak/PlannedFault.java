@@ -10,7 +10,6 @@ import java.time.Duration;
  */
 record PlannedFault(Kind kind, String service, Duration frozen) {
 
-  /** The effect on the process. */
   enum Kind {
     /** {@code kill -KILL}: the process ends at once. */
     KILL,

@@ -55,7 +55,7 @@ record RecoveryTimer(
             .isPresent();
   }
 
-  /** Whether every service answers and the master's health is UP. */
+  /** Returns whether every service answers and the master's health is UP. */
   boolean isUp() {
     List<ServiceStatus> services = cluster.services();
     if (services.isEmpty() || !services.stream().allMatch(ServiceStatus::isUp)) {

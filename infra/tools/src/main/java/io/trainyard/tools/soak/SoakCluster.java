@@ -106,12 +106,11 @@ final class SoakCluster implements AutoCloseable {
     return home.localClusterFolder(TOPOLOGY.name());
   }
 
-  /** A client that uses any node that answers. */
+  /** Returns a client that uses any node that answers. */
   TrainyardClient client() {
     return new LocalClusterAccess(console, ClusterKind.BOX).client();
   }
 
-  /** A client that uses the master only. */
   TrainyardClient master() {
     try {
       URI master = URI.create(ClusterFile.read(home.clusterFile()).master());

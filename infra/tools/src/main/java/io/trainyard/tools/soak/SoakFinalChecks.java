@@ -206,7 +206,7 @@ final class SoakFinalChecks {
     return RunOutcomeCounts.of(List.copyOf(runs.values()));
   }
 
-  /** Null if the history could not be read. */
+  /** Returns null if the history could not be read. */
   ReceivedMetricPoints.@Nullable MissedPoints missedPoints() {
     return missedPoints;
   }

@@ -30,7 +30,6 @@ final class SoakRequestLog {
     }
   }
 
-  /** Counts an accepted request for a run. */
   synchronized void requestAccepted(String what) {
     orders.merge(what, 1, Integer::sum);
   }
@@ -47,7 +46,7 @@ final class SoakRequestLog {
     deleted.add(runId);
   }
 
-  /** Whether a request failed because the soak has deleted its run. */
+  /** Returns whether a request failed because the soak has deleted its run. */
   synchronized boolean isExplainedByDeletion(String runId, TrainyardException why) {
     return why.code() == ErrorCode.RUN_NOT_FOUND && deleted.contains(runId);
   }

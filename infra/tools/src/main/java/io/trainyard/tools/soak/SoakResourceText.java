@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Formats the memory, open files and disk space in the report of a soak for people. */
 record SoakResourceText(SoakReport report) {
 
   List<String> lines(Style style) {

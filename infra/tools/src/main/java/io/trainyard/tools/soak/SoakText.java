@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the report of a soak for people. */
 record SoakText(SoakReport report) {
 
   List<String> lines(Style style) {

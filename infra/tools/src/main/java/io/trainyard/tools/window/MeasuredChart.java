@@ -30,7 +30,6 @@ import org.jfree.data.xy.XYSeriesCollection;
  * @param close releases the chart
  */
 record MeasuredChart(Parent node, boolean threadSafe, PointListener points, Runnable close) {
-  /** Adds a point to a curve. */
   interface PointListener {
     void add(int curve, long iteration, double value);
   }

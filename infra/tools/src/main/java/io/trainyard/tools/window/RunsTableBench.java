@@ -46,7 +46,7 @@ record RunsTableBench(int seconds) {
   private static final int ROWS_PER_FRAME = 7;
   private static final int FRAMES_PER_SECOND = 60;
 
-  /** Until the simulated user has used each filter, and the JVM has compiled the code. */
+  /** The time until the simulated user has used each filter, and the JVM has compiled the code. */
   private static final int WARM_UP_SECONDS = 6;
 
   private static final String[] FILTERS = {"", "m", "mn", "mnist", "cnn", "batch-1"};
@@ -76,7 +76,6 @@ record RunsTableBench(int seconds) {
     }
   }
 
-  /** The curves of a run. */
   private static MetricHistory metrics(String runId) {
     SampleLossCurves curves = new SampleLossCurves(1, POINTS);
     int curve = Math.floorMod(runId.hashCode(), 10);

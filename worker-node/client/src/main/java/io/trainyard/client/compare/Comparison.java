@@ -26,7 +26,7 @@ public record Comparison(List<Outcome> outcomes, List<Setting> differing, List<R
   /** The released name of {@link #MAX_RUNS}. */
   public static final int MOST = MAX_RUNS;
 
-  /** Enough, because even the smallest selection has the last, lowest and highest values. */
+  /** This is enough, because any selection has the last, the lowest and the highest values. */
   private static final int METRIC_POINTS = 10;
 
   public Comparison {
@@ -40,7 +40,7 @@ public record Comparison(List<Outcome> outcomes, List<Setting> differing, List<R
     this(outcomes, differing, List.of());
   }
 
-  /** Whether a ranking rests on the test items, because the runs' estimates differ in theirs. */
+  /** Returns whether a ranking uses the test items, because the estimates are of other items. */
   public boolean replacesEstimates(Ranking ranking) {
     return outcomes.stream()
         .anyMatch(
@@ -54,7 +54,7 @@ public record Comparison(List<Outcome> outcomes, List<Setting> differing, List<R
                     .isPresent());
   }
 
-  /** Whether this number of runs can be compared. */
+  /** Returns whether this number of runs can be compared. */
   public static boolean allows(int runs) {
     return runs >= MIN_RUNS && runs <= MAX_RUNS;
   }

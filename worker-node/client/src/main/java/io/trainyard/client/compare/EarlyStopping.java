@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 public final class EarlyStopping {
   private EarlyStopping() {}
 
-  /** The epoch after which a run stopped early; null if it has not. */
+  /** Returns the epoch after which a run stopped early, or null if it has not. */
   public static @Nullable Integer epochOf(RunView run) {
     RunResult result = run.result();
     return result != null && TrainingSentences.stoppedEarly(run) ? result.epochs() : null;
   }
 
   /**
-   * The number of epochs that a run was to learn in the end. An epoch that begins while a request
-   * for fewer epochs is on its way still counts, because the run finishes it.
+   * Returns the number of epochs that a run was finally asked to train. An epoch that begins while
+   * a request for fewer epochs is on its way still counts, because the run finishes it.
    */
   public static int plannedEpochs(RunView run) {
     return TrainingSentences.plannedEpochs(run);

@@ -44,7 +44,6 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
         .orElse(key.word());
   }
 
-  /** The settings that are compared. */
   public enum Key {
     MODEL("model"),
     DATASET("dataset"),

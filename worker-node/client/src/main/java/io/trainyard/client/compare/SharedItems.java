@@ -41,7 +41,7 @@ public record SharedItems(Set<String> mixed) {
     return new SharedItems(mixed);
   }
 
-  /** Null without a result. */
+  /** Returns null without a result. */
   public @Nullable Score score(RunView run) {
     Estimate own = estimate(run);
     return own == null || mixed.contains(run.datasetId()) ? run.testScore() : own.score();

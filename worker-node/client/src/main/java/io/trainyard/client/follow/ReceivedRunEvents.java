@@ -66,7 +66,7 @@ public final class ReceivedRunEvents {
     return raise(lineTimes, writer, line.at()) || higher;
   }
 
-  /** Whether this line, or a later one of the same attempt and node, was added before. */
+  /** Returns whether this line, or a later one of the same attempt and node, was added before. */
   public boolean hasPassed(LogLine line) {
     LogWriter writer = new LogWriter(line.nodeId(), line.attempt());
     return !isHigher(lineNumbers, writer, line.sequence())

@@ -34,7 +34,7 @@ public final class RunFollower implements AutoCloseable {
   private final Semaphore endSignals = new Semaphore(0);
   private final EventStream stream;
 
-  // Written while holding this object's lock.
+  // The next fields are written while holding this object's lock.
   private String reason = "";
   private boolean closed;
   private boolean connected;

@@ -10,7 +10,7 @@ public interface Timer {
   /** Returns a future that completes after the delay, unless it is cancelled. */
   CompletableFuture<Void> after(Duration delay);
 
-  /** A timer that uses the machine's monotonic clock. */
+  /** Returns a timer that uses the machine's monotonic clock. */
   static Timer ofThisMachine() {
     return delay ->
         new CompletableFuture<Void>()

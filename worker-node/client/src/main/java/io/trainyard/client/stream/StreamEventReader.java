@@ -8,7 +8,6 @@ import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import java.io.IOException;
 
-/** Converts server-sent events to typed events. */
 final class StreamEventReader {
   private StreamEventReader() {}
 

@@ -27,7 +27,7 @@ public record ClusterEvent(
     MEMORY_HIGH
   }
 
-  /** Whether it is a problem that still lasts. */
+  /** Returns whether it is a problem that still lasts. */
   @JsonIgnore
   public boolean isAlert() {
     return until == null;

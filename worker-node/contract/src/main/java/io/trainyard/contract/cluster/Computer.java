@@ -23,7 +23,7 @@ public record Computer(
     @Nullable Load load,
     @Nullable Work work) {
   /**
-   * What the computer and one node on it use. Shares are from 0 to 1.
+   * What the computer and one node on it use. Fractions are from 0 to 1.
    *
    * @param processor share of all cores
    * @param usedMemoryBytes null if the system does not tell them from its caches
@@ -39,7 +39,7 @@ public record Computer(
       double nodeHeap) {}
 
   /**
-   * How a worker has spent some seconds. What the two shares leave, it has waited.
+   * How a worker has spent some seconds. For the rest of the time, it has waited.
    *
    * @param linkMegabits per second, as its latest large message went to Redis or came from there
    */

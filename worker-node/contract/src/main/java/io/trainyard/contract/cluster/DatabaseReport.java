@@ -7,14 +7,14 @@ package io.trainyard.contract.cluster;
  */
 public record DatabaseReport(State state, String text) {
 
-  /** What {@code trainyard recover} has to do. */
+  /** The state, which decides what {@code trainyard recover} has to do. */
   public enum State {
     INTACT,
     /** There are files that it does not know. */
     INCOMPLETE,
     /** A copy has all its events, and more. */
     OUTDATED,
-    /** Damaged or missing. */
+    /** The database is damaged or missing. */
     BROKEN
   }
 

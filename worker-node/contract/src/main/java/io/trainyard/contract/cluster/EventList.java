@@ -2,7 +2,7 @@ package io.trainyard.contract.cluster;
 
 import java.util.List;
 
-/** The alerts that last, and then the other events; each the newest first. */
+/** The current alerts, and then the other events. Both are sorted from new to old. */
 public record EventList(List<ClusterEvent> events) {
   public EventList {
     events = List.copyOf(events);

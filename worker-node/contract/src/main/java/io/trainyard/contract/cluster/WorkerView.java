@@ -74,7 +74,7 @@ public record WorkerView(
     this(status, workerId, address, device, slots, freeSlots, partitions, lastSeen, run, null);
   }
 
-  /** False if its heartbeats have stopped. */
+  /** Returns false if its heartbeats have stopped. */
   @JsonIgnore
   public boolean isUp() {
     return status.equals("UP");

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * null, even if the component is not nullable.
  */
 public final class Complete {
-  /** Cached, because reflection copies its results and a history can have a million metrics. */
+  /** Fields are cached, because reflection copies them and a history can have a million metrics. */
   private static final ClassValue<List<Field>> FIELDS =
       new ClassValue<>() {
         @Override

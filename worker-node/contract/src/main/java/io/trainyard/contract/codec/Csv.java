@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 public final class Csv {
   private static final char QUOTE = '"';
 
-  /** A spreadsheet computes nothing for a sign alone or before a number. */
+  /** A sign alone or before a number is no formula. */
   private static final Pattern FORMULA =
       Pattern.compile("\\s*+(?:[=@]|[+-](?!\\p{Sc}?[\\d.,]*+(?:[eE][+-]?\\d++)? ?[%\\p{Sc}]?$))");
 
@@ -36,7 +36,7 @@ public final class Csv {
     return needsQuotes(cell) ? QUOTE + cell.replace("\"", "\"\"") + QUOTE : cell;
   }
 
-  /** A stream for each cell would take a quarter of the time of converting a table. */
+  /** Uses a loop, because a stream for each cell would take a quarter of a table's conversion. */
   private static boolean needsQuotes(String cell) {
     for (int i = 0; i < cell.length(); i++) {
       char c = cell.charAt(i);

@@ -38,7 +38,7 @@ public final class Json {
           .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
           .build();
 
-  /** Each reader has found out once how to read its type; a journal has 100,000 events. */
+  /** Readers are cached, because each inspects its type once, and a journal has 100,000 events. */
   private static final ClassValue<ObjectReader> READERS =
       new ClassValue<>() {
         @Override
@@ -76,7 +76,6 @@ public final class Json {
     return new String(bytes(value), java.nio.charset.StandardCharsets.UTF_8);
   }
 
-  /** Indented JSON. */
   public static String pretty(Object value) {
     try {
       return LENIENT.writerWithDefaultPrettyPrinter().writeValueAsString(value);

@@ -67,9 +67,7 @@ public final class Words {
     return Math.abs(value) >= 1000 ? String.format(Locale.ROOT, "%,.0f", value) : number(value, 4);
   }
 
-  /**
-   * A share of so many items, such as 91 %. It has a decimal if one item makes no whole percent.
-   */
+  /** Formats a fraction, such as 91 %, with a decimal if one item is less than a whole percent. */
   public static String percent(double share, long items) {
     return String.format(Locale.ROOT, items < 200 ? "%.0f %%" : "%.1f %%", 100 * share);
   }

@@ -1,14 +1,13 @@
 package io.trainyard.contract.dataset;
 
 /**
- * A further number that a network gets from a list such as {@code wifi|pool} or a code such as
+ * An additional input that a network gets from a list such as {@code wifi|pool} or a code such as
  * {@code C85}, standardised as {@code (value - mean) / deviation}.
  *
  * @param position which run of letters or of digits in the cell, from 0
  * @param text what is looked for, in lower case; empty for a number
  */
 public record CellPart(Kind kind, int position, String text, double mean, double deviation) {
-  /** What a part takes from a cell. */
   public enum Kind {
     /** 1 if the list has this item, otherwise 0. */
     ITEM,
@@ -25,7 +24,7 @@ public record CellPart(Kind kind, int position, String text, double mean, double
     return new CellPart(kind, position, text, 0, 1);
   }
 
-  /** Its name and its scale. */
+  /** Returns its name and its scale. */
   public Feature feature(String column) {
     String name =
         switch (kind) {

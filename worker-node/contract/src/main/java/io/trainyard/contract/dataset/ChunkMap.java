@@ -19,7 +19,6 @@ public record ChunkMap(String dataset, int replicas, boolean redis, List<ChunkPl
   public record ChunkPlace(
       String id, Part part, long rawBytes, long storedBytes, int copies, boolean cached) {}
 
-  /** The dataset split to which a chunk belongs. */
   public enum Part {
     TRAINING,
     VALIDATION,

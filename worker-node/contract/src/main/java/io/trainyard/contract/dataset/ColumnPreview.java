@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param lowest the lowest number or date, as text; null for words
  * @param highest the highest number or date, as text; null for words
  * @param example a value from one of the first rows
- * @param text true if the column is learned from as text, otherwise null. Its use is then CATEGORY,
- *     because released clients know no other use for words
+ * @param text true if the column is used as text, otherwise null. Its use is then CATEGORY, because
+ *     released clients know no other use for words
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ColumnPreview(
@@ -51,12 +51,12 @@ public record ColumnPreview(
     this(name, use, reason, gaps, distinct, values, lowest, highest, example, null);
   }
 
-  /** Whether a model learns from the column. */
+  /** Returns whether the column is an input of the model. */
   public boolean learned() {
     return use != ColumnUse.LEFT_OUT && use != ColumnUse.CLASS;
   }
 
-  /** Whether the column is learned from as text. */
+  /** Returns whether the column is used as text. */
   public boolean hasTexts() {
     return Boolean.TRUE.equals(text);
   }

@@ -2,13 +2,13 @@ package io.trainyard.contract.dataset;
 
 /** What becomes of a column of a table. */
 public enum ColumnUse {
-  /** The network learns from its numbers. */
+  /** Its numbers are an input. */
   NUMBER,
-  /** The network learns from its two opposite words, such as yes and no, as 1 and 0. */
+  /** Its two opposite words, such as yes and no, are an input of 1 and 0. */
   YES_NO,
-  /** The network learns from its dates or times. */
+  /** Its dates or times are inputs. */
   DATE,
-  /** The network learns from its words, one input for each value. */
+  /** Its words are one-hot encoded: there is one input for each value. */
   CATEGORY,
   /** It holds the classes. */
   CLASS,

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param labelFloats how many 64-bit floats a label has in a chunk; null if it has two bytes, as
  *     classes and the numbers of older datasets do
  * @param testDrawn true if the user neither gave nor sized the test items, and they were drawn at
- *     random, so that folds may learn them; else null
+ *     random, so that folds may train on them; else null
  * @param version null for the first version of a dataset
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -218,7 +218,7 @@ public record DatasetManifest(
     return training.items() + validation.items() + test.items();
   }
 
-  /** The most folds that the training and validation items can be cut into. */
+  /** Returns the most folds that the training and validation items can be split into. */
   public long maxFolds() {
     return groups == null ? training.items() + validation.items() : groups.pooled();
   }

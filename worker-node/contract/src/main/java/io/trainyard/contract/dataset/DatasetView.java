@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  *     which it was not counted
  * @param otherNames further names, which the same data was given when it was added again; they work
  *     like {@code name}
- * @param textColumns the columns of a table that are learned from as text
+ * @param textColumns the columns of a table that are used as text
  * @param numberLabel set if the label is a number, which counts as one class with the name of its
  *     column
- * @param learnedColumns how many columns of a table are learned from, texts too; null for other
- *     data, and for older datasets
- * @param foldsLearnAll true if a run with folds learns and tests all items in turn; null if the
+ * @param learnedColumns how many columns of a table are inputs, texts too; null for other data, and
+ *     for older datasets
+ * @param foldsLearnAll true if a run with folds trains and tests on all items in turn; null if the
  *     test items stay apart
  * @param tagLabel set if the label is tags, each of which counts as a class
  * @param version null for the first version
@@ -314,7 +314,7 @@ public record DatasetView(
     return trainingItems + validationItems + testItems;
   }
 
-  /** From 1. */
+  /** Counts from 1. */
   public int versionNumber() {
     return version == null ? 1 : version.number();
   }
@@ -334,24 +334,23 @@ public record DatasetView(
     return Stream.concat(Stream.of(name), otherNames.stream()).toList();
   }
 
-  /** Whether this is one of the dataset's names. */
   public boolean hasName(String wanted) {
     return name.equals(wanted) || otherNames.contains(wanted);
   }
 
-  /** A copy of this view with another number of copies. */
+  /** Returns a copy of this view with another number of copies. */
   public DatasetView withCopies(int held) {
     return with(name, otherNames, held, allowedChanges);
   }
 
-  /** A copy of this view that has this name, too. */
+  /** Returns a copy of this view that has this name, too. */
   public DatasetView withName(String further) {
     List<String> all = new ArrayList<>(otherNames);
     all.add(further);
     return hasName(further) ? this : with(name, all, copies, allowedChanges);
   }
 
-  /** A copy of this view without this name, which must not be the only one. */
+  /** Returns a copy of this view without this name, which must not be the only one. */
   public DatasetView withoutName(String unwanted) {
     List<String> left = new ArrayList<>(otherNames);
     left.add(0, name);

@@ -1,16 +1,16 @@
 package io.trainyard.contract.dataset;
 
-/** A further number that a network gets from a numeric column. Dates and times are in UTC. */
+/** An additional input that a network gets from a numeric column. Dates and times are in UTC. */
 public enum DerivedInput {
   /** 1 if the cell has no value, otherwise 0. */
   GAP("empty", 0, 1),
-  /** 0 to 23. */
+  /** The hour, from 0 to 23. */
   HOUR("hour", 11.5, 7),
-  /** 1 for Monday to 7 for Sunday. */
+  /** The weekday, from 1 for Monday to 7 for Sunday. */
   WEEKDAY("weekday", 4, 2),
-  /** Of the month, 1 to 31. */
+  /** The day of the month, from 1 to 31. */
   DAY("day", 16, 9),
-  /** 1 to 12. */
+  /** The month, from 1 to 12. */
   MONTH("month", 6.5, 3.5);
 
   private final String word;
@@ -28,7 +28,7 @@ public enum DerivedInput {
     return (float) ((value - mean) / deviation);
   }
 
-  /** Its name and its scale, which is the same in all datasets. */
+  /** Returns its name and its scale, which is the same in all datasets. */
   public Feature feature(String column) {
     return new Feature(column + " (" + word + ")", mean, deviation);
   }

@@ -48,9 +48,9 @@ public record ForecastPreparation(
   }
 
   /**
-   * Measured before the cutoff. The label of an example is {@code level + spread * z}, where z is
-   * relative to its own series, so that errors during the training have about the unit of the
-   * table.
+   * The scaling, as measured before the cutoff. The label of an example is {@code level + spread *
+   * z}, where z is relative to its own series, so that errors during the training have about the
+   * unit of the table.
    *
    * @param longest the most values that a series has before the cutoff
    * @param inputs the mean and deviation of each

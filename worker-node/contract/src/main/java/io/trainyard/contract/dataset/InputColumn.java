@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A column of a table that a network learns from. */
+/** A column of a table that is an input of the network. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
 @JsonSubTypes({
   @JsonSubTypes.Type(value = InputColumn.NumberInput.class, name = "number"),
@@ -31,7 +31,7 @@ public sealed interface InputColumn {
   /** A feature for each of these numbers. */
   List<Feature> features();
 
-  /** Whether the network can tell an empty cell from every value. */
+  /** Returns whether the network can tell an empty cell from every value. */
   boolean learnsFromGaps();
 
   /**
@@ -43,7 +43,7 @@ public sealed interface InputColumn {
    * @param mean mean of the training split
    * @param deviation standard deviation of the training split; 1 if all values are equal
    * @param zeros null for the usual rule: a dash with a currency is 0, unless the column has
-   *     another unit, or has a currency and learns from gaps
+   *     another unit, or has a currency and marks its gaps
    */
   record NumberInput(
       String name,

@@ -24,7 +24,7 @@ public record ItemFilter(
     return new ItemFilter(null, null, model, null, only);
   }
 
-  /** Both begin with the most doubtful label. */
+  /** Selects items by their predictions. Both lists begin with the most doubtful label. */
   public enum Only {
     /** The doubtful labels, and then the other wrong answers. */
     MISTAKES,

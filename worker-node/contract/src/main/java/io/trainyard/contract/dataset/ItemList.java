@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param total the number of items that match the filter
  */
 public record ItemList(String dataset, int total, List<Item> items) {
-  /** The most items of a page with their content, and without it. */
+  /** The most items of a page with their content. */
   public static final int MAX_ITEMS = 100;
 
   public static final int MAX_BRIEF_ITEMS = 10_000;

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A label that is a number. It has two forms: the value in its own unit, and the target that a
- * network learns. Datasets without {@link DatasetManifest#labelFloats} store a third, the level.
- * StrictMath gives the same bits on every computer.
+ * network is trained on. Datasets without {@link DatasetManifest#labelFloats} store a third, the
+ * level. StrictMath gives the same bits on every computer.
  *
  * @param median of the training split
  * @param levels the range of the values, and how older datasets store them
- * @param targets how values are learned
+ * @param targets how values become targets
  */
 public record NumberLabel(double median, Levels levels, Targets targets) {
   public static final int LEVELS = 1 << 16;
@@ -54,7 +54,7 @@ public record NumberLabel(double median, Levels levels, Targets targets) {
 
   /**
    * Levels from the lowest to the highest value of all splits. They are even within a spread of the
-   * centre and logarithmic beyond it, so a wild value costs the others almost no precision.
+   * centre and logarithmic beyond it, so an outlier costs the others almost no precision.
    */
   public record Levels(double lowest, double highest, double centre, double spread) {
     public Levels {
@@ -94,8 +94,8 @@ public record NumberLabel(double median, Levels levels, Targets targets) {
    * A target is {@code (x - mean) / deviation}, where x is the value or, for a skewed label, {@code
    * ln(value + logOffset)}.
    *
-   * @param lowest of the training split without its wild values, which are learned as this one
-   * @param highest the same at the other end
+   * @param lowest the lowest value of the training split without outliers, which are clipped to it
+   * @param highest the highest such value
    * @param logOffset null if the label is not skewed
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -111,7 +111,7 @@ public record NumberLabel(double median, Levels levels, Targets targets) {
       return unlimited(Math.max(lowest, Math.min(highest, value)));
     }
 
-    /** Finite for every target but NaN. */
+    /** Returns a finite value for every target but NaN. */
     public double valueOf(double target) {
       double x = mean + deviation * Math.max(least(), Math.min(most(), target));
       double value = logOffset == null ? x : StrictMath.exp(x) - logOffset;
@@ -119,8 +119,8 @@ public record NumberLabel(double median, Levels levels, Targets targets) {
     }
 
     /**
-     * Answers end as far beyond the targets of the training as those are apart, and are negative
-     * only if a value of the training is.
+     * Returns the lower limit of predictions. They reach as far beyond the training targets as
+     * those are apart, and are negative only if a training value is.
      */
     public double least() {
       double least = 2 * unlimited(lowest) - unlimited(highest);
@@ -131,7 +131,7 @@ public record NumberLabel(double median, Levels levels, Targets targets) {
       return 2 * unlimited(highest) - unlimited(lowest);
     }
 
-    /** The target of a value from any split, within the limits of answers. */
+    /** Returns the target of a value from any split, within the limits of predictions. */
     public double answerFor(double value) {
       return Math.max(least(), Math.min(most(), unlimited(value)));
     }

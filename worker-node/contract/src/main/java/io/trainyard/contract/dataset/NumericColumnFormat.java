@@ -21,7 +21,7 @@ public enum NumericColumnFormat {
     return this == DECIMAL_POINT || this == DECIMAL_COMMA;
   }
 
-  /** Whether the cells give seconds since 1970. */
+  /** Returns whether the cells give seconds since 1970. */
   public boolean isDate() {
     return this == DATE_YEAR_FIRST || this == DATE_DAY_FIRST || this == DATE_MONTH_FIRST;
   }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The columns of the table from which pictures were learned, by which new rows are read.
+ * The columns of the table that held the training pictures, by which new rows are read.
  *
  * @param pictures a column for each pixel, row by row, or the one column that has whole pictures
  * @param rows the height of the pictures in the table; 0 if they were files

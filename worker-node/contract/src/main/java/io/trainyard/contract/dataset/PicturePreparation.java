@@ -31,7 +31,7 @@ public record PicturePreparation(
     }
   }
 
-  /** For pictures that are files. */
+  /** Creates a preparation for pictures that are files. */
   public PicturePreparation(
       Fit fit,
       @Nullable Integer white,
@@ -40,22 +40,22 @@ public record PicturePreparation(
     this(fit, white, numberLabel, tagLabel, null, null);
   }
 
-  /** For pictures with classes or a number. */
+  /** Creates a preparation for pictures with classes or a number. */
   public PicturePreparation(Fit fit, @Nullable Integer white, @Nullable NumberLabel numberLabel) {
     this(fit, white, numberLabel, null);
   }
 
-  /** For pictures with classes. */
+  /** Creates a preparation for pictures with classes. */
   public PicturePreparation(Fit fit, @Nullable Integer white) {
     this(fit, white, null);
   }
 
-  /** For pictures that use all their bits. */
+  /** Creates a preparation for pictures that use all their bits. */
   public PicturePreparation(Fit fit) {
     this(fit, null);
   }
 
-  /** The same for pictures that came from these columns. */
+  /** Returns a copy for pictures that came from these columns. */
   public PicturePreparation from(@Nullable PictureColumns columns) {
     return new PicturePreparation(fit, white, numberLabel, tagLabel, columns, style);
   }

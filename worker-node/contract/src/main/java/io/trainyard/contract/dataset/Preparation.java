@@ -47,15 +47,15 @@ public sealed interface Preparation
   /** Calls the method of {@code cases} for this kind of data. */
   <R> R match(Cases<R> cases);
 
-  /** Null unless the label is a number. */
+  /** Returns null unless the label is a number. */
   @Nullable NumberLabel numberLabel();
 
-  /** Null unless the label is tags. */
+  /** Returns null unless the label is tags. */
   default @Nullable TagLabel tagLabel() {
     return null;
   }
 
-  /** Whether it has inputs that version 0.2.0 would drop, such as {@link DerivedInput}s. */
+  /** Returns whether it has inputs that version 0.2.0 would drop, such as {@link DerivedInput}s. */
   default boolean derivesInputs() {
     return false;
   }
@@ -65,7 +65,7 @@ public sealed interface Preparation
     return false;
   }
 
-  /** From how many columns a model learns; null unless its items are rows. */
+  /** Returns how many columns are inputs; null unless the items are rows. */
   default @Nullable Integer learnedColumnCount() {
     return null;
   }
@@ -87,7 +87,7 @@ public sealed interface Preparation
 
   FolderUse folderUse();
 
-  /** The columns of sentences that the network learns from. */
+  /** Returns the text columns that are inputs. */
   default List<TextColumn> texts() {
     return List.of();
   }
@@ -97,12 +97,12 @@ public sealed interface Preparation
     return Optional.empty();
   }
 
-  /** Whether a table can hold its pictures, one in each row. */
+  /** Returns whether a table can hold its pictures, one in each row. */
   default boolean takesPicturesInTables() {
     return false;
   }
 
-  /** Whether its pictures were read from a table. */
+  /** Returns whether its pictures were read from a table. */
   default boolean hasPicturesOfTable() {
     return false;
   }

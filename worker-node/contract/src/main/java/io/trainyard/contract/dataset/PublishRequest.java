@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public record PublishRequest(@Nullable Boolean leaveOutFaults) {
   public static final PublishRequest STRICT = new PublishRequest(null);
 
-  /** Whether faulty items are left out. */
+  /** Returns whether faulty items are left out. */
   public boolean lenient() {
     return Boolean.TRUE.equals(leaveOutFaults);
   }

@@ -29,7 +29,7 @@ public record SeriesOptions(
     @Nullable ReadingOptions reading) {
   public static final SeriesOptions NONE = new SeriesOptions(null, null, null, null, null);
 
-  /** Fewer steps show no course. */
+  /** Fewer steps than this show no pattern over time. */
   public static final int MIN_LENGTH = 5;
 
   public SeriesOptions {

@@ -28,7 +28,7 @@ public record SeriesPreparation(
   /** The most values of one recording, in all its channels. */
   public static final int MAX_VALUES = 1_000_000;
 
-  /** Standardised values end here, so that sums of them stay finite. */
+  /** Standardised values are clipped to this size, so that sums of them stay finite. */
   public static final float MAX_STANDARDISED = 1e6f;
 
   public SeriesPreparation {

@@ -23,7 +23,7 @@ public record SeriesSource(
     sensors = sensors == null ? null : List.copyOf(sensors);
   }
 
-  /** For recordings that were not joined from several tables. */
+  /** Creates a source of recordings that were not joined from several tables. */
   public SeriesSource(
       Form form,
       @Nullable String labelColumn,
@@ -38,7 +38,6 @@ public record SeriesSource(
     return sensors == null ? List.of() : sensors;
   }
 
-  /** The forms of files. */
   public enum Form {
     /** One row for each recording. */
     ROWS,
@@ -66,12 +65,12 @@ public record SeriesSource(
     }
   }
 
-  /** For a form without columns. */
+  /** Returns the source of a form without columns. */
   public static SeriesSource of(Form form) {
     return of(form, null);
   }
 
-  /** For a form whose only column is the label. */
+  /** Returns the source of a form whose only column is the label. */
   public static SeriesSource of(Form form, @Nullable String labelColumn) {
     return new SeriesSource(form, labelColumn, null, null, null);
   }

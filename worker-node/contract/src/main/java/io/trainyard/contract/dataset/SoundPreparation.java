@@ -19,7 +19,7 @@ public record SoundPreparation(
     implements Preparation {
   public static final int RATE = 16_000;
 
-  /** The model hears at least a tenth of a second, if need be with zeros. */
+  /** The model gets at least a tenth of a second, padded with zeros if necessary. */
   public static final int MIN_SAMPLES = RATE / 10;
 
   public static final int MAX_SAMPLES = 10 * RATE;
@@ -30,7 +30,7 @@ public record SoundPreparation(
     }
   }
 
-  /** Creates one without tags. */
+  /** Creates a preparation without tags. */
   public SoundPreparation(int samples, @Nullable NumberLabel numberLabel) {
     this(samples, numberLabel, null);
   }
@@ -39,7 +39,7 @@ public record SoundPreparation(
     return List.of(samples);
   }
 
-  /** How many samples of an item the model hears. */
+  /** Returns how many samples of an item the model uses. */
   public static int length(float[] item) {
     int length = item.length;
     while (length > MIN_SAMPLES && item[length - 1] == 0) {

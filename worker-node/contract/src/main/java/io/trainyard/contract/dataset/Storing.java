@@ -11,7 +11,6 @@ import java.util.Locale;
 public record Storing(String name, Step step, long done, long total) {
   private static final double MEGA = 1e6;
 
-  /** The steps of storing a dataset. */
   public enum Step {
     /** Finds the files or reads the upload. */
     READING,

@@ -23,7 +23,7 @@ public final class SystemFiles {
   private SystemFiles() {}
 
   /**
-   * Whether a file or folder was added by a system, or is hidden.
+   * Returns whether a file or folder was added by a system, or is hidden.
    *
    * @param name without its folder
    */
@@ -31,7 +31,7 @@ public final class SystemFiles {
     return name.startsWith(".") || NAMES.contains(name.toLowerCase(Locale.ROOT));
   }
 
-  /** Whether a system added a file of an archive, or a folder in which it lies. */
+  /** Returns whether a system added a file of an archive, or a folder in which it lies. */
   public static boolean isSystemPath(String path) {
     return Arrays.stream(path.split("/", -1)).anyMatch(SystemFiles::isSystemFile);
   }

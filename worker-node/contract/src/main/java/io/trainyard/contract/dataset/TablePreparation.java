@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * How a row of a table becomes an item: the numbers of its inputs, one after the other, then a
  * number for the length of each text, then the texts.
  *
- * @param inputs the columns that the network learns from, in the order of the table
+ * @param inputs the input columns, in the order of the table
  * @param columns names of all columns, in the order of the table; without a header their numbers,
  *     counted from 1
  * @param header whether the table named its columns
@@ -96,14 +96,14 @@ public record TablePreparation(
     return inputs.stream().mapToInt(InputColumn::size).sum() + texts.size();
   }
 
-  /** The names of all columns that the network learns from: the inputs, then the texts. */
+  /** Returns the names of all columns that the network uses: the inputs, then the texts. */
   public List<String> learnedColumns() {
     return Stream.concat(
             inputs.stream().map(InputColumn::name), texts.stream().map(TextColumn::name))
         .toList();
   }
 
-  /** Whether the network learns from one column of texts and nothing else. */
+  /** Returns whether the only input is one column of texts. */
   public boolean hasOnlyOneText() {
     return inputs.isEmpty() && texts.size() == 1;
   }

@@ -31,7 +31,7 @@ public record TagLabel(String column, String separator) {
     return preparation == null ? null : preparation.tagLabel();
   }
 
-  /** Such as "red|big"; empty without tags. */
+  /** Returns a text such as "red|big"; empty without tags. */
   public static String textOf(List<String> names, double[] values) {
     return IntStream.range(0, values.length)
         .filter(tag -> values[tag] > 0)

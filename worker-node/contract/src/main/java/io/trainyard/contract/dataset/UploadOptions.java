@@ -26,15 +26,16 @@ import org.jspecify.annotations.Nullable;
  * @param rows height to which pictures are scaled; null if {@code columns} is null
  * @param columns width to which pictures are scaled; null if {@code rows} is null
  * @param grey for pictures: whether to remove colours
- * @param testShare share of the training items that becomes the test set, above 0 and at most 0.5
+ * @param testShare fraction of the training items that becomes the test set, above 0 and at most
+ *     0.5
  * @param seed seed for the choice of test items
  * @param decimalComma for a table: whether its numbers have a decimal comma, where the cells leave
  *     it open
  * @param dayFirst for a table: whether 03/04/2026 is the third of April, where the cells leave it
  *     open
  * @param columnUses for a table: what becomes of single columns, by name or by number from 1
- * @param textColumns for a table: columns that are learned from as text, by name or by number from
- *     1, unless {@code label} or {@code columnUses} names them
+ * @param textColumns for a table: columns that are used as text, by name or by number from 1,
+ *     unless {@code label} or {@code columnUses} names them
  * @param predict whether the label is classes, a number or tags
  * @param mergeClasses whether classes are one if their names differ only in letter case or a final
  *     period

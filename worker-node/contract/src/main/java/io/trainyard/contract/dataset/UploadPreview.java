@@ -222,7 +222,7 @@ public record UploadPreview(
         null);
   }
 
-  /** How many columns of a table are learned from, texts too; null for other data. */
+  /** Returns how many columns of a table are inputs, texts too; null for other data. */
   public @Nullable Integer learnedColumns() {
     return tableColumns.isEmpty()
         ? null

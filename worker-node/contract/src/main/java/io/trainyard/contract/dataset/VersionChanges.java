@@ -22,7 +22,7 @@ public record VersionChanges(
     Map<String, String> classes,
     @Nullable String note) {
   public VersionChanges {
-    // Sorted, because it is part of a manifest, whose hash is the dataset's id.
+    // The map is sorted, because it is part of a manifest, whose hash is the dataset's id.
     classes = Collections.unmodifiableMap(new TreeMap<>(classes));
   }
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
-/** The servers that have asked to be left alone, so that no other request comes early. */
+/** The servers that have asked clients to wait, so that no other request comes too early. */
 final class BusyServers {
   /** A wrong header must not keep a server out until the process ends. */
   private static final Duration LONGEST = Duration.ofHours(1);

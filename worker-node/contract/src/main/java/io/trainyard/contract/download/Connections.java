@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Sends single requests, through the proxy if there is one. Blocking; thread-safe. */
 final class Connections {
-  /** Shorter than the wait for an answer, to tell a firewall from a slow server. */
+  /** This is shorter than the wait for an answer, to tell a firewall from a slow server. */
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
 
   private final ProxyVariables proxies;

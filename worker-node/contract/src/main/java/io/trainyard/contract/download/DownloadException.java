@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 public final class DownloadException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  /** What may help. */
+  /** The kinds of failure, by what may help. */
   public enum Kind {
-    /** Another try. */
+    /** Another try may help. */
     TEMPORARY,
-    /** Another address on the same server. */
+    /** Another address on the same server may help. */
     NOT_OFFERED,
-    /** Room on this computer's disk. */
+    /** This computer's disk needs more room. */
     DISK,
     FINAL
   }

@@ -28,7 +28,7 @@ public final class Downloader {
 
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
-  /** The usual patience, as a multiple of the first pause: a minute. */
+  /** How long retries last by default, as a multiple of the first pause. This gives a minute. */
   private static final int USUAL_PAUSES = 60;
 
   private final RangeRequests requests;
@@ -70,7 +70,10 @@ public final class Downloader {
     this.token = token;
   }
 
-  /** Without this, a missing network is reported at once, and other troubles after a minute. */
+  /**
+   * Sets how long retries last. By default, a missing network fails at once, and other faults after
+   * a minute.
+   */
   public Downloader withPatience(Patience other) {
     return new Downloader(requests, stallTimeout, firstPause, other, token);
   }
@@ -89,7 +92,7 @@ public final class Downloader {
     System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
   }
 
-  /** Whether this class can request the address. */
+  /** Returns whether this class can request the address. */
   public static boolean isWebAddress(URI address) {
     return String.valueOf(address.getScheme()).matches("(?i)https?")
         && address.getHost() != null
@@ -113,7 +116,7 @@ public final class Downloader {
     probeOnce(address, PROBE_TIMEOUT);
   }
 
-  /** The same within a time limit, in which a server that cannot be reached is tried again. */
+  /** Like {@link #probe(URI)}, but retries a server that cannot be reached until the time limit. */
   public void probe(URI address, Duration limit) throws DownloadException, InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
     while (true) {

@@ -27,7 +27,7 @@ final class PartFile {
     this.progress = progress;
   }
 
-  /** 0 if there is no file. */
+  /** Returns 0 if there is no file. */
   long bytes() {
     return download.part().toFile().length();
   }
@@ -40,7 +40,7 @@ final class PartFile {
     }
     labelledAsWebPage = response.isWebPage();
     if (labelledAsWebPage && response.fileBytes() < download.minBytes()) {
-      // Before it can replace the bytes that have arrived.
+      // A web page is refused before it can replace the bytes that have arrived.
       throw webPage();
     }
     requireAtMost(response.fileBytes());

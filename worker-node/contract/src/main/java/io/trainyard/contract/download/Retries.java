@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 
 /** Decides for one download whether and when another try follows. For one thread. */
 final class Retries {
-  /** Whatever the patience, a server that was reached gets so many more tries. */
+  /** A server that was reached always gets this many more tries. */
   private static final int MIN_RETRIES = 4;
 
   private static final int PAUSE_DOUBLINGS = 4;
@@ -33,7 +33,7 @@ final class Retries {
     this.reached = bytes;
   }
 
-  /** It grows, because some mirrors fetch the whole file before they send its first byte. */
+  /** The timeout grows, because some mirrors fetch the whole file before they send a byte. */
   Duration answerTimeout(Duration usual) {
     return usual.multipliedBy(1L << Math.min(silences, TIMEOUT_DOUBLINGS));
   }

@@ -29,7 +29,7 @@ import javax.net.ssl.X509TrustManager;
 record TrustedAuthorities(Map<String, String> environment, List<Path> systemFiles) {
   private static final String VARIABLE = "SSL_CERT_FILE";
 
-  /** Of Debian, Red Hat and SUSE. */
+  /** The certificate files of Debian, Red Hat and SUSE. */
   private static final List<Path> LINUX_FILES =
       List.of(
           Path.of("/etc/ssl/certs/ca-certificates.crt"),

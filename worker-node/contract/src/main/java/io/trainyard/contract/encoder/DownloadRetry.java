@@ -8,7 +8,7 @@ package io.trainyard.contract.encoder;
  * @param seconds until the next try
  */
 public record DownloadRetry(boolean hubBusy, long seconds) {
-  /** Such as "the hub is busy; next try in 40 s". */
+  /** Returns a text such as "the hub is busy; next try in 40 s". */
   public String words() {
     return "%s; next try in %d s"
         .formatted(hubBusy ? "the hub is busy" : "the hub does not answer", seconds);

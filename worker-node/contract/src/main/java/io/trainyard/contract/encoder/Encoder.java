@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The pretrained networks that turn a picture, a text or a clip into an embedding, from which an
- * MLP then learns, or that forecast series. Stored models name them by {@link #key}, so neither a
+ * The pretrained networks that turn a picture, a text or a clip into an embedding, on which an MLP
+ * is then trained, or that forecast series. Stored models name them by {@link #key}, so neither a
  * key nor its files may ever change.
  */
 @SuppressWarnings("ImmutableEnumChecker") // Nothing changes the lists.
@@ -23,7 +23,7 @@ public enum Encoder {
   CHRONOS_2("chronos-2", Input.SERIES, 0, EncoderFiles.CHRONOS_2),
   WHISPER_TINY("whisper-tiny", Input.SOUNDS, 4 * 384, EncoderFiles.WHISPER_TINY);
 
-  /** The value of the hyperparameter {@code encoder} for a network that learns from scratch. */
+  /** The value of the hyperparameter {@code encoder} for a network that is trained from scratch. */
   public static final String NONE = "none";
 
   /** What an encoder takes. */
@@ -64,7 +64,7 @@ public enum Encoder {
                         .formatted(Words.printable(key), Words.all(keys, "and"))));
   }
 
-  /** The encoder of a run; empty if it learns from scratch. */
+  /** Returns the encoder of a run; empty if it trains from scratch. */
   public static Optional<Encoder> of(Hyperparameters settings) {
     return find(String.valueOf(settings.additional().get(HyperparameterCatalog.ENCODER.key())));
   }
@@ -88,7 +88,7 @@ public enum Encoder {
     return input == Input.SERIES;
   }
 
-  /** Whether it can be fine-tuned. */
+  /** Returns whether it can be fine-tuned. */
   public boolean isTunable() {
     return this == DINOV2_SMALL || this == MINILM || this == MULTILINGUAL_MINILM;
   }

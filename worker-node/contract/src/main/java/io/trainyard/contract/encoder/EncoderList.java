@@ -22,7 +22,7 @@ public record EncoderList(
     this.soundEncoders = soundEncoders == null ? List.of() : List.copyOf(soundEncoders);
   }
 
-  /** Puts each into its list. */
+  /** Sorts each encoder into its list. */
   public EncoderList(List<EncoderView> all) {
     this(
         taking(all, Set.of(Encoder.Input.PICTURES, Encoder.Input.TEXTS)),

@@ -36,7 +36,7 @@ public record EncoderView(
     /** The last fetch has failed or was cancelled. */
     FAILED;
 
-    /** Whether a fetch is under way. */
+    /** Returns whether a fetch is under way. */
     public boolean isFetching() {
       return this == DOWNLOADING || this == STORING;
     }

@@ -61,12 +61,12 @@ public record Problem(
     this(type, title, status, code, detail, field, runId, null);
   }
 
-  /** A copy with the values among which the user has to select one. */
+  /** Returns a copy with the values among which the user has to select one. */
   public Problem withChoices(List<String> values) {
     return new Problem(type, title, status, code, detail, field, runId, values, codedReason);
   }
 
-  /** A copy that also has its detail as a code with values. */
+  /** Returns a copy that also has its detail as a code with values. */
   public Problem withReason(CodedReason reason) {
     return new Problem(type, title, status, code, detail, field, runId, choices, reason);
   }

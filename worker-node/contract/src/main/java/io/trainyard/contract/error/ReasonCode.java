@@ -11,13 +11,13 @@ public enum ReasonCode {
   NO_UPGRADED_WORKER,
   /** The next attempt starts after a delay (seconds, number of the last attempt). */
   RETRY,
-  /** (dataset). */
+  /** The master looks up the dataset (dataset). */
   DATASET_LOOKUP,
   /** The master reads the files of a dataset (dataset). */
   DATASET_READING,
-  /** (dataset, megabytes of the file so far, all megabytes or 0). */
+  /** The master downloads a dataset (dataset, megabytes of the file so far, all megabytes or 0). */
   DATASET_DOWNLOADING,
-  /** (dataset, stored items, all items). */
+  /** The master stores a dataset (dataset, stored items, all items). */
   DATASET_STORING,
   /** No dataset has this name or id (dataset). */
   DATASET_MISSING,
@@ -39,11 +39,11 @@ public enum ReasonCode {
   WEIGHTS_RETRYING,
   /** The master writes them to Cassandra (encoder, megabytes so far, all megabytes). */
   WEIGHTS_STORING,
-  /** (worker). */
+  /** The run is offered to a worker (worker). */
   OFFERED,
-  /** (worker). */
+  /** A worker has claimed the run (worker). */
   CLAIMED,
-  /** (worker). */
+  /** The run trains on a worker (worker). */
   RUNNING,
   PAUSING,
   PAUSED,
@@ -71,26 +71,26 @@ public enum ReasonCode {
   /** Too many attempts failed without progress; the last one lost its worker (attempts). */
   WORKERS_LOST,
   KAFKA_DOWN,
-  /** (a sentence in English). */
+  /** Kafka has a problem (a sentence in English). */
   KAFKA_DEGRADED,
   /** Kafka has the problems that the next codes name, and runs continue. */
   KAFKA_RUNS_CONTINUE,
-  /** (topic). */
+  /** A topic does not answer (topic). */
   KAFKA_TOPIC_SILENT,
-  /** (partitions with too few replicas). */
+  /** Kafka lacks replicas (partitions with too few replicas). */
   KAFKA_REPLICAS_MISSING,
   /** The number of tasks that wait for workers is not known. */
   KAFKA_LAG_UNKNOWN,
   CASSANDRA_DOWN,
-  /** (answering nodes, all nodes). */
+  /** Cassandra nodes are down (answering nodes, all nodes). */
   CASSANDRA_NODES_DOWN,
-  /** (names of the nodes). */
+  /** Cassandra nodes do not answer (names of the nodes). */
   CASSANDRA_NODES_SILENT,
   /** The nodes answer, but do not know each other yet. */
   CASSANDRA_NODES_SEPARATE,
-  /** (blobs and datasets with one copy). */
+  /** Stored data lacks copies (blobs and datasets with one copy). */
   COPIES_MISSING,
-  /** (what is lost, in English). */
+  /** Stored data is lost (what is lost, in English). */
   DATA_LOST,
   REDIS_DOWN,
   MASTER_DOWN,
@@ -102,17 +102,17 @@ public enum ReasonCode {
   /** The journal has a record of a newer version. */
   UPGRADE_NEEDED,
 
-  /** Only one worker can learn the run, because the dataset does not fit into its memory. */
+  /** Only one worker can train the run, because the dataset does not fit into its memory. */
   ONE_WORKER_STREAMED,
-  /** Only one worker can learn the run, because its network is too large (most parameters). */
+  /** Only one worker can train the run, because its network is too large (most parameters). */
   ONE_WORKER_LARGE_NETWORK,
 
-  /** A model type cannot learn a dataset (most classes, classes of the dataset). */
+  /** A model type cannot train on a dataset (most classes, classes of the dataset). */
   MODEL_CLASSES,
   MODEL_NEEDS_PICTURES,
   /** The model type reads items row by row, and these have only one. */
   MODEL_NEEDS_ROWS,
-  /** (filters, fewest rows and columns). */
+  /** The pictures are too small for the convolutions (filters, fewest rows and columns). */
   MODEL_PICTURES_TOO_SMALL,
   /** The network would be too large (parameters, most parameters). */
   MODEL_TOO_LARGE,
@@ -121,7 +121,7 @@ public enum ReasonCode {
   CHOSE_PHOTO_ENCODER,
   /** The accurate encoder would take too long (fast encoder, accurate one, its minutes). */
   CHOSE_FAST_ENCODER,
-  /** (encoder, 1 if the texts are in English or else 0). */
+  /** The master has chosen an encoder for texts (encoder, 1 if they are in English or else 0). */
   CHOSE_TEXT_ENCODER,
   /** The weights of the best encoder cannot be had (stored encoder, best one). */
   CHOSE_STORED_ENCODER,
@@ -138,13 +138,13 @@ public enum ReasonCode {
   CHOSE_FOR_RECORDINGS,
   /** The items are sounds (encoder). */
   CHOSE_SOUND_ENCODER,
-  /** Another model type was asked to learn sounds. */
+  /** Another model type than the MLP was asked to train on sounds. */
   SOUNDS_NEED_MLP,
   /** A network of sounds has no pretrained encoder. */
   LEARNS_FROM_SPECTRUM,
   /** No encoder suits the items (model type). */
   CHOSE_FOR_OTHER_ITEMS,
-  /** Without weights, the network learns from scratch (model type, why in English, encoder). */
+  /** Without weights, the network trains from scratch (model type, why in English, encoder). */
   CHOSE_WITHOUT_WEIGHTS,
   /** A pretrained model forecasts beside the network (encoder). */
   FORECASTER_CHOSEN,
@@ -161,7 +161,7 @@ public enum ReasonCode {
   FINE_TUNING_TOO_MANY_ITEMS,
   /** The stored pictures are smaller than an encoder wants (width, height). */
   PICTURES_SMALL_FOR_ENCODER,
-  /** The pictures may be drawings or scans, which a CNN may learn better than an encoder. */
+  /** The pictures may be drawings or scans, for which a CNN may be better than an encoder. */
   CNN_MAY_BE_BETTER,
   /** The dataset is small, so the model is the average of several networks (folds). */
   TRAINS_FOLDS,
@@ -204,7 +204,7 @@ public enum ReasonCode {
   SETTING_WITHOUT_RANGE,
   /** The range of a hyperparameter does not go from a lower to a higher number (its key, ends). */
   SETTING_RANGE_REVERSED,
-  /** (training items of the dataset). */
+  /** The batch is larger than the dataset (training items of the dataset). */
   BATCH_TOO_LARGE,
   /** The run has begun more epochs than requested (begun epochs). */
   EPOCHS_BEGUN,
@@ -258,9 +258,9 @@ public enum ReasonCode {
   NAME_TAKEN,
   /** The preview of an upload was saved, discarded or has expired. */
   UPLOAD_GONE,
-  /** (most megabytes). */
+  /** The upload is too large (most megabytes). */
   UPLOAD_TOO_LARGE,
-  /** (free megabytes, needed megabytes). */
+  /** The disk is too full (free megabytes, needed megabytes). */
   DISK_FULL,
   /** The file for an import is no complete export. */
   NO_EXPORT,
@@ -277,7 +277,7 @@ public enum ReasonCode {
   NO_TABLE,
   /** The table has no rows (file). */
   NO_ROWS,
-  /** (file). */
+  /** The file has several tables (file). */
   SEVERAL_TABLES,
   /** A log says which files of the folder count (file, format such as Delta Lake). */
   VERSIONED_TABLE,
@@ -285,37 +285,37 @@ public enum ReasonCode {
   LABEL_UNREAD,
   /** The table has times and one number (file, column of the number). */
   FORECAST,
-  /** (model type). */
+  /** The dataset is a forecast (model type). */
   CHOSE_FOR_FORECAST,
   FORECAST_NEEDS_TIMES,
   FORECAST_NEEDS_NUMBER,
   FORECAST_NEEDS_ONE_TABLE,
-  /** (the columns that fit). */
+  /** Several columns could be forecast (the columns that fit). */
   FORECAST_WHICH_LABEL,
   FORECAST_OPTIONS,
-  /** (values, fewest). */
+  /** The series are too short (values, fewest). */
   FORECAST_TOO_SHORT,
   FORECAST_TOO_SPARSE,
-  /** (file, a time as an example). */
+  /** The table has no times (file, a time as an example). */
   FORECAST_NO_TIMES,
-  /** (horizon, values). */
+  /** The horizon is too long for the series (horizon, values). */
   FORECAST_TOO_FAR,
   FORECAST_TOO_FINE,
-  /** (most rows, most series). */
+  /** The table is too large for a forecast (most rows, most series). */
   FORECAST_TOO_LARGE,
-  /** (series, most steps). */
+  /** There are too many series for the horizon (series, most steps). */
   FORECAST_TOO_MANY_SERIES,
   FORECAST_NEEDS_TABLE,
-  /** (file, column). */
+  /** The table lacks a column (file, column). */
   FORECAST_COLUMN_MISSING,
   FORECAST_UNREAD_TIME,
   FORECAST_NOT_PLANNED,
   FORECAST_PLAN_COUNTED,
-  /** (label). */
+  /** The label has no values (label). */
   FORECAST_NO_VALUES,
-  /** (what was given). */
+  /** The country of the holidays is unknown (what was given). */
   FORECAST_UNKNOWN_COUNTRY,
-  /** (what was given, the codes of its country). */
+  /** The region of the holidays is unknown (what was given, the codes of its country). */
   FORECAST_UNKNOWN_REGION,
   FORECAST_HOLIDAYS_NEED_DAYS,
   FORECAST_HOLIDAY_DATE,
@@ -342,23 +342,23 @@ public enum ReasonCode {
   CLASSES_EMPTY,
   /** The column for the classes has texts or a quantity instead (column, different values). */
   NO_CLASSES,
-  /** The table has nothing to learn from except its classes. */
+  /** The table has no input columns besides its classes. */
   NO_INPUTS,
   /** All items have the same class (class). */
   ONE_CLASS,
-  /** (most classes). */
+  /** There are too many classes (most classes). */
   TOO_MANY_CLASSES,
   /** The label cannot be classes (column, a cell). */
   LABEL_HAS_TAGS,
-  /** (column, most tags). */
+  /** There are too many tags (column, most tags). */
   TOO_MANY_TAGS,
-  /** (column). */
+  /** There are too few tags (column). */
   TOO_FEW_TAGS,
-  /** (file). */
+  /** Tags need a table (file). */
   TAGS_NEED_TABLE,
-  /** (fewest items). */
+  /** The dataset has too few items (fewest items). */
   TOO_FEW_ITEMS,
-  /** (invalid items, all items, place of the first one, an {@code ImportNote} that says why). */
+  /** Items are invalid (their number, all items, place of the first, an {@code ImportNote}). */
   FAULTY_ITEMS,
   /** The archive or folder has no pictures (file). */
   NO_PICTURES,

@@ -34,7 +34,7 @@ public record TimeStep(
   /** 1970-01-01 was a Thursday. */
   private static final int DAYS_AFTER_MONDAY = 3;
 
-  /** In what steps are counted. Years and numbers stand in a table as plain numbers. */
+  /** The unit in which steps are counted. Years and numbers stand in a table as plain numbers. */
   public enum Unit {
     SECOND,
     DAY,
@@ -76,7 +76,7 @@ public record TimeStep(
         unitsOf(unit, time) - anchor + (Boolean.TRUE.equals(periods) ? 0 : count / 2), count);
   }
 
-  /** Empty for years and numbers. */
+  /** Returns empty for years and numbers. */
   public Optional<LocalDateTime> timeAt(long index) {
     long units = anchor + index * count;
     return switch (unit) {
@@ -96,7 +96,7 @@ public record TimeStep(
     return Optional.of(LocalDate.ofEpochDay(epochDay).atStartOfDay());
   }
 
-  /** As spreadsheets and pandas read it: 2026-03-24, 2026-03-24 14:30:00 or 2026. */
+  /** Formats a time for spreadsheets and pandas: 2026-03-24, 2026-03-24 14:30:00 or 2026. */
   public String text(long index) {
     String pattern = unit == Unit.SECOND ? "uuuu-MM-dd HH:mm:ss" : "uuuu-MM-dd";
     return timeAt(index)

@@ -251,7 +251,7 @@ public sealed interface JournalEvent {
       tags = tags == null ? null : List.copyOf(tags);
     }
 
-    /** Without an estimate. */
+    /** Creates an event without an estimate. */
     public Annotated(
         String runId,
         @Nullable String name,

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param row for a model of a table: the cells by column name
  * @param item for a picture its whole numbers from 0 to 255, row by row, where each row may be a
- *     nested list; for a table one value for each column that the model learned from
+ *     nested list; for a table one value for each input column of the model
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ItemRequest(

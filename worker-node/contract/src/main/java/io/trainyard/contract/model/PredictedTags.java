@@ -23,7 +23,7 @@ public record PredictedTags(List<String> given, double probability) {
     given = List.copyOf(given);
   }
 
-  /** Such as "red|big"; empty without tags. */
+  /** Returns a text such as "red|big"; empty without tags. */
   public String text() {
     return String.join(TagLabel.JOINER, given);
   }

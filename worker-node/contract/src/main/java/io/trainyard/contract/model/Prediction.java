@@ -180,7 +180,6 @@ public record Prediction(
         tags);
   }
 
-  /** Whether the model is finished. */
   public enum Stage {
     /** The final model of a run that has succeeded. */
     FINAL,

@@ -4,14 +4,14 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 
 /**
- * Where a model of two classes draws the line between them.
+ * The decision threshold of a model with two classes.
  *
- * @param threshold the model answers its second class if that has at least this probability; above
+ * @param threshold the model predicts its second class if that has at least this probability; above
  *     0 and below 1. {@value #EVEN} removes a stored threshold
  */
 public record Threshold(double threshold) {
 
-  /** The more probable class wins. */
+  /** With this threshold, the more probable class wins. */
   public static final double EVEN = 0.5;
 
   public Threshold {

@@ -20,7 +20,7 @@ public record UnfamiliarCell(
     return new UnfamiliarCell(column, null, null, null);
   }
 
-  /** Such as "length 5000; trained on 0.7 to 6.4". */
+  /** Returns a text such as "length 5000; trained on 0.7 to 6.4". */
   public String reason() {
     return ItemSentences.PLAIN.unfamiliarCell(column, value, lowest, highest);
   }

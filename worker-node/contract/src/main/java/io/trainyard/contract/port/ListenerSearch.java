@@ -16,12 +16,12 @@ import java.util.Optional;
 
 /** Finds a listener at the beginning of a list such as {@code /proc/net/tcp}. */
 final class ListenerSearch {
-  /** About three lines. To fill a larger buffer, Linux would search its table of connections. */
+  /** This holds about three lines. To fill a larger buffer, Linux would search its connections. */
   private static final int BUFFER_BYTES = 512;
 
   private ListenerSearch() {}
 
-  /** Empty if nothing listens on exactly this address, or if the system does not tell. */
+  /** Returns empty if nothing listens on exactly this address, or if the system does not tell. */
   static Optional<TcpSocket> find(Path list, InetSocketAddress address) throws IOException {
     String port = ":%04X ".formatted(address.getPort());
     try (ReadableByteChannel file = Files.newByteChannel(list);

@@ -106,8 +106,8 @@ public final class PortOwners {
   }
 
   /**
-   * Whether the program at the other end of a connection within this computer belongs to this user.
-   * False if that program has closed the connection.
+   * Returns whether the program at the other end of a connection within this computer belongs to
+   * this user. False if that program has closed the connection.
    *
    * @param own the address of this end
    * @param peer the address of the other end, where this program has connected to

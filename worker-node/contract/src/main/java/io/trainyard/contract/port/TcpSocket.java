@@ -38,7 +38,7 @@ record TcpSocket(
         Long.parseUnsignedLong(fields[9]));
   }
 
-  /** Whether a line has the state {@link #LISTENING}. No other field can look like it. */
+  /** Returns whether a line has the state {@link #LISTENING}. No other field can look like it. */
   static boolean isListener(String line) {
     return line.contains(" 0A ");
   }

@@ -30,7 +30,7 @@ public record AttemptView(
     @Nullable Long lastIteration,
     @Nullable StreamPosition metrics,
     @Nullable StreamPosition logs) {
-  /** Whether it ended because its worker stopped answering. */
+  /** Returns whether it ended because its worker stopped answering. */
   public boolean wasLost() {
     return outcome.equals("LOST");
   }

@@ -59,12 +59,12 @@ public record ClassAccuracy(String name, long items, long correct, long predicte
         .filter(largest -> largest.items() > 0 && correct <= largest.items());
   }
 
-  /** Share of the test items of this class that the model recognised; 0 without test items. */
+  /** Returns the fraction of this class's test items that the model recognised; 0 without any. */
   public double accuracy() {
     return items == 0 ? 0 : (double) correct / items;
   }
 
-  /** Whether the model never predicts this class although the test set contains it. */
+  /** Returns whether the model never predicts this class although the test set contains it. */
   public boolean isNeverPredicted() {
     return items > 0 && predicted == 0;
   }

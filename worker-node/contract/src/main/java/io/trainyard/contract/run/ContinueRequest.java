@@ -29,7 +29,7 @@ public record ContinueRequest(int epochs, @Nullable String from) {
     this(epochs, null);
   }
 
-  /** Whether the new run starts from the best network instead of the last one. */
+  /** Returns whether the new run starts from the best network instead of the last one. */
   public boolean startsFromBest() {
     return from != null;
   }

@@ -7,8 +7,8 @@ import java.util.List;
 
 /**
  * Fits the default hyperparameters to the size of a dataset. A small dataset needs more epochs than
- * MNIST to learn anything; too many fit its noise, because the last epoch is the model. The values
- * for tables are measured with TableAccuracyBenchmark.
+ * MNIST to learn anything; too many overfit, because the last epoch is the model. The values for
+ * tables are measured with TableAccuracyBenchmark.
  */
 final class DefaultsForDatasetSize {
   /** A small dataset gets a batch size with about this number of iterations in an epoch. */
@@ -25,7 +25,7 @@ final class DefaultsForDatasetSize {
   private static final int PICTURE_ITERATIONS = 500;
   private static final int MAX_EPOCHS = 100;
 
-  /** Epochs for tables, as long as the run does not learn more rows than the next constant. */
+  /** The epochs for tables, as long as the run trains on no more rows than the next constant. */
   private static final int TABLE_EPOCHS = 20;
 
   private static final int TABLE_ROWS_LEARNED = 400_000;
@@ -38,7 +38,7 @@ final class DefaultsForDatasetSize {
     return of(model, dataset, /* table= */ true);
   }
 
-  /** For pictures, and other items without defaults of their own. */
+  /** Returns the defaults for pictures, and for other items without defaults of their own. */
   static Hyperparameters ofItems(ModelType model, DatasetView dataset) {
     return of(model, dataset, /* table= */ false);
   }

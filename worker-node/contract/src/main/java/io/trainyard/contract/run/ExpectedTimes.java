@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * About how long runs with the default settings take on a dataset, without waiting and downloads.
  *
  * @param recommendedSeconds for the recommended model, with the encoding of the items
- * @param fromScratchSeconds for each model type that can learn the dataset
+ * @param fromScratchSeconds for each model type that can train on the dataset
  * @param fineTuningSeconds for each encoder that can be fine-tuned on it, after a run with that
  *     encoder
  */

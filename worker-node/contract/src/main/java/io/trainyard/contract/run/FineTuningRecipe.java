@@ -20,15 +20,15 @@ public final class FineTuningRecipe {
   private static final int BATCH_SIZE = 16;
   private static final double LEARNING_RATE = 0.001;
 
-  /** Of the usual epochs, for the head from which a fine-tuning starts. */
+  /** The fraction of the usual epochs for which the head is trained before a fine-tuning. */
   private static final double HEAD_SHARE = 0.3;
 
   private static final double HEAD_RATE = 0.002;
 
-  /** With fewer, the fine-tuning has too few steps to finish a briefly trained head. */
+  /** With fewer items, the fine-tuning has too few steps to finish a briefly trained head. */
   private static final int FEW_ITEMS = 250;
 
-  /** They say what the head is and what it answers, and not how it learns. */
+  /** These settings say what the head is and what it predicts, and not how it is trained. */
   private static final Set<String> SHARED_SETTINGS =
       Set.of(ENCODER.key(), UNITS.key(), ANSWER.key(), CLASS_WEIGHTS.key());
 
@@ -61,8 +61,8 @@ public final class FineTuningRecipe {
   }
 
   /**
-   * The {@link #frozen} settings with fewer and smaller steps. A head that knows its items by heart
-   * leaves the encoder no errors to learn from.
+   * Returns the {@link #frozen} settings with fewer and smaller steps, because an overfitted head
+   * passes no gradient to the encoder.
    */
   public static Hyperparameters firstHead(Hyperparameters frozen, long trainingItems) {
     if (trainingItems < FEW_ITEMS) {

@@ -2,11 +2,8 @@ package io.trainyard.contract.run;
 
 import io.trainyard.contract.dataset.DatasetView;
 
-/** The default hyperparameters of the network in a forecast. */
 final class ForecastDefaults {
-  /**
-   * Examples of neighbouring times are much alike, so a few epochs show the network all there is.
-   */
+  /** Examples of neighbouring times are much alike, so a few epochs are enough. */
   private static final int MAX_EPOCHS = 8;
 
   private ForecastDefaults() {}

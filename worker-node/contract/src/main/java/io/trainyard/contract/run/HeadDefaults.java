@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The default hyperparameters of the small MLP that learns from embeddings. With more inputs than
+ * The default hyperparameters of the small MLP that is trained on embeddings. With more inputs than
  * items, most of its random initial weights would never change, and would be noise on new items. A
  * high rate with weight decay erases them, so that it does as well as logistic regression.
  */
@@ -58,7 +58,7 @@ final class HeadDefaults {
             HyperparameterCatalog.SCHEDULE.key(), "cosine"));
   }
 
-  /** Rounded to one digit, because users see it. */
+  /** Rounds to one digit, because users see the value. */
   private static double weightDecay(long items) {
     double decay = Math.min(MAX_DECAY, DECAY_TIMES_ITEMS / items);
     return BigDecimal.valueOf(decay).round(new MathContext(1)).doubleValue();

@@ -98,7 +98,7 @@ public record Hyperparameters(
     return usual.with(HyperparameterCatalog.ENCODER, encoder.key());
   }
 
-  /** A learning rate with which a model safely learns items of a shape. */
+  /** Returns a learning rate with which a model trains safely on items of a shape. */
   public static double usualLearningRate(ModelType model, List<Integer> itemShape) {
     return DefaultsForDatasetSize.learningRate(model, itemShape);
   }
@@ -115,34 +115,34 @@ public record Hyperparameters(
         .intValue();
   }
 
-  /** Whether decision trees learn beside each network. */
+  /** Returns whether decision trees are trained beside each network. */
   public boolean trees() {
     return HyperparameterValidation.valueOf(this, HyperparameterCatalog.TREES).orElse(false);
   }
 
-  /** Whether adapters in the encoder learn together with the network. */
+  /** Returns whether adapters in the encoder are trained together with the network. */
   public boolean fineTunes() {
     return HyperparameterValidation.valueOf(this, HyperparameterCatalog.FINE_TUNE).orElse(false);
   }
 
-  /** A copy with another number of epochs. */
+  /** Returns a copy with another number of epochs. */
   public Hyperparameters withEpochs(int other) {
     return new Hyperparameters(other, batchSize, learningRate, seed, additional);
   }
 
-  /** A copy with another learning rate. */
+  /** Returns a copy with another learning rate. */
   public Hyperparameters withLearningRate(double other) {
     return new Hyperparameters(epochs, batchSize, other, seed, additional);
   }
 
-  /** A copy with another value of an additional hyperparameter. */
+  /** Returns a copy with another value of an additional hyperparameter. */
   public <T> Hyperparameters with(HyperparameterDefinition<T> hyperparameter, T value) {
     Map<String, Object> all =
         HyperparameterValidation.merged(additional, Map.of(hyperparameter.key(), value));
     return new Hyperparameters(epochs, batchSize, learningRate, seed, all);
   }
 
-  /** A copy that leaves an additional hyperparameter to the model type's default. */
+  /** Returns a copy that leaves an additional hyperparameter to the model type's default. */
   public Hyperparameters without(HyperparameterDefinition<?> hyperparameter) {
     Map<String, Object> others = new HashMap<>(additional);
     others.remove(hyperparameter.key());

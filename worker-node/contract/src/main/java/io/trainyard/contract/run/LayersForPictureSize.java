@@ -14,7 +14,7 @@ final class LayersForPictureSize {
   private static final List<List<Integer>> FILTERS =
       List.of(List.of(32, 64, 64), List.of(16, 32, 64, 64), List.of(16, 16, 32, 64, 64));
 
-  /** The dense layer of a CNN sees at most so many places of each filter. */
+  /** The dense layer of a CNN gets at most this many positions of each filter. */
   private static final int MAX_PLACES = 8 * 8;
 
   /** The least side that a convolution and its pooling can take. */

@@ -3,7 +3,6 @@ package io.trainyard.contract.run;
 /** The run from which a run was made: as a retry, a continuation or a clone. */
 public record Lineage(String runId, Kind kind) {
 
-  /** How a run derives from its parent. */
   public enum Kind {
     /** Same settings, trained from the beginning. */
     RETRY,

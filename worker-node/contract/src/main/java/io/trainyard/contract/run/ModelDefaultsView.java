@@ -5,9 +5,9 @@ import io.trainyard.contract.error.CodedReason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a model type can learn a dataset, and the default hyperparameters for it.
+ * Whether a model type can train on a dataset, and the default hyperparameters for it.
  *
- * @param hyperparameters null if the model type cannot learn the dataset
+ * @param hyperparameters null if the model type cannot train on the dataset
  * @param reason why it cannot, as a sentence; null if it can
  * @param codedReason the same for other languages
  */

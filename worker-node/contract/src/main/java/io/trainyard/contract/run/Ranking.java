@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs of one dataset, judged on the items that all of them have answered without learning them.
+ * Runs of one dataset, judged on the held-out items that they share.
  *
  * @param places at least two, the best first
  */
@@ -87,7 +87,7 @@ public record Ranking(List<Place> places) {
     return places.stream().filter(place -> place.runId().equals(runId)).findFirst();
   }
 
-  /** The other runs that are behind the best one by no more than noise. */
+  /** Returns the other runs that are not significantly worse than the best one. */
   public List<Place> withinNoise() {
     return places.stream()
         .skip(1)

@@ -37,7 +37,7 @@ public record RunError(
     this(code, message, null);
   }
 
-  /** A copy with the last log lines. */
+  /** Returns a copy with the last log lines. */
   public RunError saying(List<LogLine> lines) {
     return new RunError(code, message, lines, codedReason);
   }

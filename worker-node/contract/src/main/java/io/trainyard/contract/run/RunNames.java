@@ -25,7 +25,7 @@ public final class RunNames {
         dataset.substring(0, Math.min(MAX_SEARCH_STEM, dataset.length())) + "-search", 1, names);
   }
 
-  /** Whether {@link #ofSearch} may have made this name of a search or a trial. */
+  /** Returns whether {@link #ofSearch} may have made this name of a search or a trial. */
   public static boolean isOfSearch(String name) {
     return OF_SEARCH.matcher(name).matches();
   }
@@ -45,7 +45,7 @@ public final class RunNames {
     return next(shorten(numbered.matches() ? numbered.group(1) : original), 2, names);
   }
 
-  /** Whether {@link #next} may have made this name for a run of this type. */
+  /** Returns whether {@link #next} may have made this name for a run of this type. */
   public static boolean isGenerated(String name, ModelType model) {
     Matcher numbered = NUMBERED.matcher(name);
     return isOfSearch(name) || (numbered.matches() && numbered.group(1).endsWith(ending(model)));

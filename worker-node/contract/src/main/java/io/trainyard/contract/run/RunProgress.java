@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param iteration completed iterations, of {@code totalIterations}
  * @param loss loss of a recent batch
  * @param imagesPerSecond training speed over recent iterations
- * @param workers the workers that learn the run together; null if it is only one
- * @param workerLimit why one worker learns the run although more were requested, else null
+ * @param workers the workers that train the run together; null if it is only one
+ * @param workerLimit why one worker trains the run although more were requested, else null
  * @param encoding set while the dataset is encoded, which is a part of the phase LOADING
  * @param validationError mean absolute error on the validation split; null unless the label is a
  *     number
@@ -172,7 +172,6 @@ public record RunProgress(
         count);
   }
 
-  /** The phases of an attempt. */
   public enum Phase {
     LOADING,
     TRAINING,

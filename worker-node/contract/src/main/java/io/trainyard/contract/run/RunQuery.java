@@ -48,7 +48,6 @@ public record RunQuery(
     ALL
   }
 
-  /** The order of the list. */
   public enum Sort {
     /** Latest submission first. */
     NEWEST,
@@ -74,17 +73,17 @@ public record RunQuery(
     return new RunQuery(null, null, null, null, Archived.ALL, sort, limit, offset);
   }
 
-  /** A copy that matches only this state; null matches all. */
+  /** Returns a copy that matches only this state; null matches all. */
   public RunQuery in(@Nullable RunState wanted) {
     return new RunQuery(wanted, model, tag, text, archived, sort, limit, offset, trials);
   }
 
-  /** A copy that matches only ids and names that contain this text; null matches all. */
+  /** Returns a copy that matches only ids and names that contain this text; null matches all. */
   public RunQuery with(@Nullable String part) {
     return new RunQuery(state, model, tag, part, archived, sort, limit, offset, trials);
   }
 
-  /** A copy that matches only these trials, see the parameter {@code trials}. */
+  /** Returns a copy that matches only these trials, see the parameter {@code trials}. */
   public RunQuery withTrials(@Nullable String wanted) {
     return new RunQuery(state, model, tag, text, archived, sort, limit, offset, wanted);
   }

@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * @param trainLoss mean cross-entropy over the last epoch
  * @param validationAccuracy validation accuracy of the model, 0 to 1; null without a validation
  *     split
- * @param testAccuracy share of correctly classified test items, 0 to 1; for tags the micro F1
+ * @param testAccuracy fraction of correctly classified test items, 0 to 1; for tags the micro F1
  * @param testLoss mean cross-entropy over the test split
  * @param confusion number of test items as [actual class][predicted class]; empty in lists of runs
  * @param imagesPerSecond trained items per second of training time
  * @param seconds duration of each phase
- * @param workers each change of the number of workers that learned the run together; null if it was
+ * @param workers each change of the number of workers that trained the run together; null if it was
  *     always one
  * @param bestEpoch the epoch after which the network became the model, because it had the best
  *     validation accuracy; null if the model is simply the last network
@@ -256,12 +256,12 @@ public record RunResult(
         null);
   }
 
-  /** Whether the model is not the last network, from which a run can continue, too. */
+  /** Returns whether the model is not the last network, from which a run can continue, too. */
   public boolean hasOtherLastNetwork() {
     return bestEpoch != null && bestEpoch < epochs;
   }
 
-  /** Whether the worker could not grow the trees that the settings ask for. */
+  /** Returns whether the worker could not grow the trees that the settings ask for. */
   public boolean lacksTrees() {
     return findings.stream().anyMatch(RunResult::deniesTrees);
   }
@@ -276,8 +276,8 @@ public record RunResult(
   }
 
   /**
-   * A copy without the confusion matrix, the points and the findings, which can be large. The
-   * finding that trees are missing stays, because lists name the model by it.
+   * Returns a copy without the confusion matrix, the points and the findings, which can be large.
+   * The finding that trees are missing stays, because lists name the model by it.
    */
   public RunResult withoutConfusion() {
     return with(

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  * The complete, validated settings of a run.
  *
  * @param dataset the requested id or name; the first attempt determines which dataset it stands for
- * @param workers how many workers learn the run together; null for one, and the free ones of other
+ * @param workers how many workers train the run together; null for one, and the free ones of other
  *     computers
  * @param choice why the master has chosen the model type; null if the request named it
  * @param predict NUMBER if the dataset had such a label at the submission, otherwise null
  * @param newerDataset true if workers of 0.2.0 would misread the dataset: it has derived inputs, or
- *     test items that the folds learn. Otherwise null
+ *     test items that the folds train on. Otherwise null
  * @param predictsTags true if the label is tags, otherwise null. Released clients could not read
  *     that in {@code predict}
  */
@@ -83,22 +83,22 @@ public record RunSpec(
     this(model, dataset, hyperparameters, name, tags, null);
   }
 
-  /** A copy with this name. */
+  /** Returns a copy with this name. */
   public RunSpec withName(String newName) {
     return with(newName, dataset, choice);
   }
 
-  /** A copy with another name for its dataset. */
+  /** Returns a copy with another name for its dataset. */
   public RunSpec withDataset(String ref) {
     return with(name, ref, choice);
   }
 
-  /** A copy that records why the master has chosen its model type. */
+  /** Returns a copy that records why the master has chosen its model type. */
   public RunSpec withChoice(@Nullable ModelChoice why) {
     return with(name, dataset, why);
   }
 
-  /** A trial, clone or continuation of a weaker model is one, too, and keeps the reason. */
+  /** A trial, clone or continuation of a weaker model is also weaker, and keeps the reason. */
   public RunSpec derivedFrom(RunSpec origin) {
     boolean weaker = origin.choice != null && origin.choice.missedEncoder().isPresent();
     return weaker
@@ -108,7 +108,7 @@ public record RunSpec(
         : this;
   }
 
-  /** A copy that records what is predicted. */
+  /** Returns a copy that records what is predicted. */
   public RunSpec withPredict(@Nullable LabelKind kind) {
     boolean ofTags = kind == LabelKind.TAGS;
     return withData(ofTags ? null : kind, newerDataset, ofTags ? true : null);
@@ -119,7 +119,7 @@ public record RunSpec(
     return predictsTags == null ? predict : LabelKind.TAGS;
   }
 
-  /** A copy that records whether older workers would misread its dataset. */
+  /** Returns a copy that records whether older workers would misread its dataset. */
   public RunSpec withNewerDataset(@Nullable Boolean has) {
     return withData(predict, has, predictsTags);
   }

@@ -1,6 +1,5 @@
 package io.trainyard.contract.run;
 
-/** The state of a run. */
 public enum RunState {
   QUEUED,
   STARTING,
@@ -11,7 +10,7 @@ public enum RunState {
   FAILED,
   CANCELLED;
 
-  /** Whether the state is final. */
+  /** Returns whether the state is final. */
   public boolean isTerminal() {
     return this == SUCCEEDED || this == FAILED || this == CANCELLED;
   }

@@ -16,6 +16,6 @@ public record RunTimeline(List<Lane> lanes) {
     }
   }
 
-  /** The shares are from 0 to 1; for the rest of the time, the worker has waited. */
+  /** A span of time with fractions from 0 to 1. For the rest of the time, the worker has waited. */
   public record Slice(Instant from, Instant to, double computing, double exchanging) {}
 }

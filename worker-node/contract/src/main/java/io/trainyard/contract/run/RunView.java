@@ -139,7 +139,7 @@ public record RunView(
     return number ? ScoreMetric.ERROR : ScoreMetric.ACCURACY;
   }
 
-  /** Null until the run has succeeded. */
+  /** Returns null until the run has succeeded. */
   public @Nullable Score testScore() {
     return result == null ? null : result.testScore();
   }
@@ -302,12 +302,12 @@ public record RunView(
         steering, progress, result, error, attempts, origin, null, null);
   }
 
-  /** Whether its model has trees, or is to get them. */
+  /** Returns whether its model has trees, or is to get them. */
   public boolean hasTrees() {
     return hyperparameters.trees() && (result == null || !result.lacksTrees());
   }
 
-  /** Whether its encoder is fine-tuned, or is to be. */
+  /** Returns whether its encoder is fine-tuned, or is to be. */
   public boolean hasAdapters() {
     return hyperparameters.fineTunes() && (result == null || !result.keptFrozenEncoder());
   }

@@ -21,7 +21,7 @@ public record Steering(
     return iteration != null;
   }
 
-  /** A copy that is marked as applied after an iteration. */
+  /** Returns a copy that is marked as applied after an iteration. */
   public Steering appliedAt(long after) {
     return new Steering(key, value, request, requestedAt, after);
   }

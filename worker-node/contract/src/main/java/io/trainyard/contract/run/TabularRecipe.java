@@ -33,7 +33,7 @@ public final class TabularRecipe {
 
   private static final double MAX_DECAY = 0.001;
 
-  /** Weights times rows times epochs that one core learns in about a minute. */
+  /** The product of weights, rows and epochs that one core trains in about a minute. */
   private static final double MAX_WORK = 4e11;
 
   /** The first dense layer has about so many inputs, unless the table is wider. */
@@ -72,7 +72,7 @@ public final class TabularRecipe {
     return (int) Math.max(MIN_EPOCHS, Math.min(MAX_EPOCHS, MAX_WORK / (weights * rows)));
   }
 
-  /** Rounded to one digit, because users see it. */
+  /** Rounds to one digit, because users see the value. */
   private static double weightDecay(long rows) {
     double decay = Math.min(MAX_DECAY, DECAY_TIMES_ROWS / rows);
     return BigDecimal.valueOf(decay).round(new MathContext(1)).doubleValue();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The body of the REST request that submits a run. All fields are optional and have defaults.
  *
  * @param dataset id or name of the dataset; default {@code mnist}
- * @param workers how many workers learn the run together, 1 to 64 and at most the batch size;
+ * @param workers how many workers train the run together, 1 to 64 and at most the batch size;
  *     default all that are free
  * @param name name of the run, up to 80 printable characters
  * @param tags up to 20 tags of up to 40 printable characters
@@ -145,7 +145,7 @@ public record TaskRequest(
         : RunFieldLimits.line("dataset", dataset, RunFieldLimits.MAX_NAME_LENGTH);
   }
 
-  /** A copy that leaves one of the additional hyperparameters to the defaults. */
+  /** Returns a copy that leaves one of the additional hyperparameters to the defaults. */
   public TaskRequest without(HyperparameterDefinition<?> hyperparameter) {
     Map<String, Object> others = new HashMap<>(additional);
     others.remove(hyperparameter.key());

@@ -1,7 +1,7 @@
 package io.trainyard.contract.run;
 
 /**
- * A change of the number of workers that learn a run together.
+ * A change of the number of workers that train a run together.
  *
  * @param iteration the first iteration with this number, counted from 1 over all epochs
  */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * An item whose answer differs from its label.
  *
  * @param actual the class or number of its label, or its tags joined by "|"
- * @param predicted the answer of a network that did not learn it
+ * @param predicted the prediction of a network that was not trained on it
  * @param probability of the predicted class; null for a number and for tags
  * @param similar for a picture, the training pictures that are most like it; only the first {@value
  *     Assessment#DEFAULT_ITEMS} items of a list have them

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How good a model is and why it errs, judged by answers for items that the answering network did
- * not learn. What does not apply to a model, or was not stored with it, is empty or null.
+ * How good a model is and why it errs, judged by its predictions for held-out items. What does not
+ * apply to a model, or was not stored with it, is empty or null.
  *
  * @param estimate null if no item was held out
  * @param classes in the order of the dataset
@@ -48,7 +48,7 @@ public record Assessment(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SeriesScore> series,
     @Nullable Assessment atThreshold) {
 
-  /** How many items of each list an answer has unless the request says otherwise, and at most. */
+  /** How many items of each list an answer has unless the request says otherwise. */
   public static final int DEFAULT_ITEMS = 12;
 
   public static final int MAX_ITEMS = 50;
@@ -222,7 +222,7 @@ public record Assessment(
         : Optional.empty();
   }
 
-  /** The other changes drop it. */
+  /** Adds the assessment for a stored threshold, which the other {@code with} methods drop. */
   public Assessment withThreshold(Assessment measured) {
     return new Assessment(
         estimate,
@@ -242,7 +242,7 @@ public record Assessment(
         measured);
   }
 
-  /** As the model answers now: the one to show. */
+  /** Returns the assessment to show, which is that of the stored threshold if there is one. */
   public Assessment current() {
     return atThreshold == null ? this : atThreshold;
   }
@@ -251,7 +251,7 @@ public record Assessment(
     return with(found, points, mistakes, doubtfulLabels, columns, null);
   }
 
-  /** Adds the verdict, which the other changes drop. */
+  /** Adds the verdict, which the other {@code with} methods drop. */
   public Assessment withVerdict() {
     if (estimate == null) {
       return this;

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param items how many items have this class
  * @param correct how many of them got it
  * @param predicted how many items of any class got it
- * @param precision correct of predicted; null if the class is never predicted
- * @param recall correct of items; null without items
- * @param threshold for a tag: the probability from which it is given
+ * @param precision correct divided by predicted; null if the class is never predicted
+ * @param recall correct divided by items; null without items
+ * @param threshold for a tag: the lowest probability at which it is predicted
  * @param sureness for a tag that was given: its mean probability there. Well calibrated, that is
  *     near the precision
  */

@@ -1,7 +1,7 @@
 package io.trainyard.contract.score;
 
 /**
- * How much a model relies on a column. Columns that say the same share their importance.
+ * How much a model relies on a column. Correlated columns share their importance.
  *
  * @param loss how much worse the score gets if the column's cells are shuffled: the lost accuracy
  *     from 0 to 1, or the added error in the unit of the label. Noise can make it negative

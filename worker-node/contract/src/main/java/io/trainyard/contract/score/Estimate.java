@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The score to expect on new items, measured on items that the answering network did not learn.
+ * The score to expect on new items, measured on held-out items.
  *
  * @param metric {@code accuracy}, from 0 to 1, or {@code error}: the mean absolute error in the
  *     unit of the label
@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param baseline the score of always guessing the most frequent class, or the median
  * @param items how many items were answered
  * @param rmse root of the mean squared error; null for classes
- * @param r2 share of the variance that the model explains; null for classes, and if all true values
- *     are equal
+ * @param r2 fraction of the variance that the model explains; null for classes, and if all true
+ *     values are equal
  * @param span only for a forecast, whose items are the values of its backtests, and whose baseline
  *     repeats the last season
  * @param tags only for tags. All figures are then of the micro F1, although the metric is named
@@ -179,7 +179,7 @@ public record Estimate(
         measured);
   }
 
-  /** As the model answers now: the one to show. */
+  /** Returns the estimate to show, which is that of the stored threshold if there is one. */
   public Estimate current() {
     return atThreshold == null ? this : atThreshold;
   }
@@ -312,8 +312,8 @@ public record Estimate(
   }
 
   /**
-   * Whether the two differ by more than noise, by Newcombe's rule for two intervals. It takes the
-   * items for different ones, so it is cautious for two models of one dataset.
+   * Returns whether the two differ significantly, by Newcombe's rule for two intervals. It treats
+   * the two samples as independent, so it is cautious for two models of one dataset.
    *
    * @throws IllegalArgumentException if the other estimate has another metric
    */
@@ -333,7 +333,7 @@ public record Estimate(
   }
 
   /**
-   * Such as "RMSE 15,000, R² 0.900"; empty for classes.
+   * Returns a text such as "RMSE 15,000, R² 0.900"; empty for classes.
    *
    * @param r2Name how the output can write R²
    */

@@ -23,7 +23,7 @@ public record Finding(String code, List<Object> values, String text, Remedy reme
     values = List.copyOf(values);
   }
 
-  /** Whether users should read it before the estimate. */
+  /** Returns whether users should read it before the estimate. */
   public boolean leadsTheVerdict() {
     return code.equals(FindingCode.WEAKER_MODEL.name())
         || code.equals(FindingCode.LABEL_GIVEN_AWAY.name())
@@ -31,13 +31,13 @@ public record Finding(String code, List<Object> values, String text, Remedy reme
         || rejectsFineTuning();
   }
 
-  /** Whether it says that the run has stored the model with the frozen encoder. */
+  /** Returns whether it says that the run has stored the model with the frozen encoder. */
   public boolean rejectsFineTuning() {
     return code.equals(FindingCode.FINE_TUNING_NO_BETTER.name())
         || code.equals(FindingCode.FINE_TUNING_UNPROVEN.name());
   }
 
-  /** False if it counts the cases that a model misses without a stored threshold. */
+  /** Returns false if it counts the cases that a model misses without a stored threshold. */
   public boolean holdsWithThreshold() {
     return !code.equals(FindingCode.THRESHOLD_WOULD_HELP.name())
         && !code.equals(FindingCode.RARE_CLASS_MISSED.name());

@@ -12,23 +12,23 @@ public enum FindingCode {
   LEARNING_RATE_TOO_HIGH,
   /** The interval includes the baseline (items). */
   NO_BETTER_THAN_GUESSING,
-  /** (the error in percent of that of guessing, encoder). */
+  /** A pretrained encoder would help (the error in percent of that of guessing, encoder). */
   PRETRAINED_WOULD_HELP,
   /** The validation loss still fell (epochs, of which the last so many, percent less loss). */
   TOO_FEW_EPOCHS,
   /** The training was too short to show a trend (epochs, iterations). */
   TOO_FEW_ITERATIONS,
-  /** (class, its items, of which were found). */
+  /** The model misses a rare class (class, its items, of which were found). */
   RARE_CLASS_MISSED,
-  /** (percent right on learned items, percent right on others). */
+  /** The model overfits (percent right on training items, percent right on others). */
   OVERFITTING,
-  /** (error on learned items, error on others). */
+  /** A regression overfits (error on training items, error on others). */
   OVERFITTING_NUMBERS,
-  /** (class, other class, items of one that got the other, all mistakes). */
+  /** Two classes are confused (class, other class, items that got the other, all mistakes). */
   CLASSES_CONFUSED,
   /**
-   * (training items, percent by which the error of a simple model falls from half of the items to
-   * all).
+   * More data would help (training items, percent by which the error of a simple model falls from
+   * half of the items to all).
    */
   MORE_DATA_WOULD_HELP,
   /**
@@ -47,9 +47,9 @@ public enum FindingCode {
   FORECAST_NO_BETTER,
   /** It was off by less, but chance can explain that. */
   FORECAST_BARELY_BETTER,
-  /** (F1 of a learned item in percent, that of another). */
+  /** A model of tags overfits (F1 of a training item in percent, that of another). */
   OVERFITTING_TAGS,
-  /** (a tag that is never found, its items). */
+  /** A tag is never found (tag, its items). */
   TAG_MISSED,
   /** A forecast has not seen its longest season twice (steps of its history, steps for that). */
   FORECAST_SHORT_HISTORY,
@@ -61,17 +61,17 @@ public enum FindingCode {
   FORECAST_CHRISTMAS_WEEK,
   /** The ranges leave out the backtests around a shock (first time, last time). */
   FORECAST_SHOCK,
-  /** (the rare one of two classes, its items, of which are found without a threshold). */
+  /** A threshold would help (the rare one of two classes, its items, of which are found now). */
   THRESHOLD_WOULD_HELP,
   /** Typical values add up to too little (by so many percent). */
   SUMS_FALL_SHORT,
   /** A continuation has kept the network of the run before it. It stands before the estimate. */
   NO_BETTER_EPOCH,
-  /** (items). */
+  /** Fine-tuning would help (items). */
   FINE_TUNING_WOULD_HELP,
   /**
-   * (compared items, score with fine-tuning, score without, 0 for accuracy or 1 for F1 or 2 for
-   * error or 3 for the F1 of a rare class, 1 if the gain is beyond noise).
+   * Fine-tuning has helped (compared items, score with fine-tuning, score without, 0 for accuracy
+   * or 1 for F1 or 2 for error or 3 for the F1 of a rare class, 1 if the gain is significant).
    */
   FINE_TUNING_HELPED,
   /** The run has stored the model with the frozen encoder (the same values). */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param error mean absolute error
  * @param rmse root of the mean squared error
- * @param r2 share of the variance that the model explains; null if all true values are equal
+ * @param r2 fraction of the variance that the model explains; null if all true values are equal
  * @param baselineError mean absolute error of always guessing the median of the training split
  * @param points at most {@value #MAX_POINTS} items; empty in lists of runs
  */

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * How well a model finds the one class that is far rarer than the others. Accuracy hides that.
  *
- * @param recall the share of its items that are found
- * @param precision the share of the answers with this class that are right; 0 without any
+ * @param recall the fraction of its items that are found
+ * @param precision the fraction of the predictions of this class that are right; 0 without any
  * @param threshold the proposed one, at which these figures hold; null if they hold as the model
  *     answers now
  */
@@ -18,7 +18,7 @@ public record RareClass(String name, double recall, double precision, @Nullable 
     Objects.requireNonNull(name);
   }
 
-  /** As a model with these figures of the class answers. */
+  /** Returns the recall and the precision of a model with these figures for the class. */
   public static RareClass of(ClassFigures figures) {
     return new RareClass(
         figures.name(),

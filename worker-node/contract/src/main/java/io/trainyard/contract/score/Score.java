@@ -47,7 +47,7 @@ public record Score(ScoreMetric metric, double value) {
   }
 
   /**
-   * False if both are equally good.
+   * Returns false if both are equally good.
    *
    * @throws IllegalArgumentException if the other score has another metric
    */

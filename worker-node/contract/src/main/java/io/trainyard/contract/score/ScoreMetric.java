@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /** What a {@link Score} measures, and in which direction it improves. */
 public enum ScoreMetric {
-  /** The share of items whose class a model recognises. */
+  /** The fraction of items whose class a model recognises. */
   ACCURACY(Comparator.reverseOrder(), true),
   /** The mean of what the training minimises. */
   LOSS(Comparator.naturalOrder(), false),
@@ -37,7 +37,7 @@ public enum ScoreMetric {
     return bestFirst;
   }
 
-  /** Whether the values are shares from 0 to 1. Other values have no upper limit. */
+  /** Returns whether the values are shares from 0 to 1. Other values have no upper limit. */
   public boolean isShare() {
     return share;
   }

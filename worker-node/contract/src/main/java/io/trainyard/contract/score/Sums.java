@@ -41,11 +41,11 @@ public record Sums(
   /**
    * How and why the sum of the answers differs from the true total.
    *
-   * @param cause {@value #OUTLIERS}: extreme amounts were learned as usual ones; {@value
+   * @param cause {@value #OUTLIERS}: extreme amounts were clipped for the training; {@value
    *     #CANCELLING}: the total is a small difference of positive and negative amounts; {@value
    *     #CHANCE}: the held-out items are too few to tell; or {@value #BIAS}: their answers lean to
    *     one side
-   * @param outliers how many amounts were learned as usual ones
+   * @param outliers how many amounts were clipped
    */
   public record Deviation(double sum, double total, String cause, long outliers) {
     public static final String OUTLIERS = "outliers";
@@ -60,13 +60,13 @@ public record Sums(
 
   /** So many of all rows of a table had no number as their label. */
   public record LeftOut(long rows, long allRows) {
-    /** Whether a sum over all rows would be off if so many of them stood for 0. */
+    /** Returns whether a sum over all rows would be off if so many of them stood for 0. */
     public static boolean matter(long rows, long allRows) {
       return rows > TOLERANCE * (allRows - rows);
     }
   }
 
-  /** Whether the answers are means whose measured sum is right. */
+  /** Returns whether the answers are means whose measured sum is right. */
   public boolean addUp() {
     return !answer.equals(TYPICAL)
         && Math.abs(share - 1) <= TOLERANCE

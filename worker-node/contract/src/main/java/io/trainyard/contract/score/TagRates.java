@@ -1,9 +1,9 @@
 package io.trainyard.contract.score;
 
 /**
- * The two shares of which the micro F1 is the harmonic mean, over all items and tags.
+ * The precision and the recall over all items and tags, whose harmonic mean is the micro F1.
  *
- * @param precision how many of the given tags are right; 0 if none is given
+ * @param precision how many of the predicted tags are right; 0 if none is predicted
  * @param recall how many of the true tags are found; 0 if there is none
  */
 public record TagRates(double precision, double recall) {

@@ -61,17 +61,17 @@ public record ThresholdCurve(
       double recall,
       double falsePositiveRate,
       double accuracy) {
-    /** Whether any item gets the positive class; otherwise the precision means nothing. */
+    /** Returns whether any item gets the positive class; otherwise the precision means nothing. */
     public boolean givesPositive() {
       return recall > 0 || falsePositiveRate > 0;
     }
 
-    /** How many items of the positive class get it, given the figures of both classes. */
+    /** Returns the number of true positives, given the figures of both classes. */
     public long found(List<ClassFigures> classes) {
       return Math.round(recall * classes.stream().mapToLong(ClassFigures::items).min().orElse(0));
     }
 
-    /** How many items of the other class get it. */
+    /** Returns the number of false positives. */
     public long falseAlarms(List<ClassFigures> classes) {
       return Math.round(
           falsePositiveRate * classes.stream().mapToLong(ClassFigures::items).max().orElse(0));

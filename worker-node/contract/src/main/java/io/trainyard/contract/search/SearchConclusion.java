@@ -35,15 +35,16 @@ public record SearchConclusion(
   }
 
   /**
-   * From a ranking of just these two runs. Its choice among many flatters the winner, so a lead
-   * within the noise counts only if the test items, which had no say in that choice, confirm it.
+   * Concludes from a ranking of just these two runs. Being chosen among many flatters the winner,
+   * so a lead that is not significant counts only if the test items confirm it, which had no part
+   * in that choice.
    */
   public static SearchConclusion of(
       Ranking ranking, String winnerId, String defaultId, boolean aheadOnTest) {
     return of(ranking, winnerId, defaultId, aheadOnTest, /* changedData= */ false);
   }
 
-  /** The same for runs that may score better on their changed data than can be promised. */
+  /** Does the same for runs that may score better on their changed data than can be promised. */
   public static SearchConclusion of(
       Ranking ranking,
       String winnerId,

@@ -71,7 +71,7 @@ public record SearchRequest(
     }
   }
 
-  /** Whether the master is to choose the model type. */
+  /** Returns whether the master is to choose the model type. */
   public boolean leavesModelOpen() {
     return ModelType.AUTO.equalsIgnoreCase(model);
   }

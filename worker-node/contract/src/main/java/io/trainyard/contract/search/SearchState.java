@@ -1,6 +1,5 @@
 package io.trainyard.contract.search;
 
-/** The state of a search. */
 public enum SearchState {
   RUNNING,
   PAUSED,

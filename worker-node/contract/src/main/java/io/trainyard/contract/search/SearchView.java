@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param encoder the encoder of all trials; null if they have none, or different ones
  * @param choice why the master has chosen the model type; null if the request named it
  * @param bestError validation error of the best trial; null unless the label is a number
- * @param withinNoise numbers of the other trials whose estimates differ from that of the best trial
- *     by no more than noise; empty in a list of searches
+ * @param withinNoise numbers of the other trials that are not significantly worse than the best
+ *     trial; empty in a list of searches
  * @param predict NUMBER if the label is a number, otherwise null
  * @param finalRunIds the runs that it has submitted after its trials; they are no trials
  * @param conclusion null until it has finished, and if there is no default run to compare with

@@ -50,21 +50,21 @@ public record Counting(List<Start> starts, List<End> ends) {
     return counting;
   }
 
-  /** A copy with the start of another attempt. */
+  /** Returns a copy with the start of another attempt. */
   public Counting started(int attempt, long resumedFrom, long logsOffset) {
     List<Start> more = new ArrayList<>(starts);
     more.add(new Start(attempt, resumedFrom, logsOffset));
     return new Counting(more, ends);
   }
 
-  /** A copy with the end of an attempt. */
+  /** Returns a copy with the end of an attempt. */
   public Counting ended(int attempt, long lastIteration) {
     List<End> more = new ArrayList<>(ends);
     more.add(new End(attempt, lastIteration));
     return new Counting(starts, more);
   }
 
-  /** Whether a metric counts. */
+  /** Returns whether a metric counts. */
   public boolean metric(int attempt, long iteration) {
     // Called for up to a million metrics, so it avoids streams.
     for (Start start : starts) {
@@ -81,7 +81,7 @@ public record Counting(List<Start> starts, List<End> ends) {
   }
 
   /**
-   * Whether a log line counts.
+   * Returns whether a log line counts.
    *
    * @param offset offset of the line in the run's partition of the logs topic
    */

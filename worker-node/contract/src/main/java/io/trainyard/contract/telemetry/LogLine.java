@@ -23,7 +23,7 @@ public record LogLine(
     String message,
     Instant at) {
 
-  /** A copy that belongs to another run. */
+  /** Returns a copy that belongs to another run. */
   public LogLine ofRun(String other) {
     return new LogLine(nodeId, other, attempt, sequence, level, logger, message, at);
   }

@@ -34,7 +34,7 @@ public sealed interface Metric {
 
   Instant at();
 
-  /** A copy that belongs to another run. */
+  /** Returns a copy that belongs to another run. */
   Metric ofRun(String other);
 
   /**
@@ -44,9 +44,9 @@ public sealed interface Metric {
    * @param loss mean cross-entropy of the items since the previous point; from an older worker, of
    *     the last batch
    * @param imagesPerSecond trained items per second since the previous point
-   * @param workers number of workers that learn the run together; null if it is one
-   * @param accuracy share of the items of recent batches that the network classified correctly
-   *     before it learned them; null from an older worker
+   * @param workers number of workers that train the run together; null if it is one
+   * @param accuracy fraction of the items of recent batches that the network classified correctly
+   *     before it trained on them; null from an older worker
    * @param load what the worker uses; null from an older worker
    * @param contributions what each of several workers contributes; null except about once a second
    */

@@ -40,7 +40,7 @@ public enum Topics {
     return retention;
   }
 
-  /** Whether the broker writes each record to disk before it acknowledges it. */
+  /** Returns whether the broker writes each record to disk before it acknowledges it. */
   public boolean flushed() {
     return flushed;
   }

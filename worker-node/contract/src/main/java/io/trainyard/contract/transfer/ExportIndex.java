@@ -39,7 +39,6 @@ public record ExportIndex(
   /** The folder of all runs; their files are in {@code blobs/}. */
   public static final String RUNS = "runs/";
 
-  /** The size and hash of an entry. */
   public record Entry(String name, long bytes, String sha256) {}
 
   public ExportIndex {

@@ -9,7 +9,7 @@ import java.util.stream.DoubleStream;
 record Axis(String title, double from, double step, int steps) {
   private static final int USUAL_STEPS = 5;
 
-  /** Beyond this, differences could overflow. An imported run can have any numbers. */
+  /** Values are limited, because differences of an imported run's numbers could overflow. */
   private static final double LARGEST = 1e100;
 
   static boolean canShow(double value) {
@@ -21,7 +21,7 @@ record Axis(String title, double from, double step, int steps) {
   }
 
   /**
-   * An axis that holds all values.
+   * Returns an axis that holds all values.
    *
    * @param smallestStep 1 for whole numbers, else 0
    */

@@ -7,12 +7,9 @@ import io.trainyard.contract.codec.Words;
  *
  * @param text the amount for people
  * @param faint whether the bar is only there for comparison
- * @param low with {@code high} the range of its uncertainty
+ * @param low the lower end of its uncertainty; {@code high} is the upper end
  */
 record Bar(String name, String text, boolean faint, String length, String low, String high) {
-  /**
-   * @param end the amount of a bar that fills its row
-   */
   static Bar of(
       String name, String text, boolean faint, double end, double value, double low, double high) {
     return new Bar(name, text, faint, percent(value, end), percent(low, end), percent(high, end));

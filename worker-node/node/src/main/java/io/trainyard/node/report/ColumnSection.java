@@ -31,7 +31,7 @@ record ColumnSection(List<ColumnImportance> all, boolean ofNumber) {
         column.column(), text(loss), !column.matters(), end, loss, loss - noise, loss + noise);
   }
 
-  /** All amounts end at the third digit of the largest one; further digits would be noise. */
+  /** Rounds all values at the third digit of the largest one; further digits would be noise. */
   private String text(double loss) {
     double largest = all.get(0).loss();
     double unit = largest > 0 ? Math.pow(10, Math.floor(Math.log10(largest)) - 2) : 1;

@@ -6,7 +6,7 @@ import io.trainyard.contract.score.ItemPage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The doubtful labels. Those that are among the worst mistakes, too, are only named. */
+/** The doubtful labels. Those that are also among the worst mistakes are only named. */
 record DoubtfulSection(ItemPage page, ItemPage worst) {
   String total() {
     return Words.amount(page.total());

@@ -6,11 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Items with their labels and the model's answers. */
 record ItemCards(List<AssessedItem> items) {
   private static final String NO_TAGS = "no tags";
 
-  /** One list of items may contain this much sound: nine clips of 5 s. A report has two lists. */
+  /** The most sound in one list of items, which is nine clips of 5 s. A report has two lists. */
   private static final int MAX_SOUND_CHARACTERS = 2_000_000;
 
   /**

@@ -9,7 +9,6 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The loss and the score after each epoch. */
 record LearningSection(ReportContent content) {
   Plot loss() {
     List<Point> training = curve(Metric.Epoch::trainLoss);

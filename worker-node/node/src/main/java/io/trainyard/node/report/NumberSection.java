@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
-/** Predicted numbers and their errors against the true ones. */
 record NumberSection(@Nullable String errorFigures, int shown, Plot predictions, Plot errors) {
   static @Nullable NumberSection of(ReportContent content) {
     List<Point> points =

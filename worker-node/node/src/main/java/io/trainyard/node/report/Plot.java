@@ -40,7 +40,6 @@ final class Plot {
    */
   record Mark(String name, Ink ink, @Nullable Integer radius, List<Position> positions) {}
 
-  /** An area behind the marks. */
   record Area(List<Position> positions) {}
 
   final String caption;
@@ -56,7 +55,7 @@ final class Plot {
     IntStream.rangeClosed(0, across.steps()).forEach(i -> tick(across.tick(i), across.label(i)));
   }
 
-  /** A plot whose horizontal axis has only the ticks that it is given. */
+  /** Creates a plot whose horizontal axis has only the ticks that it is given. */
   Plot(String caption, Axis across, Axis up, int width) {
     this.width = width;
     this.caption = caption;
@@ -92,7 +91,7 @@ final class Plot {
     return !areas.isEmpty();
   }
 
-  /** One mark of each name, a line if there is one. */
+  /** Returns one mark for each name, and prefers a line to dots. */
   List<Mark> legend() {
     Map<String, Mark> named = new LinkedHashMap<>();
     marks.forEach(

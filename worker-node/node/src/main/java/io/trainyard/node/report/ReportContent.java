@@ -54,7 +54,6 @@ record ReportContent(
     return model == null ? null : model.threshold();
   }
 
-  /** The name of a label that is a number. */
   String numberName() {
     return dataset == null || dataset.labels().isEmpty() ? "value" : dataset.labels().get(0);
   }

@@ -20,12 +20,12 @@ import java.util.List;
 /**
  * Writes the reports of runs. Blocking; thread-safe; failures are TrainyardExceptions.
  *
- * @param version of the program
+ * @param version the version of the program
  */
 public record Reports(
     Runs runs, Datasets datasets, Models models, Assessments assessments, String version) {
 
-  /** The HTML of the report. It leaves out what was removed with the model or the dataset. */
+  /** Returns the report's HTML, without what was removed with the model or the dataset. */
   public String of(String reference) throws IOException {
     RunView run = runs.find(runs.idOf(reference));
     RunResult result = run.result();

@@ -7,7 +7,6 @@ import io.trainyard.contract.internal.text.Sentences;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The data and the settings from which the model was made. */
 record SetupSection(ReportContent content) {
   record FactList(String title, List<Fact> facts) {}
 

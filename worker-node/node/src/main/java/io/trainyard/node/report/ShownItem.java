@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 record ShownItem(Place place) {
   record Cell(String column, String text) {}
 
-  /** Such as {@code roses/17.jpg}, {@code line 12}, or else {@code test item 4}. */
+  /** Returns a text such as {@code roses/17.jpg}, {@code line 12}, or else {@code test item 4}. */
   String name() {
     ItemSample sample = place.item();
     String file = sample == null ? null : sample.file();

@@ -65,7 +65,7 @@ record VerdictSection(ReportContent content) {
     return Sentences.PLAIN.get("verdict.none");
   }
 
-  /** What users should read before the estimate. */
+  /** Returns the advice that users should read before the estimate. */
   List<Advice> caveats() {
     return findings().filter(Finding::leadsTheVerdict).map(this::advice).toList();
   }
@@ -85,7 +85,7 @@ record VerdictSection(ReportContent content) {
   private Advice advice(Finding finding) {
     Remedy remedy = finding.remedy();
     if (remedy.action().equals(Remedy.INSPECT)) {
-      // Its command would write this report.
+      // The command of this remedy would only write this report again.
       return new Advice(finding.text(), !content.assessment().mistakes().items().isEmpty(), null);
     }
     return new Advice(finding.text(), false, remedy.command(content.run().runId()).orElse(null));

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How the pictures of a dataset show their drawing or object on a plain background. New pictures
- * are brought to this style. All measures are shares from 0 to 1, of white or of the item's sides.
+ * are brought to this style. All measures are fractions from 0 to 1, of white or of the item's
+ * sides.
  *
  * @param resized whether some of the pictures did not have the size of the items
  */

@@ -23,7 +23,7 @@ public record ForecastSketch(ForecastChart chart, int first, int end, List<Part>
   private static final int HORIZONS_OF_HISTORY = 4;
   private static final int MIN_OF_HISTORY = 30;
 
-  /** An imported run can have any numbers, whose differences could overflow. */
+  /** Values are limited, because differences of an imported run's numbers could overflow. */
   private static final double LARGEST = 1e100;
 
   /** A value at a position among the times. */

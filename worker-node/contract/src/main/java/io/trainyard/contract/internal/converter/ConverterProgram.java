@@ -81,7 +81,7 @@ public record ConverterProgram(Path path) {
         .toList();
   }
 
-  /** Whether the program's name starts like this. */
+  /** Returns whether the program's name starts like this. */
   public boolean is(String start) {
     return String.valueOf(path.getFileName()).startsWith(start);
   }
@@ -104,7 +104,7 @@ public record ConverterProgram(Path path) {
         : List.of("heic:" + in + "[0]", "-depth", "8", "-quality", QUALITY, out);
   }
 
-  /** Whether the program succeeds in time. It gets no tokens. */
+  /** Returns whether the program succeeds in time. It gets no tokens. */
   public boolean run(List<String> arguments, Path folder, Duration limit) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(path.toString()).directory(folder.toFile());
     builder.command().addAll(arguments);

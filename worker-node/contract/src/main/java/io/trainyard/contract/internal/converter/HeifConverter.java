@@ -28,8 +28,8 @@ public final class HeifConverter {
   /** The time limit is granted once more for every so many pixels. */
   private static final long PIXELS_IN_LIMIT = 10_000_000;
 
-  // Grey pictures, which tell a damaged one from a program that lacks the codec. Like the photos
-  // of phones, the HEIC is made of tiles.
+  // These grey test pictures tell a damaged picture from a program that lacks the codec. Like the
+  // photos of phones, the HEIC is made of tiles.
   static final HeifFile HEIC =
       sample(
           """
@@ -67,7 +67,6 @@ public final class HeifConverter {
     this.clock = clock;
   }
 
-  /** How a conversion has ended. */
   public sealed interface Result {
     /** A JPEG or PNG file. If its pixels are not upright, its EXIF data says so. */
     @SuppressWarnings("ArrayRecordComponent")
@@ -109,7 +108,7 @@ public final class HeifConverter {
     return failure;
   }
 
-  /** Whether both HEIC and AVIF can be converted. */
+  /** Returns whether both HEIC and AVIF can be converted. */
   public boolean works() throws IOException {
     return convert(HEIC) instanceof Result.Converted && convert(AVIF) instanceof Result.Converted;
   }

@@ -32,13 +32,13 @@ public final class HeifFile {
     placesOfMain(properties.child(0, "ipma")).forEach(at -> readOfMain(all.get(at)));
   }
 
-  /** Whether a file begins like a HEIC or AVIF picture, whatever its name. */
+  /** Returns whether a file begins like a HEIC or AVIF picture, whatever its name. */
   public static boolean matches(byte[] file) {
     return new String(file, 0, Math.min(BRAND_END, file.length), StandardCharsets.ISO_8859_1)
         .matches("(?s).{4}ftyp(hei|hev|avi|mif|msf|mia).");
   }
 
-  /** Empty if the header is damaged. The array is not copied. */
+  /** Returns empty if the header is damaged. The array is not copied. */
   public static Optional<HeifFile> read(byte[] file) {
     try {
       return Optional.of(new HeifFile(file)).filter(read -> read.columns > 0 && read.rows > 0);
@@ -122,8 +122,8 @@ public final class HeifFile {
   }
 
   /**
-   * A copy for libheif, in which other pictures are hidden, so that only one is converted. It has
-   * no EXIF data: some versions turn the pixels, but keep the tag that says to turn them.
+   * Returns a copy for libheif, in which other pictures are hidden, so that only one is converted.
+   * It has no EXIF data: some versions turn the pixels, but keep the tag that says to turn them.
    */
   byte[] onlyMainPicture() {
     byte[] copy = file.clone();

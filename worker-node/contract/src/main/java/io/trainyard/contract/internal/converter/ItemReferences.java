@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 record ItemReferences(ByteBuffer whole, long mainItem, Set<Long> toneMaps) {
   private static final int HEAD = 8;
 
-  /** Empty if the box is too short, or has a size of 64 bits. */
+  /** Returns empty if the box is too short, or has a size of 64 bits. */
   static Optional<ItemReferences> of(Box box, long mainItem, Set<Long> toneMaps) {
     ByteBuffer content = box.content();
     ByteBuffer whole =

@@ -31,7 +31,7 @@ public record IdxFileSet<F>(Pair<F> training, Optional<Pair<F>> test) {
 
   public record Pair<F>(F images, F labels) {}
 
-  /** Whether it is the name of an IDX file, compressed or not, unlike labels.csv. */
+  /** Returns whether it is the name of an IDX file, compressed or not, unlike labels.csv. */
   public static boolean isIdxName(String file) {
     String name = file.toLowerCase(Locale.ROOT);
     return (name.contains("images") || name.contains("labels")) && KIND.matcher(name).matches();

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /** Recognises Python's pickles. They are never loaded, because a pickle can run any program. */
 public final class Pickles {
-  /** So many bytes of a file tell whether it is one. */
+  /** The number of bytes that tell whether a file is a pickle. */
   public static final int START_BYTES = 2;
 
   private static final Pattern NAME = Pattern.compile("(?i)\\.(pkl|pickle|joblib)(\\.gz)?$");

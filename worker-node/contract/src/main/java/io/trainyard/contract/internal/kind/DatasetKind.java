@@ -39,7 +39,7 @@ public enum DatasetKind {
    */
   public record Axes(String items, String rows, String position) {}
 
-  /** Empty for a kind that only a newer version knows. */
+  /** Returns empty for a kind that only a newer version knows. */
   public static Optional<DatasetKind> named(String key) {
     return Stream.of(values()).filter(kind -> kind.key.equals(key)).findFirst();
   }
@@ -50,8 +50,8 @@ public enum DatasetKind {
   }
 
   /**
-   * Whether the items are examples that were made from the user's rows, so that neither their shape
-   * nor the range of their label says anything about these.
+   * Returns whether the items are examples that were made from the user's rows, so that neither
+   * their shape nor the range of their label says anything about these.
    */
   public boolean makesExamples() {
     return this == FORECAST;
@@ -67,7 +67,7 @@ public enum DatasetKind {
         : Optional.empty();
   }
 
-  /** Empty if the shape of an item says enough. */
+  /** Returns empty if the shape of an item says enough. */
   public Optional<Axes> axes() {
     return Optional.ofNullable(axes);
   }

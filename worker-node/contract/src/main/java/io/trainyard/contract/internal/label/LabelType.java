@@ -55,7 +55,7 @@ public sealed interface LabelType permits OneClass, OneNumber, TagSet {
   /** The classes or tags; none for a number. */
   List<String> names();
 
-  /** "10", "10 tags" or "number", below the heading CLASSES. */
+  /** Returns "10", "10 tags" or "number", for the column CLASSES. */
   String brief();
 
   /** A label as users see it, from its values in a chunk. */

@@ -24,7 +24,7 @@ final class Mp4Tracks {
     this.in = new DataInputStream(in);
   }
 
-  /** False also if the file is damaged before the end of its list of tracks. */
+  /** Returns false also if the file is damaged before the end of its list of tracks. */
   static boolean areOnlySound(InputStream in) throws IOException {
     Mp4Tracks tracks = new Mp4Tracks(in);
     try {

@@ -17,7 +17,7 @@ public final class SoundNames {
 
   private SoundNames() {}
 
-  /** Whether a clip can have this name. */
+  /** Returns whether a clip can have this name. */
   public static boolean matches(String name) {
     return ENDING.matcher(name).find();
   }

@@ -59,7 +59,7 @@ public final class GapWords {
 
   private GapWords() {}
 
-  /** Whether the text means a missing value wherever it stands. */
+  /** Returns whether the text means a missing value wherever it stands. */
   public static boolean isCertain(CharSequence text) {
     return isIn(CERTAIN, text);
   }
@@ -69,7 +69,7 @@ public final class GapWords {
     return isIn(POSSIBLE, text);
   }
 
-  /** Whether a cell that is added to a dataset with these classes has no label. */
+  /** Returns whether a cell that is added to a dataset with these classes has no label. */
   public static boolean isNoLabel(String cell, Collection<String> classes) {
     return cell.isBlank() || (isCertain(cell.strip()) && !classes.contains(cell.strip()));
   }

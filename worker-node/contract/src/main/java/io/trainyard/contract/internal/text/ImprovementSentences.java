@@ -19,7 +19,7 @@ public record ImprovementSentences(Sentences sentences) {
   private static final Set<String> FOLLOWED_A_MODEL =
       Set.of(Improvement.ONLY_MISTAKES, Improvement.OWN_ANSWERS);
 
-  /** Whether the verdict of the later model already says all that is known. */
+  /** Returns whether the verdict of the later model already says all that is known. */
   public static boolean addsNothingTo(@Nullable Estimate verdict, Improvement it) {
     return verdict != null
         && verdict.changed() != null
@@ -31,7 +31,7 @@ public record ImprovementSentences(Sentences sentences) {
         && it.caveats().stream().anyMatch(FOLLOWED_A_MODEL::contains);
   }
 
-  /** "It helped". */
+  /** Returns a text such as "It helped". */
   public String outcome(Improvement it) {
     return sentences
         .find("improvement." + it.outcome())

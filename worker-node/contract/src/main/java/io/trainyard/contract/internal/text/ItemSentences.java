@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public record ItemSentences(Sentences sentences) {
   public static final ItemSentences PLAIN = new ItemSentences(Sentences.PLAIN);
 
-  /** Such as "iris.csv line 7, column species". */
+  /** Returns a text such as "iris.csv line 7, column species". */
   public String place(String file, @Nullable Long line, @Nullable String column) {
     if (line == null) {
       return file;
@@ -42,7 +42,7 @@ public record ItemSentences(Sentences sentences) {
   }
 
   /**
-   * Such as "length 5000; trained on 0.7 to 6.4".
+   * Returns a text such as "length 5000; trained on 0.7 to 6.4".
    *
    * @param value null for a word that the training data did not have
    */

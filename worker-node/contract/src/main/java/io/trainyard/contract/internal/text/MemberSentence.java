@@ -15,7 +15,7 @@ import java.util.Optional;
 public record MemberSentence(Sentences sentences) {
   public static final MemberSentence PLAIN = new MemberSentence(Sentences.PLAIN);
 
-  /** Empty for a model without trees. */
+  /** Returns empty for a model without trees. */
   public Optional<String> of(Assessment assessment) {
     Estimate estimate = assessment.estimate();
     if (estimate == null) {

@@ -20,7 +20,10 @@ public record SeriesSentences(Sentences sentences) {
 
   private static final int WORST = 3;
 
-  /** "Off by about 121 per day (9 % of the values). Repeating last week is off by 180." */
+  /**
+   * Returns, for example, "Off by about 121 per day (9 % of the values). Repeating last week is off
+   * by 180."
+   */
   public String error(SeriesScore series, ForecastSpan span) {
     return sentences.get(
         "series.error",
@@ -30,7 +33,7 @@ public record SeriesSentences(Sentences sentences) {
         amount(series.baseline()));
   }
 
-  /** "Total over the next 14 days: 1,230 (1,100 to 1,360)."; empty without one. */
+  /** Returns "Total over the next 14 days: 1,230 (1,100 to 1,360)."; empty without a total. */
   public Optional<String> total(SeriesScore series, ForecastSpan span) {
     String next = new VerdictSentences(sentences).next(new Horizon(span.steps(), span.unit()));
     return Optional.ofNullable(series.total())
@@ -47,7 +50,7 @@ public record SeriesSentences(Sentences sentences) {
         : Optional.of(sentences.get("series.worst", String.join(", ", named)));
   }
 
-  /** For a table: the name, the error, that of the baseline, the share and the total. */
+  /** Returns the name, the error, the baseline's error, the relative error and the total. */
   public List<String> cells(SeriesScore series) {
     return List.of(
         Words.printable(series.name()),
@@ -62,7 +65,7 @@ public record SeriesSentences(Sentences sentences) {
     return Words.printable(series.name()) + " (" + amount(series.error()) + share + ")";
   }
 
-  /** "per day and series (9 % of the values)". */
+  /** Returns a text such as "per day and series (9 % of the values)". */
   public String per(String unit, int series, @Nullable Double share) {
     String step =
         sentences.find("forecast.per." + unit).orElseGet(() -> sentences.get("forecast.per.step"));
@@ -70,7 +73,7 @@ public record SeriesSentences(Sentences sentences) {
     return share == null ? each : sentences.get("forecast.orShare", each, percent(share));
   }
 
-  /** "1,230 (1,100 to 1,360)", with the digits that the range supports. */
+  /** Returns a text such as "1,230 (1,100 to 1,360)", with the digits that the range supports. */
   public String range(PredictedNumber number) {
     double width = number.high() - number.low();
     int decimals = width > 0 ? 1 - (int) Math.floor(Math.log10(width)) : 0;
@@ -88,13 +91,13 @@ public record SeriesSentences(Sentences sentences) {
         BigDecimal.valueOf(figure).setScale(decimals, mode), sentences.locale());
   }
 
-  /** An error: 0.42, 13 or 1,210. */
+  /** Formats an error: 0.42, 13 or 1,210. */
   public String amount(double error) {
     MathContext digits = new MathContext(error < 100 ? 2 : 3);
     return RoundedEstimate.text(BigDecimal.valueOf(error).round(digits), sentences.locale());
   }
 
-  /** "9.1 %"; empty for null. */
+  /** Returns a text such as "9.1 %"; empty for null. */
   public String percent(@Nullable Double share) {
     return share == null ? "" : amount(100 * share) + " %";
   }

@@ -21,7 +21,7 @@ public record SumsSentences(Sentences sentences) {
         + Optional.ofNullable(sums.leftOut()).map(rows -> " " + of(rows, sums)).orElse("");
   }
 
-  /** "sums to 71 %", for lists; empty if a percentage would say nothing. */
+  /** Returns "sums to 71 %", for lists; empty if a percentage would say nothing. */
   Optional<String> brief(Sums sums) {
     return hasShare(sums)
         ? Optional.of(sentences.get("verdict.inUse.sums", percent(sums.share())))
@@ -63,7 +63,7 @@ public record SumsSentences(Sentences sentences) {
         .orElse("");
   }
 
-  /** "29 % too low" or "4.4 times too high". */
+  /** Returns a text such as "29 % too low" or "4.4 times too high". */
   private String size(double share) {
     if (share >= MANY_TIMES) {
       return sentences.get("verdict.sums.times", share);

@@ -59,7 +59,7 @@ public record VerdictSentences(Sentences sentences) {
         "verdict.bar." + metric.word(), RoundedEstimate.text(figure, sentences.locale()));
   }
 
-  /** "Expect about 91 % right (86 to 95)." */
+  /** Returns a sentence such as "Expect about 91 % right (86 to 95)." */
   public String expectation(Estimate estimate) {
     TagRates tags = estimate.tags();
     if (tags != null) {
@@ -77,7 +77,7 @@ public record VerdictSentences(Sentences sentences) {
     return span == null ? withFigures("verdict.expect.", estimate) : expectation(estimate, span);
   }
 
-  /** "Finds about 7 of 10 cases of “stroke”; 1 in 6 alarms is true." */
+  /** Words the recall and the precision of a rare class as counts, such as "7 of 10". */
   private String finds(RareClass rare) {
     String name = Words.printable(rare.name());
     long found = Math.round(10 * rare.recall());
@@ -105,7 +105,7 @@ public record VerdictSentences(Sentences sentences) {
     return fill("verdict.expect.eachStep", estimate, sentences.get("forecast.over", per, next));
   }
 
-  /** "Always guessing gives 20 %.", and what else a reader of the figure must know. */
+  /** Words the score of the baseline, and what else a reader of the figure must know. */
   public String baseline(Estimate estimate) {
     Sums sums = estimate.sums();
     String about = sums == null ? "" : " " + new SumsSentences(sentences).of(sums);
@@ -127,7 +127,7 @@ public record VerdictSentences(Sentences sentences) {
         : fill("verdict.baseline.forecast", estimate, baselineName(estimate));
   }
 
-  /** "Always guessing", or "Repeating the last week". */
+  /** Returns a text such as "Always guessing" or "Repeating the last week". */
   public String baselineName(Estimate estimate) {
     ForecastSpan span = estimate.span();
     return span == null ? sentences.get("verdict.guessing") : baselineName(span);
@@ -139,7 +139,7 @@ public record VerdictSentences(Sentences sentences) {
         .orElseGet(() -> sentences.get("forecast.repeating.season"));
   }
 
-  /** "finds 70 %", for lists, in which an accuracy would hide a rare class; else empty. */
+  /** Returns "finds 70 %" for lists in which an accuracy would hide a rare class; else empty. */
   public Optional<String> rareFigure(Estimate estimate) {
     return Optional.ofNullable(estimate.current().rare())
         .filter(rare -> estimate.baseline() >= DOMINANT_CLASS)
@@ -187,7 +187,7 @@ public record VerdictSentences(Sentences sentences) {
         : sentences.get("verdict.measured.forecast", span.backtests());
   }
 
-  /** "the next 14 days". */
+  /** Returns a text such as "the next 14 days". */
   public String next(Horizon horizon) {
     return sentences
         .find("forecast.next." + horizon.unit(), horizon.steps())
