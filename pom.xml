@@ -231,7 +231,7 @@
               <awaitility.defaultTimeout>${test.patience}</awaitility.defaultTimeout>
             </systemPropertyVariables>
             <environmentVariables>
-              <!-- As in a worker: more maths threads make small networks slower. -->
+              <!-- As in a worker: more native threads make small networks slower. -->
               <OMP_NUM_THREADS>1</OMP_NUM_THREADS>
             </environmentVariables>
             <!-- Not the file system's, which differs from machine to machine. -->
@@ -253,7 +253,7 @@
               <awaitility.defaultTimeout>${test.patience}</awaitility.defaultTimeout>
             </systemPropertyVariables>
             <environmentVariables>
-              <!-- As in a worker: more maths threads make small networks slower. -->
+              <!-- As in a worker: more native threads make small networks slower. -->
               <OMP_NUM_THREADS>1</OMP_NUM_THREADS>
               <TRAINYARD_WRITE_ARCHIVES>false</TRAINYARD_WRITE_ARCHIVES>
             </environmentVariables>

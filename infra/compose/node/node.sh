@@ -10,7 +10,7 @@ for word in "$@"; do
   previous=$word
 done
 
-# Native libraries read these variables when the process starts. The maths library starts no threads of its own,
+# Native libraries read these variables when the process starts. They start no threads of their own,
 # because a node divides the work among its threads itself.
 export OMP_NUM_THREADS=1 OPENBLAS_NUM_THREADS=1
 vectors=()

@@ -34,7 +34,7 @@ class DoctorIT {
         .hasSizeGreaterThan(9)
         .doesNotContain("FAILS");
     assertThat(doctor.exitCode()).isZero();
-    assertThat(found(report, "Maths")).startsWith("The maths library loads");
+    assertThat(found(report, "Maths")).startsWith("The native libraries load");
     assertThat(found(report, "Trees")).isEqualTo("Trees need no native library");
     assertThat(found(report, "Encoders")).isEqualTo("ONNX Runtime and the tokenizers load");
     assertThat(folder.resolve("home").toFile().list())

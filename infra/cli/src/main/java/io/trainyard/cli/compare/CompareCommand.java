@@ -57,8 +57,8 @@ public final class CompareCommand extends ClusterCommand {
     List<String> close = ranking.withinNoise().stream().map(run -> name(run, comparison)).toList();
     String items = QuantityFormat.count(ranking.best().estimate().items(), "held-out item");
     return close.isEmpty()
-        ? "On the same %s, run %s is best, by more than noise.".formatted(items, best)
-        : "On the same %s, no run is clearly best: the lead of %s over %s is within the noise."
+        ? "On the same %s, run %s is best, and its lead is significant.".formatted(items, best)
+        : "On the same %s, no run is clearly best: the lead of %s over %s is not significant."
             .formatted(items, best, Words.all(close, "and"));
   }
 

@@ -99,7 +99,7 @@ public final class ModelThresholdCommand extends ClusterCommand {
             : DoubleStream.of(0.5, 1, 2)
                 .map(times -> proposed < 0.5 ? times * proposed : 1 - times * (1 - proposed));
     Table table =
-        new Table(">THRESHOLD", ">PRECISION", ">RECALL", ">ACCURACY", ">FOUND", ">FALSE ALARMS");
+        new Table(">THRESHOLD", ">PRECISION", ">RECALL", ">ACCURACY", ">FOUND", ">FALSE POSITIVES");
     DoubleStream.concat(
             near, DoubleStream.of(0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, stored))
         .sorted()

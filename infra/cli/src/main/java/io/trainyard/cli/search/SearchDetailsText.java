@@ -47,7 +47,7 @@ final class SearchDetailsText {
     List<String> close = search.withinNoise().stream().map(String::valueOf).toList();
     if (!close.isEmpty()) {
       lines.add(
-          "Within the noise of the best trial: %s %s."
+          "Not significantly worse than the best trial: %s %s."
               .formatted(
                   close.size() == 1 ? "trial" : "trials", Words.some(close, MAX_NAMED_RUNS)));
     }

@@ -57,7 +57,7 @@ class CompareCommandTest {
   }
 
   @Test
-  void saysWhetherADifferenceIsMoreThanNoise() throws IOException {
+  void saysWhetherADifferenceIsSignificant() throws IOException {
     serve(estimated("r-1", 0.9), estimated("r-2", 0.92), estimated("r-3", 0.6));
 
     assertThat(cluster.run("compare", "r-1", "r-2", "r-3")).isZero();
@@ -65,8 +65,8 @@ class CompareCommandTest {
 
     assertThat(cluster.lines())
         .containsSubsequence(
-            "On the same 100 held-out items, no run is clearly best: the lead of r-2 over r-1 is within the noise.",
-            "On the same 100 held-out items, run r-1 is best, by more than noise.");
+            "On the same 100 held-out items, no run is clearly best: the lead of r-2 over r-1 is not significant.",
+            "On the same 100 held-out items, run r-1 is best, and its lead is significant.");
     assertThat(row("estimate")).contains("90 % (82 to 95)");
   }
 
@@ -81,7 +81,7 @@ class CompareCommandTest {
     assertThat(cluster.run("compare", "r-2", "r-1")).isZero();
 
     assertThat(cluster.out())
-        .startsWith("On the same 10,000 held-out items, run r-1 is best, by more than noise.");
+        .startsWith("On the same 10,000 held-out items, run r-1 is best, and its lead is significant.");
     assertThat(row("on the same 10,000 test items")).containsSubsequence("95.0 %", "98.7 %");
   }
 
@@ -119,7 +119,7 @@ class CompareCommandTest {
 
     assertThat(cluster.run("compare", "r-1", "r-2")).isZero();
     assertThat(requests).hasValue(1);
-    assertThat(cluster.out()).doesNotContain("noise");
+    assertThat(cluster.out()).doesNotContain("significant");
   }
 
   private static RunView learned(String run, String dataset) throws IOException {

@@ -35,8 +35,8 @@ class ModelThresholdCommandTest {
         .startsWith(
             "The model answers \"stayed\" from a probability of 0.5 on. It answers \"left\" for 40 % of the items of that class (recall), and is then right in 86 % of the cases (precision).")
         .contains(
-            "     0.00          -     0 %      88 %      0             0",
-            "     0.80       50 %    75 %      88 %     90            90");
+            "     0.00          -     0 %      88 %      0                0",
+            "     0.80       50 %    75 %      88 %     90               90");
     assertThat(stored).isEmpty();
   }
 

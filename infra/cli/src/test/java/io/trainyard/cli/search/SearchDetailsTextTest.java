@@ -20,7 +20,7 @@ class SearchDetailsTextTest {
     json.putArray("withinNoise").add(1).add(3);
 
     assertThat(SearchDetailsText.outcome(Json.read(Json.bytes(json), SearchView.class)))
-        .startsWith("Within the noise of the best trial: trials 1, 3.");
+        .startsWith("Not significantly worse than the best trial: trials 1, 3.");
   }
 
   @Test

@@ -66,7 +66,7 @@ record NativeLibrariesCheck(NativeCheckLaunchConfig launch) {
     if (trial.exitCode() == Outcome.TIMED_OUT) {
       return DoctorFinding.warning(
           NAME,
-          "The maths library did not load within a minute; is this computer busy?",
+          "The native libraries did not load within a minute; is this computer busy?",
           "trainyard doctor");
     }
     boolean died = trial.exitCode() == ABORTED || trial.exitCode() == ILLEGAL_INSTRUCTION;
@@ -74,19 +74,19 @@ record NativeLibrariesCheck(NativeCheckLaunchConfig launch) {
         || trial.output().contains("EXCEPTION_ILLEGAL_INSTRUCTION")) {
       return DoctorFinding.fails(
           NAME,
-          "This processor lacks instructions that the maths library uses; train on the cluster of"
-              + " another computer",
+          "This processor lacks instructions that the native libraries use; train on the cluster"
+              + " of another computer",
           "trainyard desktop");
     }
     return DoctorFinding.fails(
         NAME,
-        last.isEmpty() ? "The maths library does not load" : last,
+        last.isEmpty() ? "The native libraries do not load" : last,
         Shell.HERE.delete(natives));
   }
 
   private static DoctorFinding loaded(JsonNode report) {
     boolean simd = report.path("simd").asBoolean();
-    String found = "The maths library loads with " + kernels(report.path("blasCore").asText());
+    String found = "The native libraries load with " + kernels(report.path("blasCore").asText());
     return DoctorFinding.ok(
         NAME,
         found

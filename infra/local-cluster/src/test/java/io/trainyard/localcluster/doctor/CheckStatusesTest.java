@@ -125,7 +125,7 @@ class CheckStatusesTest {
         .isEqualTo(
             DoctorFinding.ok(
                 "Maths",
-                "The maths library loads with OpenBLAS for SkylakeX, and Java's vectors are fast"));
+                "The native libraries load with OpenBLAS for SkylakeX, and Java's vectors are fast"));
     assertThat(NativeLibrariesCheck.judge(new Outcome(134, crash), SOMEWHERE).get(0).found())
         .startsWith("This processor lacks instructions");
     assertThat(

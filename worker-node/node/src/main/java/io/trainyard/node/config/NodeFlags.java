@@ -30,12 +30,12 @@ public final class NodeFlags {
 
   @Option(
       names = "--warm-up",
-      description = "unpack and test the maths library, then exit; for building container images")
+      description = "unpack and test the native libraries, then exit; for building container images")
   private boolean warmUp;
 
   @Option(
       names = "--maths",
-      description = "load the maths library, print its state as one line of JSON, then exit")
+      description = "load the native libraries, print their state as one line of JSON, then exit")
   private boolean checkNativeLibraries;
 
   @Option(

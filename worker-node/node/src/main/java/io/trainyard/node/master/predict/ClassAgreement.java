@@ -64,7 +64,7 @@ final class ClassAgreement implements Agreement {
     return !isRare(cases, known)
         ? Stream.empty()
         : Stream.of(
-            "They find %d of the %d cases of \"%s\", with %d false alarms."
+            "They find %d of the %d cases of \"%s\", with %d false positives."
                 .formatted(
                     pairs[rare][rare],
                     cases,

@@ -17,7 +17,7 @@ class ClassAgreementTest {
   }
 
   @Test
-  void aRareClassGetsItsFoundCasesAndFalseAlarms() {
+  void aRareClassGetsItsFoundCasesAndFalsePositives() {
     List<String> names = List.of("well", "ill");
     ClassAgreement agreement = new ClassAgreement(names, new ItemSink.LabelColumn("state", 0));
     for (int row = 0; row < 100; row++) {
@@ -31,6 +31,6 @@ class ClassAgreementTest {
     assertThat(agreement.notes())
         .containsExactly(
             "77 of 100 predictions agree with the column state.",
-            "They find 7 of the 10 cases of \"ill\", with 20 false alarms.");
+            "They find 7 of the 10 cases of \"ill\", with 20 false positives.");
   }
 }
