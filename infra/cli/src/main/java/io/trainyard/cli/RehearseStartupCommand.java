@@ -13,13 +13,17 @@ import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.ClassDataSharing;
 import io.trainyard.localcluster.install.ClassDataSharing.JvmKind;
+import io.trainyard.localcluster.install.CurrentJava;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.install.NativeLibrariesFolder;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -166,5 +170,42 @@ public final class RehearseStartupCommand implements Callable<Integer> {
   /** A console with its own Trainyard folder and free ports. */
   private Console consoleFor(Path stage) {
     return console.with(Map.of("TRAINYARD_HOME", stage.toString(), "TRAINYARD_PORTS", "any"));
+  }
+
+  /**
+   * The class archive of the command line. It contains the classes that one JVM has loaded, so only a
+   * JVM that does a whole rehearsal may write it.
+   */
+  private record CommandArchive(Path file) {
+    private static final String MAIN = "io.trainyard.cli.Main";
+
+    /** Returns whether a JVM with the class path of this one accepts the archive. */
+    boolean fits() throws IOException, InterruptedException {
+      return Files.exists(file)
+          && java("-Xshare:on", "-XX:SharedArchiveFile=" + file, "-version")
+                  .redirectErrorStream(true)
+                  .redirectOutput(Redirect.DISCARD)
+                  .start()
+                  .waitFor()
+              == 0;
+    }
+
+    /** Rehearses in a new JVM that writes the archive at its exit. Returns its exit code. */
+    int rehearseAndWrite(boolean window) throws IOException, InterruptedException {
+      return java(
+              "-XX:ArchiveClassesAtExit=" + file, MAIN, "rehearse", "--force", "--window=" + window)
+          .inheritIO()
+          .start()
+          .waitFor();
+    }
+
+    /** The flags are those of the script {@code trainyard}. */
+    private static ProcessBuilder java(String... arguments) {
+      List<String> command = new ArrayList<>(List.of(CurrentJava.path().toString()));
+      command.addAll(List.of("-Xlog:disable", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+      command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+      command.addAll(List.of(arguments));
+      return new ProcessBuilder(command);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.cli.train;
 
+import io.trainyard.cli.train.TrainOptions.TrainArguments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;

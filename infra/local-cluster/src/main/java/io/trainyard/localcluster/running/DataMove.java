@@ -25,8 +25,11 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.time.Clock;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Moves the data of a home between the embedded mode and a local cluster. It builds and audits a
@@ -176,5 +179,48 @@ public final class DataMove {
 
   private void report(MoveProgress.Step step) {
     listener.progress(new MoveProgress(from.name(), step, 0));
+  }
+
+  /** Parses the output of the process that copies the data. For one thread. */
+  private static final class MoveOutput {
+    private static final Pattern PROGRESS = Pattern.compile("move (copy|audit) (\\d{1,3})");
+    private static final String NOTE = "note ";
+    private static final String FAILED = "failed ";
+
+    private final Listener listener;
+    private final String from;
+    private Optional<String> failure = Optional.empty();
+
+    private boolean leftOut;
+
+    MoveOutput(String from, Listener listener) {
+      this.from = from;
+      this.listener = listener;
+    }
+
+    /** Ignores log lines. */
+    void read(String line) {
+      Matcher progress = PROGRESS.matcher(line);
+      if (progress.matches()) {
+        MoveProgress.Step step =
+            MoveProgress.Step.valueOf(progress.group(1).toUpperCase(Locale.ROOT));
+        listener.progress(new MoveProgress(from, step, Integer.parseInt(progress.group(2))));
+      } else if (line.startsWith(NOTE)) {
+        leftOut = true;
+        listener.note(line.substring(NOTE.length()));
+      } else if (line.startsWith(FAILED)) {
+        failure = Optional.of(line.substring(FAILED.length()));
+      }
+    }
+
+    /** Returns whether the copy lacks something that the source has. */
+    boolean leftOut() {
+      return leftOut;
+    }
+
+    /** Returns a sentence that says why the process ended with this exit code. */
+    String failure(int exitCode) {
+      return failure.orElse("The program that copies it ended with exit code " + exitCode + ".");
+    }
   }
 }

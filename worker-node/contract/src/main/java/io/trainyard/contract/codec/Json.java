@@ -5,7 +5,10 @@ import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.io.CharacterEscapes;
+import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
@@ -18,6 +21,7 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The JSON codec of all processes. Thread-safe. Its output contains no control characters, so it is
@@ -133,5 +137,37 @@ public final class Json {
 
   public static JsonNode tree(byte[] json) throws IOException {
     return LENIENT.readTree(json);
+  }
+
+  /**
+   * Escapes control characters, line separators and characters that change the direction of text, in
+   * addition to JSON's own escapes. JSON can then be printed to a terminal unchanged, and its reader
+   * still gets the original value.
+   */
+  private static final class JsonEscapes extends CharacterEscapes {
+    private static final long serialVersionUID = 1;
+    private static final int DELETE = 0x7f;
+
+    private final int[] ascii = CharacterEscapes.standardAsciiEscapesForJSON();
+
+    JsonEscapes() {
+      ascii[DELETE] = ESCAPE_STANDARD;
+    }
+
+    @Override
+    public int[] getEscapeCodesForAscii() {
+      return ascii.clone();
+    }
+
+    @Override
+    public @Nullable SerializableString getEscapeSequence(int character) {
+      int type = Character.getType(character);
+      boolean steers =
+          type == Character.CONTROL
+              || type == Character.FORMAT
+              || type == Character.LINE_SEPARATOR
+              || type == Character.PARAGRAPH_SEPARATOR;
+      return steers ? new SerializedString(String.format("\\u%04x", character)) : null;
+    }
   }
 }

@@ -4,8 +4,11 @@ import io.trainyard.contract.download.DownloadException.Kind;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 
 /** Requests a file from a position on, and follows redirects. Blocking; thread-safe. */
 final class RangeRequests {
@@ -97,5 +100,31 @@ final class RangeRequests {
     Duration wait = RetryHeaders.waitOf(response.headers(), clock.instant());
     busy.remember(address, wait);
     return DownloadException.busy("it answered " + status, wait);
+  }
+
+  /** The servers that have asked clients to wait, so that no other request comes too early. */
+  private static final class BusyServers {
+    /** A wrong header must not keep a server out until the process ends. */
+    private static final Duration LONGEST = Duration.ofHours(1);
+
+    private final Map<String, Long> busyUntil = new ConcurrentHashMap<>();
+    private final LongSupplier nanoTime;
+
+    BusyServers(LongSupplier nanoTime) {
+      this.nanoTime = nanoTime;
+    }
+
+    void remember(URI address, Duration wait) {
+      long nanos = (wait.compareTo(LONGEST) < 0 ? wait : LONGEST).toNanos();
+      busyUntil.put(address.getAuthority(), nanoTime.getAsLong() + nanos);
+    }
+
+    void requireReady(URI address) throws DownloadException {
+      Long until = busyUntil.get(address.getAuthority());
+      long left = until == null ? 0 : until - nanoTime.getAsLong();
+      if (left > 0) {
+        throw DownloadException.busy("it is busy", Duration.ofNanos(left));
+      }
+    }
   }
 }
