@@ -173,8 +173,8 @@ public final class RehearseStartupCommand implements Callable<Integer> {
   }
 
   /**
-   * The class archive of the command line. It contains the classes that one JVM has loaded, so only a
-   * JVM that does a whole rehearsal may write it.
+   * The class archive of the command line. It contains the classes that one JVM has loaded, so only
+   * a JVM that does a whole rehearsal may write it.
    */
   private record CommandArchive(Path file) {
     private static final String MAIN = "io.trainyard.cli.Main";

@@ -81,7 +81,8 @@ class CompareCommandTest {
     assertThat(cluster.run("compare", "r-2", "r-1")).isZero();
 
     assertThat(cluster.out())
-        .startsWith("On the same 10,000 held-out items, run r-1 is best, and its lead is significant.");
+        .startsWith(
+            "On the same 10,000 held-out items, run r-1 is best, and its lead is significant.");
     assertThat(row("on the same 10,000 test items")).containsSubsequence("95.0 %", "98.7 %");
   }
 

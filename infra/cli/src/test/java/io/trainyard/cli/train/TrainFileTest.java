@@ -1,11 +1,11 @@
 package io.trainyard.cli.train;
 
-import io.trainyard.cli.train.TrainOptions.TrainArguments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.cli.ExampleRuns;
+import io.trainyard.cli.train.TrainOptions.TrainArguments;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;

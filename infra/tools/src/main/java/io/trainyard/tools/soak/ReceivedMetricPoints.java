@@ -125,10 +125,15 @@ final class ReceivedMetricPoints {
    * @param partition of the metrics topic for a gap; null for a reset, which affects all partitions
    * @param maxPoints the highest number of metrics that can be missing
    * @param earliest metrics that were measured earlier should have arrived long before
-   * @param latest the time of the announcement; it does not explain metrics that were measured later
+   * @param latest the time of the announcement; it does not explain metrics that were measured
+   *     later
    */
   private record DeclaredStreamGap(
-      long position, @Nullable Integer partition, long maxPoints, Instant earliest, Instant latest) {
+      long position,
+      @Nullable Integer partition,
+      long maxPoints,
+      Instant earliest,
+      Instant latest) {
     /** No worker delays a metric for longer, even if Kafka fails or the worker is frozen. */
     private static final Duration MAX_DELAY = Duration.ofMinutes(5);
 
@@ -154,7 +159,11 @@ final class ReceivedMetricPoints {
         return names
             ? Optional.of(
                 new DeclaredStreamGap(
-                    position, gap.path("partition").intValue(), passedOver, longBefore(newest), now))
+                    position,
+                    gap.path("partition").intValue(),
+                    passedOver,
+                    longBefore(newest),
+                    now))
             : Optional.empty();
       } catch (IOException e) {
         return Optional.empty();

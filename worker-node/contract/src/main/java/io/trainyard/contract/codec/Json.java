@@ -140,9 +140,9 @@ public final class Json {
   }
 
   /**
-   * Escapes control characters, line separators and characters that change the direction of text, in
-   * addition to JSON's own escapes. JSON can then be printed to a terminal unchanged, and its reader
-   * still gets the original value.
+   * Escapes control characters, line separators and characters that change the direction of text,
+   * in addition to JSON's own escapes. JSON can then be printed to a terminal unchanged, and its
+   * reader still gets the original value.
    */
   private static final class JsonEscapes extends CharacterEscapes {
     private static final long serialVersionUID = 1;

@@ -30,7 +30,8 @@ public final class NodeFlags {
 
   @Option(
       names = "--warm-up",
-      description = "unpack and test the native libraries, then exit; for building container images")
+      description =
+          "unpack and test the native libraries, then exit; for building container images")
   private boolean warmUp;
 
   @Option(

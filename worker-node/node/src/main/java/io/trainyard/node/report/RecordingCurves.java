@@ -14,7 +14,9 @@ record RecordingCurves(RecordingSample recording) {
 
   record Pixel(long x, long y) {}
 
-  /** @param baseline the y coordinate of the channel's name */
+  /**
+   * @param baseline the y coordinate of the channel's name
+   */
   record Lane(String channel, int baseline, List<Pixel> points) {}
 
   int height() {
