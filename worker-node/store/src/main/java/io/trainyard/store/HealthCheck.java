@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record HealthCheck(
     String name, boolean essential, String impact, Callable<Health.Dependency> probe) {
 
-  /** Returns if a service is up, else throws. */
+  /** Returns normally if a service is up, and throws otherwise. */
   @FunctionalInterface
   public interface Ping {
     void send() throws Exception;

@@ -1,6 +1,5 @@
 package io.trainyard.store;
 
-/** Creates daemon threads with a name that shows their purpose. */
 public final class NamedThreads {
   private NamedThreads() {}
 

@@ -29,7 +29,6 @@ public final class StoreMetrics {
   /** Cassandra requests that only one replica answered, by {@link #OPERATION}: read or write. */
   public static final String DEGRADED_OPERATIONS = "trainyard.degraded.operations";
 
-  /** Tag: {@code read} or {@code write}. */
   public static final String OPERATION = "operation";
 
   /** Repairs of missing replicas, by {@link #OUTCOME}: copied, gone, lost or failed. */

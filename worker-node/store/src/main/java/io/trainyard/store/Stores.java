@@ -50,15 +50,15 @@ public interface Stores extends AutoCloseable {
   /** Returns whether answers may lack recent writes, because replicas are down. */
   boolean isDegraded();
 
-  /** What a master repeats every few seconds to restore replicas and count lost blobs. */
+  /** Returns what a master repeats every few seconds to restore replicas and count lost blobs. */
   Runnable repair(BlobReferences references);
 
-  /** What a master repeats every few seconds to keep a copy of records that have no replicas. */
+  /** Returns a task that a master repeats every few seconds to copy records without replicas. */
   default Runnable backup() {
     return () -> {};
   }
 
-  /** The names of files beside the data that may hold records which it lacks. */
+  /** Returns the names of other database files, which may hold records that this one lacks. */
   default List<String> otherDatabases() {
     return List.of();
   }

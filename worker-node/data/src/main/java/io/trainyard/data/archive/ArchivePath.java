@@ -97,7 +97,7 @@ public record ArchivePath(List<String> folders, String file) {
     return Words.printable(whole());
   }
 
-  /** The path without a limit to its length. */
+  /** Returns the path at full length, which {@link #toString} may shorten. */
   public String whole() {
     return folders.isEmpty() ? file : String.join("/", folders) + "/" + file;
   }

@@ -55,7 +55,7 @@ public final class FolderLayout {
     }
   }
 
-  /** Called once, after all pictures were added. */
+  /** Decides what the folders stand for. Call it once, after all pictures were added. */
   public void interpret() {
     FolderNode top = unwrap(root);
     Map<FolderNode, Split> splits = splits(top);
@@ -82,7 +82,6 @@ public final class FolderLayout {
     return folder;
   }
 
-  /** Returns those folders that stand for splits. */
   private Map<FolderNode, Split> splits(FolderNode top) {
     Map<FolderNode, Split> named = new LinkedHashMap<>();
     for (FolderNode folder : top.folders()) {
@@ -144,7 +143,7 @@ public final class FolderLayout {
     }
   }
 
-  /** Says that a class has several folders, which the user may have meant as the classes. */
+  /** Returns a note if a class has several folders, which may have been meant as the classes. */
   public Optional<String> note(ImportNote wording) {
     return deeperFolder.map(path -> wording.sentence(Words.printable(path), classLevel + 1));
   }
@@ -159,7 +158,6 @@ public final class FolderLayout {
     folder.folders().forEach(inner -> SplitName.of(inner.name()).ifPresent(inner::setSplit));
   }
 
-  /** Returns whether folders tell the classes of at least some pictures. */
   public boolean hasClasses() {
     return hasClasses;
   }

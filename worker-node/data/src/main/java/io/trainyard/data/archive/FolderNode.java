@@ -38,7 +38,6 @@ final class FolderNode {
     return folders.computeIfAbsent(folder, FolderNode::new);
   }
 
-  /** The split that the folder stands for; null if it stands for none. */
   @Nullable Split split() {
     return split;
   }

@@ -21,9 +21,7 @@ public final class LeftOutFiles {
     return first;
   }
 
-  /**
-   * A sentence about the files. It takes what follows their number, such as "file was left out".
-   */
+  /** Returns a sentence about the files. The arguments follow their number: "file was left out". */
   public String words(String one, String several) {
     return count == 1
         ? "1 %s: %s.".formatted(one, first)

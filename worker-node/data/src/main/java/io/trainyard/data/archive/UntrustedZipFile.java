@@ -112,7 +112,7 @@ public final class UntrustedZipFile implements Closeable {
     return zip.getInputStream(entry);
   }
 
-  /** Says so if the code page of the names is a guess. */
+  /** Returns a note if the code page of the names is a guess. */
   public Optional<String> note() {
     return names.equals(UTF_8)
         ? Optional.empty()
@@ -133,7 +133,7 @@ public final class UntrustedZipFile implements Closeable {
     }
   }
 
-  /** Names files that are no zip archives, whatever they are called. */
+  /** Returns an error if the file has another known format, whatever it is called. */
   private static Optional<TrainyardException> isOther(DatasetFile file) throws IOException {
     return ForeignFormat.of(file.start(START_BYTES))
         .filter(format -> format != ForeignFormat.ZIP)

@@ -34,7 +34,7 @@ final class ArrayStaging {
     this.staged = new RawPictures(files, options, splits.get(0).layout().count());
   }
 
-  /** Takes all arrays of the files, to name those that are left out. */
+  /** Takes all arrays of the files, so that a note can name those that are left out. */
   ParsedDataset read(List<NpyArray> all) throws IOException {
     List<NpyArray> unused = new ArrayList<>(all);
     List<String> scaled = new ArrayList<>();

@@ -24,7 +24,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
-/** What a folder without picture files has in their place. */
+/** The IDX files, pickles and .npz files of a folder that has no picture files. */
 final class DownloadedFiles {
   private static final int START_BYTES = 64;
 
@@ -81,7 +81,6 @@ final class DownloadedFiles {
     }
   }
 
-  /** Says what to do with the first pickle or .npz file. */
   Optional<TrainyardException> refusal() {
     return Optional.ofNullable(refusal);
   }

@@ -99,7 +99,7 @@ record LabelledArrays(Split split, NpyArray pictures, PictureLayout layout, NpyA
     return SplitName.of(array.name().replaceAll("(?i)^[xy]|[xy]$", "_")).orElse(Split.TRAINING);
   }
 
-  /** What y_train and y_test have in common. */
+  /** Returns the name without its split, so that y_train and y_test give the same. */
   private static String stem(String name) {
     return SPLIT_WORD.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
   }

@@ -117,7 +117,7 @@ public final class NpzFile implements Closeable {
             .formatted(name(), found.isEmpty() ? "" : ", but " + list(found), PictureLayout.RULE));
   }
 
-  /** For arrays that may hold what was not found in the others. */
+  /** Throws INVALID_DATASET if one of the arrays holds Python objects. */
   void refuseObjects(List<NpyArray> suspects) {
     for (NpyArray array : suspects) {
       if (array.type().kind() == NpyType.Kind.OBJECT) {

@@ -15,10 +15,10 @@ record PictureArray(NpyArray array, PictureLayout layout, int white) {
   private static final int MAX_PIXELS = 2048 * 2048;
   private static final int WHITE = 255;
 
-  /** Interpolation overshoots black and white by some of their distance. */
+  /** Interpolation overshoots black and white by up to this fraction of the range. */
   private static final double OVERSHOOT = 0.1;
 
-  /** Fractions that stay below it were standardised; as bytes they would lose most shades. */
+  /** Floats that all stay below this were standardised; as bytes they would lose most shades. */
   private static final int MIN_BRIGHTEST = 16;
 
   interface Visitor {

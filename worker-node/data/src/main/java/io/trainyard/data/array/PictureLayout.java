@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** How the pixels of some pictures lie in an array. */
 record PictureLayout(int count, int rows, int columns, int channels, boolean channelsFirst) {
-  /** An axis of channels is shorter, so that it cannot be taken for a side. */
+  /** The shortest side of a picture. An axis of channels is shorter, so it cannot be a side. */
   private static final int MIN_SIDE = 8;
 
   static final String RULE =

@@ -21,13 +21,13 @@ public final class CodePages {
 
   private static final int SAMPLE_BYTES = 1 << 15;
 
-  /** For each letter of ASCII, which a character of two bytes can contain. */
+  /** The cost of an ASCII letter, which can also be part of a character of two bytes. */
   private static final double ASCII_BITS = 5;
 
   private static final double ODD_NEIGHBOUR_BITS = 3;
   private static final double CAPITAL_IN_WORD_BITS = 6;
 
-  /** For each language, and for each code page of a language, before the one that is meant. */
+  /** The cost of each likelier language, and of each likelier code page of a language. */
   private static final double LANGUAGE_BITS = 0.3;
 
   private static final double CODE_PAGE_BITS = 7;

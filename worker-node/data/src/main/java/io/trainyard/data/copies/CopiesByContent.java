@@ -31,14 +31,13 @@ record CopiesByContent(StagedPool pool, Sketcher sketcher) {
   private static final int MAX_ITEMS_AT_ONCE = 50_000;
 
   /**
-   * Distances, as 1 less the similarity: that of the farthest copy, and what compression alone
-   * causes.
+   * The distance (1 - similarity) of the farthest copy, and the one that compression alone causes.
    */
   private static final double FARTHEST = 0.3;
 
   private static final double NOISE = 0.002;
 
-  /** Ratios of the distance of a copy to that of the nearest item that is none. */
+  /** A copy is certain or likely below these ratios of its distance to that of the next item. */
   private static final double CERTAIN = 0.2;
 
   private static final double LIKELY = 0.5;
@@ -46,7 +45,7 @@ record CopiesByContent(StagedPool pool, Sketcher sketcher) {
   /** In clean data, a few percent of the items have a likely copy by chance. */
   private static final double SHARE_BEYOND_CHANCE = 0.1;
 
-  /** The copies of an item from its own side. */
+  /** The neighbours that one item takes for its copies; they need not agree. */
   private record Copies(List<Integer> certain, List<Integer> likely) {}
 
   /** Takes the items of each class, and returns groups as {@link Groups} describes them. */

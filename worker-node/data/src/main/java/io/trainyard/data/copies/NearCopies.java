@@ -93,7 +93,7 @@ public record NearCopies(StagedPool pool, Sketcher sketcher) {
         .values();
   }
 
-  /** An original counts only if a copy names it. */
+  /** Groups files whose names differ only by the mark of a copy. */
   private int[] byName() throws IOException {
     List<String> files = new ArrayList<>();
     for (OriginFile part : pool.origins()) {

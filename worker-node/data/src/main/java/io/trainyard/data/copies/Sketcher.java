@@ -10,10 +10,10 @@ import org.apache.commons.io.function.IOSupplier;
  * Thread-safe.
  */
 public interface Sketcher {
-  /** All zeros for an item without content, which is then like no other. */
+  /** Returns all zeros for an item without content, which is then similar to no other. */
   float[] sketch(ByteBuffer item);
 
-  /** Where a sketch stands in the search for neighbours. */
+  /** Returns the position of a sketch in the search for neighbours. */
   default float[] place(float[] sketch) {
     return sketch;
   }

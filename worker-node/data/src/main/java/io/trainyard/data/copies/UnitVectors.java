@@ -2,14 +2,13 @@ package io.trainyard.data.copies;
 
 import java.util.List;
 
-/** Arithmetic on sketches. */
 final class UnitVectors {
   /** A shorter vector has only rounding errors. */
   private static final double SHORTEST = 1e-3;
 
   private UnitVectors() {}
 
-  /** Takes an even number of values: two sums, because each addition waits for the one before. */
+  /** Needs an even length. It keeps two sums, because each addition waits for the one before. */
   static float dot(float[] first, float[] second) {
     float even = 0;
     float odd = 0;

@@ -5,17 +5,16 @@ import io.trainyard.contract.dataset.UploadOptions;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The columns that the options of an upload name. */
 public final class AskedColumns {
   private AskedColumns() {}
 
-  /** Their names or numbers, as the user gave them. */
+  /** Returns the names or numbers of the columns with this use, as the user gave them. */
   public static Stream<String> withUse(UploadOptions options, ColumnUse use) {
     return options.columnUses().keySet().stream()
         .filter(name -> options.columnUses().get(name) == use);
   }
 
-  /** The label, by its own option or by its use. */
+  /** Returns the column that the option label names, or else the one whose use is CLASS. */
   public static Optional<String> label(UploadOptions options) {
     return Optional.ofNullable(options.label())
         .or(() -> withUse(options, ColumnUse.CLASS).findFirst());

@@ -1,6 +1,6 @@
 package io.trainyard.data.detection;
 
-/** The shares that detections ask for, in whole numbers, so that no rounding decides a border. */
+/** Compares fractions in whole numbers, so that rounding never decides a borderline case. */
 public final class Shares {
   private Shares() {}
 

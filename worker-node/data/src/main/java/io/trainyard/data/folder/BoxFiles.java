@@ -62,12 +62,12 @@ final class BoxFiles {
     return search.found;
   }
 
-  /** Its numbers of classes would otherwise name pictures such as 1.jpg. */
+  /** Recognises YOLO files, whose class numbers would seem to name pictures such as 1.jpg. */
   static boolean isYolo(ArchivePath path, String start) {
     return path.ending().equals("txt") && YOLO.matcher(start).lookingAt();
   }
 
-  /** Whether folders belong to such a format. Beside tables and charts, images is a class. */
+  /** Returns whether these are folders of a detection dataset. Among many, "images" is a class. */
   static boolean areFormatFolders(Stream<String> folders) {
     List<String> names = folders.distinct().toList();
     return names.stream().anyMatch(FORMAT_FOLDER.asMatchPredicate())

@@ -59,7 +59,6 @@ public record FileKind(
           ReasonCode.TEXTS_WITHOUT_CLASSES,
           false);
 
-  /** Returns whether a file may list the items. */
   boolean isTable(ArchivePath path) {
     return (path.isTable() || path.ending().equals("jsonl") || EdgeImpulseLabels.isIndex(path))
         && !counts(path);

@@ -35,7 +35,7 @@ final class FileListing {
   private final boolean repeatsFiles;
   private long size;
 
-  /** With an ending, a name is no mere number that happens to be that of a file. */
+  /** One way in which a column names files. With a file ending, a match is hardly chance. */
   private record Naming(int column, NameForm form, boolean withEnding) {}
 
   /** Reads the table once. */
@@ -173,12 +173,11 @@ final class FileListing {
     return row.get(nameColumn());
   }
 
-  /** One of the {@link #namesOf} the file of a row. */
+  /** Returns the name in a row, in the form that {@link #namesOf} gives for its file. */
   String nameIn(List<String> row) {
     return form().ofCell(written(row), kind);
   }
 
-  /** The position of the column with the names. */
   int nameColumn() {
     return Objects.requireNonNull(naming).column();
   }
@@ -193,7 +192,7 @@ final class FileListing {
     return form().ofFile(file, kind);
   }
 
-  /** For a table that lists none of the files, with a cell that seems meant to. */
+  /** If the table lists none of the files, returns a reason that quotes its likeliest file name. */
   Optional<CodedReason> mismatch(FileNames files, boolean wanted) {
     Comparator<TagSurvey> likely =
         Comparator.comparing((TagSurvey column) -> hasEnding(first(column)))

@@ -33,7 +33,7 @@ final class FileNames {
     step = (int) (1 + items / SAMPLED);
   }
 
-  /** The name decides, so that files of one name are all in the sample, wherever they lie. */
+  /** The sample is drawn by name, so that it has all files of one name, wherever they lie. */
   void add(ArchivePath file, SplitAndClass place, FileKind kind) {
     example = files++ == 0 ? file.toString() : example;
     String name = kind.stem(file.file());
@@ -70,7 +70,6 @@ final class FileNames {
     return Optional.ofNullable(places.get(name));
   }
 
-  /** The classes that folders give. */
   Stream<String> folderClasses() {
     return places.values().stream().flatMap(place -> place.className().stream());
   }

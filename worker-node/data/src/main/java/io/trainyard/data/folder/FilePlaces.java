@@ -143,7 +143,7 @@ final class FilePlaces {
                     listing.path().toString(), Words.printable(column.column())));
   }
 
-  /** Takes the name that a table has for a file. */
+  /** Takes the name by which a table lists the file. */
   private Optional<String> classOf(String name, FileNames files) {
     String file = name.substring(name.lastIndexOf('/') + 1) + "." + kind.ending();
     return names == null
@@ -261,7 +261,7 @@ final class FilePlaces {
     return Optional.ofNullable(kind.deeperFolders()).flatMap(layout::note);
   }
 
-  /** What was guessed, with the options that decide otherwise. */
+  /** Returns warnings about what was guessed, with the options that decide otherwise. */
   List<DataWarning> guesses() {
     return Stream.of(
             table == null ? Optional.<DataWarning>empty() : table.guess(), groups.warning())

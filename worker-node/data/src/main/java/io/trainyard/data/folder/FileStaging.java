@@ -113,7 +113,7 @@ public final class FileStaging {
             labelKind(), groupColumn, places.tagLabel().map(TagLabel::separator).orElse(null));
   }
 
-  /** For items that come from no archive of files. Call it before the first of them. */
+  /** Makes the label a number, for items from no archive. Call it before the first item. */
   public void labelAsNumber(String name) {
     numberName = name;
   }
@@ -137,7 +137,7 @@ public final class FileStaging {
     return notes;
   }
 
-  /** The live list of what can make a model look better than it is. */
+  /** Returns the list itself. Its warnings say what can make a model look better than it is. */
   public List<DataWarning> warnings() {
     return warnings;
   }
@@ -203,7 +203,7 @@ public final class FileStaging {
     return new SplitItems(staging, splits, arrangement);
   }
 
-  /** Known after {@link #split}; null for classes and tags. */
+  /** Returns null before {@link #split}, and for classes and tags. */
   public @Nullable NumberLabel numberLabel() {
     return numberLabel;
   }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The tables that list new files, one below the other, with the columns of all. */
 final class JoinedListings {
-  /** Tells apart the rows of folders that use the same names. */
+  /** The name of an added column that tells apart the rows of folders with the same file names. */
   private static final String SOURCE = "table";
 
   private final Map<FileListing, Map<String, ArchivePath>> tables = new LinkedHashMap<>();

@@ -80,7 +80,6 @@ record LabelColumns(FileListing table, LabelChoice choice) {
         .toList();
   }
 
-  /** Returns the error for a label that no table has. */
   TrainyardException unknown(FileKind kind) {
     String named = Words.printable(String.valueOf(choice.column()));
     List<String> offered =

@@ -116,7 +116,7 @@ final class LabelTable {
 
   private void addAll(List<FileListing> tables, FileNames files) throws IOException {
     for (FileListing table : tables) {
-      // Who writes a table beside an export corrects its labels.
+      // A table that was added to an export of Edge Impulse corrects the labels of its index.
       boolean replaced =
           EdgeImpulseLabels.isIndex(table.path()) && !EdgeImpulseLabels.isIndex(first.path());
       if (table == first || (!replaced && hasLabels(table) && !hasPlaceholders(table))) {
@@ -170,7 +170,7 @@ final class LabelTable {
     return some.size() < 2 && (some.contains("") || (!real && table.size() >= MIN_PLACEHOLDERS));
   }
 
-  /** Also test/meta/labels.csv, but not for a folder such as field-test around all tables. */
+  /** Also recognises test/meta/labels.csv, but not a folder like field-test around all tables. */
   private boolean isOfTest(FileListing table) {
     Stream<Optional<Split>> ofFolders =
         table.path().folders().stream()
@@ -207,7 +207,7 @@ final class LabelTable {
     mixed.forEach(own::remove);
   }
 
-  /** Gives joined tags, a class or the text of a number; empty for a gap. */
+  /** Returns a function from a row to its joined tags, class or number; it gives "" for a gap. */
   private Function<List<String>, String> reader(FileListing table) {
     if (flags) {
       return FlagColumns.reader(columns, table.rows().columns());
@@ -270,7 +270,6 @@ final class LabelTable {
     return tags;
   }
 
-  /** The column, if the labels are numbers. */
   Optional<String> numberName() {
     return Optional.of(Words.printable(column().column())).filter(name -> numbers);
   }

@@ -29,7 +29,7 @@ final class ListedValues<T> {
     this.files = files;
   }
 
-  /** By the name of a file; the caller fills it before the first {@link #find}. */
+  /** Returns a table's values by file name. Fill it before the first {@link #find}. */
   Map<String, T> of(FileListing table) {
     return byTable.computeIfAbsent(table, first -> new HashMap<>());
   }

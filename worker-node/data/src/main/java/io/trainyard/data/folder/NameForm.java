@@ -27,7 +27,7 @@ enum NameForm {
     return cell.contains("/") || cell.contains("\\") || CODE.matcher(cell).find();
   }
 
-  /** What {@link #ofFile} gives for the file that a cell means. */
+  /** Returns the name that {@link #ofFile} gives for the file that the cell refers to. */
   String ofCell(String cell, FileKind kind) {
     String written = this == AS_WRITTEN ? cell.strip() : withoutAddress(cell.strip());
     String path = Normalizer.normalize(written.replace('\\', '/'), Normalizer.Form.NFC);

@@ -22,7 +22,7 @@ final class NamedFiles {
     this.files = files;
   }
 
-  /** By {@link FileListing#nameIn}; without the names of missing files. */
+  /** Returns the files by {@link FileListing#nameIn}; missing files have no entry. */
   Map<String, ArchivePath> of(FileListing table) throws IOException {
     Map<String, ArchivePath> named = new HashMap<>();
     Optional<Split> split = table.split();
@@ -37,7 +37,7 @@ final class NamedFiles {
 
   /** Of train/1.jpg and test/1.jpg, test.csv means the second. */
   private Optional<ArchivePath> find(FileListing table, Optional<Split> split, String name) {
-    // Spares a table in each folder the search through all namesakes.
+    // Looking beside the table first avoids a search through all files of that name.
     List<ArchivePath> beside =
         table.reach().isLocal()
             ? meant(table, new ArchivePath(table.path().folders(), name).whole(), name)

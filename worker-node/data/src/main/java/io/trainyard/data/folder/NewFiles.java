@@ -39,7 +39,7 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the files of an archive in the order of the tables that list them, with their columns.
+ * Predicts the files of an archive in the order of the tables that list them, with their columns.
  * Files that no table lists come last. Not thread-safe.
  */
 public final class NewFiles {
@@ -75,7 +75,7 @@ public final class NewFiles {
         });
   }
 
-  /** For models that take each file as one item. Returns what {@link #byTable} does. */
+  /** Reads files that are one item each, and returns the notes of {@link #byTable}. */
   public static List<String> readListed(
       DatasetFile file,
       FileKind kind,
@@ -128,7 +128,7 @@ public final class NewFiles {
     }
   }
 
-  /** Answers all files, each with the class of its folder if the model has that class. */
+  /** Predicts all files. The folder of a file is its label if the model has that class. */
   public void byFolders(List<String> own, Answerer answerer) throws IOException {
     if (files.isEmpty()) {
       throw DatasetErrors.invalidFile(kind.none(), zip.file().name());
@@ -163,7 +163,7 @@ public final class NewFiles {
         .keySet()
         .forEach(path -> names.add(path, new SplitAndClass(Split.TEST, Optional.empty()), kind));
     try (FileListings tables = FileListings.open(zip, scratch, kind, names, LabelChoice.DETECTED)) {
-      // Saved answers list the files, too.
+      // Saved predictions list the files, too.
       List<FileListing> all =
           tables.ofFiles().stream()
               .filter(

@@ -59,7 +59,7 @@ final class TableEntries {
     return tables.entrySet().stream().sorted(Map.Entry.comparingByKey(LIKELY_FIRST)).toList();
   }
 
-  /** The sample of a competition's submission, and Pascal VOC's list for each kind of object. */
+  /** Recognises a competition's sample submission, and Pascal VOC's lists of objects. */
   private static boolean onlySeemsLabelled(ArchivePath path) {
     return path.file().toLowerCase(Locale.ROOT).contains("submission")
         || VOC_LIST.matcher(path.whole()).find();

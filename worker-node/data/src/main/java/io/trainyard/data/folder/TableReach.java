@@ -61,7 +61,7 @@ final class TableReach {
     return nearness;
   }
 
-  /** Whether other folders use the same names, so that the table says nothing about them. */
+  /** Returns whether other folders use the same names, so that the table is not about them. */
   boolean isLocal() {
     return ownNearness > 0;
   }

@@ -12,8 +12,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * The rows of a table as both training and prediction use them: without stray times, and of those
- * with the same time the latest last.
+ * The rows of a table as both training and prediction use them: without stray times, and with the
+ * latest last among rows of the same time.
  *
  * @param order the order of the file's rows
  * @param warnings about the rows that were left out

@@ -20,18 +20,18 @@ import org.jspecify.annotations.Nullable;
 public final class ClosedTimes {
   private static final int WEEK_SECONDS = 7 * TimeStep.DAY_SECONDS;
 
-  /** How seldom an open time may stay without a row by chance. */
+  /** A time is closed if its having no rows by chance is less likely than this. */
   private static final double CHANCE = 0.001;
 
   private static final int MIN_WEEKS = 2;
   private static final int MIN_CLOSED = 8;
 
-  /** Only where open times have so few gaps does a rare row leave its time closed. */
+  /** A time with a few rows counts as closed only if open times have a smaller fraction of gaps. */
   private static final double FEW_GAPS = 0.2;
 
   private ClosedTimes() {}
 
-  /** Tells by its index whether a time is closed for this series. */
+  /** Returns a test of whether the time with an index is closed for this series. */
   public static LongPredicate of(Series series, ForecastPreparation model) {
     SeriesReading reading = model.source().reading();
     LongPredicate closed = of(series, model.step(), reading == null ? null : reading.closed());
@@ -106,7 +106,7 @@ public final class ClosedTimes {
         .toList();
   }
 
-  /** The steps of a week; 0 unless they are days, or their parts of at least a minute. */
+  /** Returns the steps of a week; 0 unless a step is a day, or divides it by a minute or more. */
   static int week(TimeStep step) {
     return switch (step.unit()) {
       case DAY -> step.count() == 1 ? 7 : 0;

@@ -56,7 +56,7 @@ final class DayDeviations {
     noise = Math.max(MIN_NOISE, sizes.length == 0 ? 0 : sizes[sizes.length * 4 / 5] / NORMAL);
   }
 
-  /** The steps of a week; 0 if they do not lie within single days. */
+  /** Returns the number of steps in a week, or 0 if a step can span several days. */
   static int week(TimeStep step) {
     return step.unit() == TimeStep.Unit.WORKING_DAY && step.count() == 1
         ? 5
@@ -87,7 +87,7 @@ final class DayDeviations {
     }
   }
 
-  /** The median, because a neighbour may be special, too. */
+  /** Takes the median, because a neighbouring week may be special, too. */
   private double usualAt(long time) {
     double[] around = new double[2 * WEEKS];
     int count = 0;
@@ -112,7 +112,7 @@ final class DayDeviations {
             });
   }
 
-  /** By how much these days multiply the series; empty unless they prove it. */
+  /** Returns the factor by which these days multiply the series; empty unless they prove it. */
   OptionalDouble factor(List<Day> alike, Proof proof) {
     double[] own = alike.stream().mapToDouble(Day::deviation).sorted().toArray();
     double effect = median(own, own.length);
@@ -125,7 +125,7 @@ final class DayDeviations {
         : OptionalDouble.empty();
   }
 
-  /** That so many of the days lie as far out, for the majority that makes this least likely. */
+  /** Returns the probability that so many days lie as far out, for the least likely majority. */
   private double chance(double[] own, boolean above) {
     double least = 1;
     double choices = 1;

@@ -16,10 +16,10 @@ import java.util.stream.LongStream;
  * @param zeros whether a time without a row is 0
  */
 public record EndedSeries(long end, int late, boolean zeros) {
-  /** A product can sell nothing for so long, whatever it sold before. */
+  /** Any product can sell nothing for this many steps without having ended. */
   private static final int PAUSE = 28;
 
-  /** The series that get a forecast; all of them in what 0.3.0 has stored. */
+  /** Returns the series that get a forecast. For a model of 0.3.0, these are all. */
   public static List<Series> current(List<Series> all, ForecastPreparation model) {
     SeriesReading reading = model.source().reading();
     return reading == null ? all : of(all, model.step(), reading, model.horizon()).current(all);

@@ -41,7 +41,7 @@ public record ForecastColumns(
     NumericColumnFormat timeFormat,
     @Nullable TableColumn label,
     List<TableColumn> ids) {
-  /** With a unit at most: "time studied" and "year built" are properties of independent rows. */
+  /** Only a unit may follow the word: "time studied" and "year built" are no times of a series. */
   private static final Pattern TIME_NAME =
       Pattern.compile(
           "(?i)(date|time[ _]?(stamp|step|point|index)?|datetime|zeit|zeitstempel|datum|year|month"
@@ -236,7 +236,7 @@ public record ForecastColumns(
     return open && steps(head, time, other) < steps(head, time, found) ? other : found;
   }
 
-  /** How many steps the first rows span; the most if one of them cannot be read. */
+  /** Returns how many steps the first rows span, or Long.MAX_VALUE if one is unreadable. */
   private static long steps(TableHead head, TableColumn time, NumericColumnFormat format) {
     CellParser parser = TimeCells.parser(format);
     CellParser usual = TimeCells.parser(Objects.requireNonNull(time.syntax()));

@@ -32,8 +32,8 @@ public final class ForecastDetection {
   private ForecastDetection() {}
 
   /**
-   * A table of times and one number can be nothing else, unless that has a few values, which can be
-   * classes. A single value cannot.
+   * Returns whether a table is only times and one number. A number with two to five values can be a
+   * class instead.
    */
   public static boolean isPlainSeries(TableHead head) {
     return onlyNumber(head)

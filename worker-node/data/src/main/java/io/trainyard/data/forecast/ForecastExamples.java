@@ -27,7 +27,7 @@ final class ForecastExamples implements IndexedItems {
   private static final int MIN_EXAMPLES = 6000;
   private static final int MAX_EXAMPLES = 60_000;
 
-  /** Every this many-th block of time validates; neighbouring values would be too much alike. */
+  /** One in this many blocks of time validates; single values are too like their neighbours. */
   private static final int VALIDATION_BLOCK = 6;
 
   private final PastFeatures features;

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /** Reads a table of series as a dataset of examples. Holds the series in memory. Blocking. */
 public final class ForecastReader {
-  /** The history of a model, in 32-bit numbers; the file of a model has room for twice as many. */
+  /** The limit for the floats of a model's history; its file has room for twice as many. */
   private static final int MAX_STORED = 1_200_000;
 
   private final UploadOptions options;

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says how a table of series was read. */
+/** Builds the parsed dataset of a forecast, with the notes on how its table was read. */
 record ForecastSummary(ForecastColumns columns, ForecastPreparation forecast, List<Series> series) {
   private static final int NAMED = 10;
 

@@ -72,7 +72,7 @@ final class Horizons {
     return Math.max(backtests * horizon, MIN_TESTED_VALUES / series);
   }
 
-  /** What training can do without: a fifth of the history, or up to a third for a whole horizon. */
+  /** Returns what training can spare: a fifth of the history, or up to a third for a horizon. */
   private static long sparedSteps(long history, int horizon) {
     long forOneBacktest = Math.min(horizon, history / 3);
     return Math.max(history / 5, forOneBacktest);

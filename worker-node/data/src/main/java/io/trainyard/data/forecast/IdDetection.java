@@ -30,7 +30,7 @@ final class IdDetection {
   private static final int MAX_COLUMNS = 3;
   private static final int ROUND_SECONDS = 5 * 60;
 
-  /** The change to winter time repeats an hour, and people repeat a row. */
+  /** Ids must be unique in this fraction of rows: winter time repeats an hour, and people a row. */
   private static final double UNIQUE = 0.95;
 
   /** Series begin and end, so one sample has the first times, one the last and one any of them. */
@@ -51,7 +51,7 @@ final class IdDetection {
     this.rank = rank;
   }
 
-  /** Returns empty for one series, and if no columns do it. */
+  /** Returns empty if there is only one series, or if no columns tell the series apart. */
   static List<TableColumn> find(
       TableHead head, ToDoubleFunction<Row> time, List<TableColumn> others) throws IOException {
     List<TableColumn> candidates =

@@ -13,12 +13,12 @@ import java.util.function.DoublePredicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** What a model knows before it reads a table. A training knows {@link #NONE}. */
+/** The history that a model has before it reads a newer table. Training uses {@link #NONE}. */
 final class KnownHistory {
   static final KnownHistory NONE =
       new KnownHistory(List.of(), new TimeStep(TimeStep.Unit.NUMBER, 1, 0, 1), null);
 
-  /** How seldom the steps between two files may all stay without a row. */
+  /** Rows are missing between two files if so many empty steps are less likely than this. */
   private static final double CHANCE = 0.05;
 
   private final Map<List<String>, Series> byId = new HashMap<>();
@@ -80,12 +80,12 @@ final class KnownHistory {
     return Math.pow(quietSteps ? idle : 0, (double) open) < CHANCE;
   }
 
-  /** The first step that a table speaks for: it has no rows for the quiet days before its start. */
+  /** Returns the first step that a table covers, including the quiet days before its first row. */
   long coveredFrom(long start) {
     return byId.isEmpty() || lacksRowsBefore(start) ? start : Math.min(start, end);
   }
 
-  /** Returns whether it is that of a model of 0.3.0, which has stored no reading. */
+  /** Returns whether the model is from 0.3.0, which stored no {@link SeriesReading}. */
   boolean predatesReadings() {
     return !byId.isEmpty() && reading == null;
   }
@@ -94,7 +94,7 @@ final class KnownHistory {
     return reading != null && reading.lastRows() != null && reading.lastRows().newestFirst();
   }
 
-  /** In the unit of the times of rows, like the distances below. */
+  /** Returns the length of the history, in the unit of the rows' times like all distances here. */
   double span() {
     return timeOf(end) - timeOf(end - length);
   }

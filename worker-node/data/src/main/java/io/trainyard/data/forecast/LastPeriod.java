@@ -43,8 +43,8 @@ final class LastPeriod {
   }
 
   /**
-   * The stored rows that come before the newer ones, and these. Empty if they share no period, or
-   * rows are missing between them.
+   * Puts the stored rows before the newer ones. Returns empty if they share no period, or rows are
+   * missing between them.
    */
   static Optional<Observations> joined(Observations newer, TimeStep step, SeriesReading reading) {
     LastRows stored = reading.lastRows();

@@ -104,7 +104,7 @@ public record NewerHistory(List<Series> series, List<String> notes) {
         new SeriesReading(asked, combine, missing, source.sums(), null, null, null));
   }
 
-  /** Where the history goes before, half a period needs more rows, and no option. */
+  /** If the rows continue the history, a partial period needs more rows, not an option. */
   private static List<String> aboutPeriods(
       ResampledSeries made, SeriesGrid grid, KnownHistory known, String label) {
     boolean continues =

@@ -185,7 +185,7 @@ final class Observations {
     }
   }
 
-  /** Returns whether they begin with a model's rows, so that their first period is whole. */
+  /** Returns whether they begin with a model's stored rows, so that their first period is whole. */
   boolean joined() {
     return joined;
   }
@@ -231,7 +231,7 @@ final class Observations {
     return inputs.length;
   }
 
-  /** The different times of the first series, rising; of all, unless there are many rows. */
+  /** Returns the distinct times of each series, rising; with many rows, of the first few only. */
   List<double[]> timesOfSeries() {
     long wanted = Math.max(1, (long) ids.size() * ROWS_FOR_STEP / rows);
     List<DoubleStream.Builder> found =

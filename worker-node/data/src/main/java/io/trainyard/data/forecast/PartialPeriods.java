@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds a first or last period of which a table has only a part. */
 record PartialPeriods(TimeStep step, SeriesReading reading) {
-  /** How seldom the parts of a whole period may all stay without a row. */
+  /** A period is partial if its empty parts are less likely than this. */
   private static final double CHANCE = 0.02;
 
   private static final Set<String> LONG_STEPS = Set.of("week", "month", "quarter", "year");
@@ -97,7 +97,7 @@ record PartialPeriods(TimeStep step, SeriesReading reading) {
             && breaksOff(all, step.indexOf(latest));
   }
 
-  /** Nearly all series fall in the last period, far more than ever, and not before it. */
+  /** Returns whether nearly all series fall far more than ever in the last period, not before. */
   private boolean breaksOff(List<Series> all, long last) {
     List<Series> present = all.stream().filter(series -> series.valueAt(last) >= 0).toList();
     long falling =

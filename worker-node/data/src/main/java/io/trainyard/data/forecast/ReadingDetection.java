@@ -70,7 +70,7 @@ record ReadingDetection(
         asked.holidays() == null ? null : Holidays.EDITION);
   }
 
-  /** For a longer step than the rows have: four or five weeks in a month, or days of no value. */
+  /** Returns whether a longer step sums unequal parts: four or five weeks, or days with gaps. */
   boolean sumsUnequalParts(SeriesReading reading) {
     List<Series> all = own.series(Combine.MEAN);
     List<Integer> closed = ClosedTimes.find(all, own.step());

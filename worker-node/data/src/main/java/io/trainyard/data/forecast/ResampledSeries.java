@@ -59,7 +59,7 @@ record ResampledSeries(List<Series> series, SeriesReading reading, @Nullable Str
   }
 
   /**
-   * Up to which step each series goes on. For models of 0.3.0, only sums do, unless that is far.
+   * Returns the step to which each series is extended. For models of 0.3.0, only sums are, not far.
    */
   private static ToLongFunction<Series> ends(
       List<Series> all, TimeStep step, SeriesReading reading, int horizon, KnownHistory known) {
@@ -98,7 +98,7 @@ record ResampledSeries(List<Series> series, SeriesReading reading, @Nullable Str
         .toList();
   }
 
-  /** What was guessed or left out, with the option that decides otherwise. */
+  /** Returns warnings about what was guessed or left out, with the options that change it. */
   List<DataWarning> warnings(SeriesGrid grid, String label) {
     List<DataWarning> all = new ArrayList<>();
     ReadingOptions asked = reading.asked();

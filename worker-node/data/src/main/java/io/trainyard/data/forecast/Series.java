@@ -92,7 +92,7 @@ public record Series(List<String> id, long first, float[] values, List<float[]> 
     return new Series(id, older.first, Arrays.copyOf(all, (int) (end - older.first)), joined);
   }
 
-  /** Ends at {@code end}, and has 0 instead of the gaps at these times. */
+  /** Returns a copy that ends at {@code end}, with 0 instead of the gaps at these times. */
   Series withZeros(LongPredicate times, long end) {
     float[] all = part(values, 0, end - first);
     for (int i = 0; i < all.length; i++) {
@@ -101,7 +101,6 @@ public record Series(List<String> id, long first, float[] values, List<float[]> 
     return new Series(id, first, all, inputs);
   }
 
-  /** Returns the series without the values before {@code start}. */
   Series from(long start) {
     long cut = Math.max(0, start - first);
     List<float[]> later = inputs.stream().map(input -> part(input, cut, input.length)).toList();
@@ -119,7 +118,7 @@ public record Series(List<String> id, long first, float[] values, List<float[]> 
         .count();
   }
 
-  /** The newer numbers from their position on, and the older ones wherever those have none. */
+  /** Overlays the older values with the newer ones from the position on, except with NaN. */
   private static float[] joined(float[] older, float[] newer, long position) {
     float[] all = part(older, 0, Math.max(older.length, position + newer.length));
     for (int i = 0; i < newer.length; i++) {

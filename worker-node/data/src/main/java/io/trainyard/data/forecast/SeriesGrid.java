@@ -81,7 +81,7 @@ final class SeriesGrid {
     return step.indexOf(rows.time(row)) - first[rows.series(row)];
   }
 
-  /** How many steps have a number of values that the test accepts. */
+  /** Counts the steps whose number of values passes the test. */
   long steps(IntPredicate values) {
     return Stream.of(counts).flatMapToInt(IntStream::of).filter(values).count();
   }
@@ -101,18 +101,15 @@ final class SeriesGrid {
     return step;
   }
 
-  /** Returns whether a row lies after the last value of its series. */
   boolean isFuture(int row) {
     return step.indexOf(rows.time(row)) > last[rows.series(row)];
   }
 
-  /** Returns whether most series have rows after their last value. */
   boolean plansAhead() {
     long planning = IntStream.range(0, last.length).filter(i -> lastRow[i] > last[i]).count();
     return Shares.isMost(planning, last.length);
   }
 
-  /** The first step of any series. */
   long start() {
     return LongStream.of(first).min().orElseThrow();
   }
@@ -169,7 +166,7 @@ final class SeriesGrid {
     return merged;
   }
 
-  /** Adds a number up, or with a time keeps the latest. */
+  /** Adds the number to the sum or, if it has a time, keeps the latest number. */
   private static void add(float[] values, double[] seen, int at, float number, double time) {
     if (Double.isNaN(time)) {
       values[at] = seen[at]++ == 0 ? number : values[at] + number;

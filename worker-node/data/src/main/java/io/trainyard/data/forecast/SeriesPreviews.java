@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Says and shows which series the rows of an upload became. */
+/** Builds the preview of the series that were read from an upload. */
 public final class SeriesPreviews {
   private static final int SHOWN_SERIES = 3;
   private static final int SHOWN_STEPS = 120;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The days on which one series is far from usual in every year, such as 25 December, each with its
- * factor. The members of a forecast get the series without them, and their answers get them back.
+ * factor. A forecast's members get the series without them, and their predictions get them back.
  */
 public final class SpecialDays {
   /** Among hundreds of days, some look special by chance. */
@@ -64,12 +64,12 @@ public final class SpecialDays {
   }
 
   /**
-   * Estimates the factors from what {@link Series#before} gives. What 0.3.0 has stored knows no
-   * such days.
+   * Estimates the factors from what {@link Series#before} gives. Models of 0.3.0 have no special
+   * days.
    */
   public static SpecialDays of(Series past, ForecastSource source, TimeStep step) {
     SpecialDays special = new SpecialDays(step);
-    // Factors say nothing about values around 0. A few days with more returns than sales may be.
+    // Factors say nothing about values around 0, but a few days may have more returns than sales.
     boolean amounts =
         !Shares.exceeds(past.known().filter(value -> value < 0).count(), past.length(), 2);
     if (source.reading() != null && DayDeviations.week(step) > 0 && amounts) {

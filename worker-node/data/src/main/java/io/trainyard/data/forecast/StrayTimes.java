@@ -40,7 +40,7 @@ final class StrayTimes {
     Arrays.sort(sorted);
   }
 
-  /** Tells by its place whether a row is stray. Needs at least one row. */
+  /** Returns a test of whether the row with an index is stray. Needs at least one row. */
   static IntPredicate of(Observations rows, boolean dates, KnownHistory known) {
     StrayTimes times = new StrayTimes(rows, known);
     IntPredicate far = times.far(rows, dates);
@@ -61,7 +61,7 @@ final class StrayTimes {
     return row -> (planned.test(row) ? beyond : mistyped).test(rows.time(row));
   }
 
-  /** Further from the others than these span. */
+  /** Returns a test for times that lie further from the others than those span. */
   private DoublePredicate beyondSpan() {
     if (sorted.length < Horizons.MIN_VALUES) {
       return time -> false;

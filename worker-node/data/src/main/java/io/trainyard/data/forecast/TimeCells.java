@@ -7,7 +7,6 @@ import java.time.LocalDate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the times of series. */
 public final class TimeCells {
   private static final Pattern ZONE =
       Pattern.compile("(?i)(?<=:\\d\\d)([.,]\\d+)? ?(z|(utc|gmt)?[+-]\\d\\d?(:?\\d\\d)?|utc|gmt)$");

@@ -130,7 +130,6 @@ public record IdxDataset(
     }
   }
 
-  /** The images and labels of an IDX dataset as items. */
   private record IdxItemSource(IdxImages images, IdxLabels labels, IdxClasses labelling)
       implements IndexedItems {
     @Override

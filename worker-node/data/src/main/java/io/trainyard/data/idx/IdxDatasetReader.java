@@ -70,7 +70,7 @@ public final class IdxDatasetReader {
     ItemStaging staging = ItemStaging.open(folder, limits, holdOut);
     try {
       IndexedItems items = idx.training();
-      // Also those classes that no item has.
+      // This also numbers the classes that no item has.
       List<String> names = idx.balance().names();
       names.forEach(name -> staging.classes().numberOf(name));
       long[] seen = new long[names.size()];

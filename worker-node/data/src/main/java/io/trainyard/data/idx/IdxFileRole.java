@@ -1,6 +1,5 @@
 package io.trainyard.data.idx;
 
-/** The role of a file in an IDX dataset. */
 public enum IdxFileRole {
   TRAIN_IMAGES("train images", true, 0),
   TRAIN_LABELS("train labels", false, 1),

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class Batch {
-  /** Copying fewer numbers takes less time than handing them to another thread. */
+  /** Copying fewer floats than this takes less time than handing them to another thread. */
   private static final int MIN_NUMBERS_OF_PIECE = 16_000;
 
-  /** Fewer are copied one by one in less time than the bulk copy needs to begin. */
+  /** Fewer floats than this are copied faster one by one than in bulk. */
   private static final int MIN_NUMBERS_IN_BULK = 64;
 
   private final int capacity;
@@ -32,7 +32,7 @@ public final class Batch {
 
   private record Source(Chunk chunk, int index) {}
 
-  /** Takes, for each input of the network, the index of the item's number that it reads. */
+  /** Takes, for each input of the network, the index of the item's value that it reads. */
   public Batch(int capacity, int[] featureOrder) {
     this.capacity = capacity;
     this.limit = capacity;
@@ -70,7 +70,7 @@ public final class Batch {
     copyAdded();
   }
 
-  /** Adds an item whose label and numbers the next {@link #copyAdded} copies. */
+  /** Adds an item whose label and values the next {@link #copyAdded} copies. */
   void addLater(Chunk chunk, int index) {
     uncopied.add(new Source(chunk, index));
     reserveLabels(chunk);
@@ -139,14 +139,14 @@ public final class Batch {
     items++;
   }
 
-  /** Adds an item of the numbers that the network receives, in the item's order, with label 0. */
+  /** Adds an item of floats in the item's order, with label 0. */
   public void add(float[] item) {
     copyNumbers(item);
     labels[items] = 0;
     items++;
   }
 
-  /** Adds other numbers in place of those of a chunk's item, with its label. */
+  /** Adds other values in place of those of a chunk's item, with that item's label. */
   void add(float[] numbers, Chunk labelled, int index) {
     copyNumbers(numbers);
     reserveLabels(labelled);
@@ -173,12 +173,12 @@ public final class Batch {
     return capacity;
   }
 
-  /** The live array, item by item; only the first {@link #items()} count. */
+  /** Returns the array itself, as (item, feature). The first {@link #items()} are valid. */
   public float[] features() {
     return features;
   }
 
-  /** The live array of the labels' values, item by item; only the first {@link #items()} count. */
+  /** Returns the array itself, as (item, label value). The first {@link #items()} are valid. */
   public double[] labels() {
     return labels;
   }
@@ -193,7 +193,6 @@ public final class Batch {
     return Arrays.copyOfRange(labels, item * labelValues, (item + 1) * labelValues);
   }
 
-  /** Returns the class of an item whose label is a class. */
   public int classOf(int item) {
     return (int) labels[item];
   }

@@ -11,7 +11,7 @@ import java.util.Objects;
  * Thread-safe as long as nobody changes the array, which is not copied.
  */
 public final class Chunk {
-  /** Each byte as a float from 0 to 1. The JVM converts several times more slowly. */
+  /** Each byte as a float from 0 to 1. Looking it up is several times faster than converting it. */
   private static final float[] SCALED = new float[256];
 
   static {
@@ -58,7 +58,6 @@ public final class Chunk {
     return labels.read(buffer, start(index), value);
   }
 
-  /** Writes the bytes of an item's label, for a chunk with the same labels. */
   public void copyLabel(int index, ByteBuffer into) {
     into.put(raw, start(index), labels.bytes());
   }
@@ -86,7 +85,7 @@ public final class Chunk {
     return raw;
   }
 
-  /** A chunk of the same layout with one item, which its owner fills through {@link #raw}. */
+  /** Returns a chunk of this layout for one item, which the caller fills through {@link #raw}. */
   Chunk bufferForOneItem() {
     return new Chunk(new byte[recordBytes], labels, format, itemBytes / format.bytes(), texts);
   }

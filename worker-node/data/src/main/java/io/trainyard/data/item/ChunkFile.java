@@ -8,7 +8,7 @@ import java.io.RandomAccessFile;
  * into memory, so its pages do not count as memory of the process. Not thread-safe.
  */
 final class ChunkFile implements AutoCloseable {
-  /** Java copies what it writes into native memory of the same size. */
+  /** Writes are kept small, because Java copies each into native memory of the same size. */
   private static final int WRITE_BYTES = 64 << 10;
 
   private final RandomAccessFile file;
@@ -35,7 +35,7 @@ final class ChunkFile implements AutoCloseable {
     batch.add(read(item), 0);
   }
 
-  /** A chunk of this item alone, which is valid until the next call. */
+  /** Returns a chunk of this item alone, which is valid until the next call. */
   Chunk read(int item) throws IOException {
     seek(item);
     file.readFully(current.raw());

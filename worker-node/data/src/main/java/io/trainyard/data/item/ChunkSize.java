@@ -2,7 +2,7 @@ package io.trainyard.data.item;
 
 /** How large the chunks of datasets are, before compression. */
 public final class ChunkSize {
-  /** The size of every chunk of a dataset except the last one of a split, less one item. */
+  /** The limit in bytes. Each chunk but the last of a split is less than one item short of it. */
   public static final int MAX_BYTES = 5_000_000;
 
   /** The size of the largest item that fits into a chunk with its class. */

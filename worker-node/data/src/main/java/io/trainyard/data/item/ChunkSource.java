@@ -2,7 +2,7 @@ package io.trainyard.data.item;
 
 import java.io.IOException;
 
-/** Loads the chunks of a split. Also called on threads other than the learning thread. */
+/** Loads the chunks of a split. It is also called on threads other than the training thread. */
 public interface ChunkSource {
   int chunks();
 

@@ -1,8 +1,8 @@
 package io.trainyard.data.item;
 
 /**
- * What lets the items of a later version of a dataset keep their folds. Folds depend on all labels,
- * so one correction would otherwise deal them anew.
+ * The history that lets the items of a later dataset version keep their folds. Folds depend on all
+ * labels, so one correction would otherwise reassign them all.
  *
  * @param first the groups of version 1
  * @param strata of all items of version 1

@@ -22,7 +22,6 @@ public final class GroupMembers {
     }
   }
 
-  /** The groups that have items, ascending. */
   public IntStream groups() {
     return IntStream.range(0, starts.length - 1).filter(group -> size(group) > 0);
   }
@@ -31,7 +30,7 @@ public final class GroupMembers {
     return starts[group + 1] - starts[group];
   }
 
-  /** The items of a group ascend with their rank. */
+  /** Returns an item of a group. A higher rank gives a higher item. */
   public int item(int group, int rank) {
     return items[starts[group] + rank];
   }

@@ -24,7 +24,6 @@ public final class InterleavedOrder {
     this.start = items / 3;
   }
 
-  /** The item at a position of the permutation. */
   public long indexAt(long position) {
     Objects.checkIndex(position, items);
     return (step * position + start) % items;

@@ -25,7 +25,7 @@ public final class ItemFile implements AutoCloseable {
     this.file = file;
   }
 
-  /** Copies the next split. The step follows each chunk, and may throw to stop. */
+  /** Copies the next split. It runs {@code step} after each chunk, which may throw to stop it. */
   public void add(Split split, ChunkSource source, Runnable step) throws IOException {
     starts.put(split, end);
     for (int i = 0; i < source.chunks(); i++) {
@@ -54,9 +54,9 @@ public final class ItemFile implements AutoCloseable {
   }
 
   /**
-   * The first items of a split, with their labels and other numbers.
+   * Returns the first items of a split with their labels, but with other values.
    *
-   * @param numbers gives those for a position
+   * @param numbers gives the values for a position
    */
   public SplitData view(Split split, int items, int batchSize, IntFunction<float[]> numbers) {
     int start = start(split);

@@ -55,7 +55,6 @@ public final class ItemGroups {
     return new ItemGroups(groups, training, validation, byTime, true, history, confirmed);
   }
 
-  /** The same groups for a later version of a dataset. */
   public ItemGroups withHistory(FoldHistory earlier) {
     return new ItemGroups(groups, training, validation, byTime, testDrawn, earlier, confirmed);
   }

@@ -42,12 +42,11 @@ public record ItemShape(List<Integer> dimensions) {
     return channels == 1 || channels == 3 ? channels : 0;
   }
 
-  /** The length of a dimension, counted from 0. */
   public int length(int axis) {
     return dimensions.get(axis);
   }
 
-  /** A double, so that a product beyond the largest int does not overflow. */
+  /** Returns a double, so that a product beyond the largest int does not overflow. */
   private static double numbers(List<Integer> dimensions) {
     return dimensions.stream().mapToDouble(Integer::doubleValue).reduce(1, (a, b) -> a * b);
   }

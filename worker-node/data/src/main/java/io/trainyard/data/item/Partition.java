@@ -8,7 +8,7 @@ import java.util.function.IntUnaryOperator;
 public final class Partition {
   private static final int MAX_RANK_STRATA = 1000;
 
-  /** How much a part's lack of items counts beside its lack of a stratum. */
+  /** The weight of a part's missing items, relative to that of its missing items of a stratum. */
   private static final double SIZE_WEIGHT = 0.25;
 
   private final GroupMembers members;
@@ -27,7 +27,7 @@ public final class Partition {
     this.sizes = new int[shares.length];
   }
 
-  /** Puts items whose numbers are neighbours into one stratum, at least {@code size} in each. */
+  /** Puts items with neighbouring label values into one stratum, at least {@code size} in each. */
   public static int[] strataByRank(int[] levels, int size) {
     GroupMembers ascending = new GroupMembers(levels);
     int width = Math.max(size, levels.length / MAX_RANK_STRATA);

@@ -1,6 +1,5 @@
 package io.trainyard.data.item;
 
-/** The parts of a dataset. */
 public enum Split {
   /** The items that the network trains on. */
   TRAINING,

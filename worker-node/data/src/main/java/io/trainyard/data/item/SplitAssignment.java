@@ -26,7 +26,6 @@ public final class SplitAssignment {
     this.items = Math.toIntExact(items);
   }
 
-  /** Returns the class of an item, from 0. */
   @FunctionalInterface
   public interface ClassOfItem {
     int label(long index) throws IOException;

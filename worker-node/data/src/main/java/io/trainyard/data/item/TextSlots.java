@@ -57,7 +57,6 @@ public record TextSlots(List<Integer> widths) {
     }
   }
 
-  /** Reads the texts whose first slot starts at an offset. */
   public List<String> read(byte[] raw, int offset) {
     List<String> texts = new ArrayList<>();
     int start = offset;

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * What depends on the kind of data of one stored dataset or model. {@code DataKinds} lists the
- * implementations. Immutable.
+ * The behaviour that depends on the kind of data in a stored dataset or model. {@code DataKinds}
+ * lists the implementations. Immutable.
  */
 public interface DataKind {
   /** This many items are enough to show what a dataset is like. */
@@ -21,12 +21,11 @@ public interface DataKind {
 
   DatasetKind kind();
 
-  /** The names for the values of samples. */
   default List<String> columns() {
     return List.of();
   }
 
-  /** What shows the dataset if its items do not; otherwise empty. */
+  /** Returns samples for a dataset whose items would tell people nothing; otherwise empty. */
   default List<ItemSample> ownSamples() {
     return List.of();
   }
@@ -68,7 +67,7 @@ public interface DataKind {
     return false;
   }
 
-  /** What is wrong with the items that a manifest from another cluster describes. */
+  /** Returns any fault of the items that a manifest from another cluster describes. */
   Optional<String> importFault(DatasetManifest manifest);
 
   /** The oldest format that holds this preparation: 2 is that of 0.2.0, 3 of 0.3.0, 4 of 0.4.0. */

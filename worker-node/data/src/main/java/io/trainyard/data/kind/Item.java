@@ -33,7 +33,7 @@ public sealed interface Item {
       this(file.length, () -> file, invert, fit);
     }
 
-    /** Reads the file; throws INVALID_ITEM if it is larger. */
+    /** Reads the file. Throws INVALID_ITEM if it has more than {@code maxBytes}. */
     public byte[] file(int maxBytes) {
       if (bytes > maxBytes) {
         throw new TrainyardException(

@@ -39,7 +39,7 @@ public interface ItemPreparer {
     return () -> prepare(item);
   }
 
-  /** Converts a sound file to the clip that is answered. Throws INVALID_ITEM if it cannot. */
+  /** Converts a sound file to the clip that is predicted. Throws INVALID_ITEM if it cannot. */
   default HeardClip heard(byte[] file) {
     throw new TrainyardException(ErrorCode.INVALID_ITEM, "This model was not trained on sounds.");
   }

@@ -56,6 +56,5 @@ public interface ItemSink {
   void addIndependent(String name, List<String> cells, long bytes, IndependentItem item)
       throws IOException;
 
-  /** Finishes all items that were added. */
   void flush() throws IOException;
 }

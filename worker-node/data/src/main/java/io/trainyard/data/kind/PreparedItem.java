@@ -21,7 +21,6 @@ public record PreparedItem(
     this(content, picture, notes, null);
   }
 
-  /** The notes for an answer. */
   public List<String> notes(boolean unfamiliar) {
     return unfamiliar && doubt != null
         ? Stream.concat(Stream.of(doubt), notes.stream()).toList()
@@ -34,7 +33,7 @@ public record PreparedItem(
     return this;
   }
 
-  /** Throws INVALID_ITEM unless there are none. */
+  /** Throws INVALID_ITEM if there are any notes. */
   public static void refuseNotes(List<String> notes) {
     if (!notes.isEmpty()) {
       throw new TrainyardException(

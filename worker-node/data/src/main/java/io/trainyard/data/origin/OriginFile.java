@@ -74,7 +74,6 @@ public final class OriginFile implements Closeable {
     return page(number).get((int) (item - pages.get(number).firstItem()));
   }
 
-  /** The files of all items, in their order. */
   public List<String> files() throws IOException {
     List<String> files = new ArrayList<>();
     for (int number = 0; number < pages.size(); number++) {

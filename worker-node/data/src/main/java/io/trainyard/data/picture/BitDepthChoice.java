@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 
 /** Finds out how many of their 16 bits the pictures of a dataset use. */
 final class BitDepthChoice {
-  /** The samples are few, because they are decoded twice. */
+  /** Only a few pictures are sampled, because they are decoded twice. */
   private static final int SAMPLES = 5;
 
   private static final int MIN_BITS = 8;

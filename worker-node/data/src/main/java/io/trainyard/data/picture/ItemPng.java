@@ -11,7 +11,6 @@ import javax.imageio.ImageIO;
 import javax.imageio.stream.ImageOutputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 
-/** Converts items back to pictures for display. */
 final class ItemPng {
   private ItemPng() {}
 

@@ -141,8 +141,8 @@ record NewPictureRows(PictureItemPreparer preparer, TrainedPixels trained) {
   }
 
   /**
-   * The label of the training, or else one with a usual name, or the only other column without
-   * names.
+   * Finds the label column: that of the training, or one with a usual name or, without a header,
+   * the only other column.
    */
   private ItemSink.@Nullable LabelColumn label(
       List<String> names, List<String> others, boolean header) {

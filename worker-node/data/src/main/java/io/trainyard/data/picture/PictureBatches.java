@@ -43,7 +43,7 @@ final class PictureBatches<P, T> implements IOConsumer<P> {
     this.unreadable = unreadable;
   }
 
-  /** Something small about some pictures. Faults are reported later, when all are read. */
+  /** Reads a sample of the pictures. Faults are ignored here and reported when all are read. */
   static <T> List<T> sample(PendingPictures archive, int count, Reader<PendingPicture, T> reader)
       throws IOException {
     List<T> results = new ArrayList<>();
@@ -66,7 +66,6 @@ final class PictureBatches<P, T> implements IOConsumer<P> {
     }
   }
 
-  /** Passes on all pictures that wait. */
   void finish() throws IOException {
     List<IORunnable> deliveries =
         ComputeThreads.shared().mapUntilInterrupted(waiting, waiting.size(), this::read);

@@ -36,7 +36,7 @@ record PictureRowStaging(FileStaging files, PictureStaging pictures, RowLabels l
                 origin.file(), origin.line(), null, String.valueOf(why.getMessage())));
   }
 
-  /** Takes the words for the columns with the pictures. */
+  /** Takes {@code source}, which names the columns with the pictures for people. */
   ParsedDataset toDataset(PictureColumns columns, String source) throws IOException {
     files.notes().addAll(labels.notes());
     labels.splitNote().ifPresent(files.warnings()::add);

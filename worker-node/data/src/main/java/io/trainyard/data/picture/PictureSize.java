@@ -1,6 +1,6 @@
 package io.trainyard.data.picture;
 
-/** In pixels. */
+/** The size of a picture in pixels. */
 record PictureSize(int rows, int columns) {
   @Override
   public String toString() {

@@ -76,7 +76,7 @@ final class PictureStaging {
     return Optional.of(ImportNote.DEEP_PICTURES.sentence(bits.getAsInt(), white));
   }
 
-  /** The same for this many pictures of one size. */
+  /** Chooses the size of the items for so many pictures of one size, unless the user did. */
   void prepareFor(PictureSize own, int pictures) {
     if (size == null) {
       size = ItemSizeChoice.choose(List.of(own), pictures);
@@ -92,7 +92,7 @@ final class PictureStaging {
   record Fitted(
       byte[] pixels, PictureSize size, boolean scaled, boolean coloured, boolean lightOnDark) {}
 
-  /** How many pictures may be fitted before they are added. Without a size, the first decides. */
+  /** Returns how many pictures may be fitted before they are added. The first may set the size. */
   int batchSize() {
     if (size == null) {
       return 1;

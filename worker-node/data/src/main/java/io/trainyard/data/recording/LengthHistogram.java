@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** Counts how often each length occurs, so memory grows with the root of their sum at most. */
+/** Counts how often each length occurs. Memory grows at most with the square root of their sum. */
 final class LengthHistogram {
   private final NavigableMap<Integer, Long> counts = new TreeMap<>();
 
@@ -16,7 +16,7 @@ final class LengthHistogram {
     return counts.isEmpty();
   }
 
-  /** Half of the steps lie in lengths of at least this one. */
+  /** Returns the median length, where each length is weighted by its steps. */
   int usual() {
     long rest = counts.entrySet().stream().mapToLong(LengthHistogram::steps).sum() / 2;
     for (Map.Entry<Integer, Long> length : counts.descendingMap().entrySet()) {
@@ -32,7 +32,7 @@ final class LengthHistogram {
     return length.getKey() * length.getValue();
   }
 
-  /** The longest up to the limit, but at most twice the median of these; 0 if there is none. */
+  /** Returns the longest length within the limit, at most twice their median; 0 without any. */
   int common(int limit) {
     NavigableMap<Integer, Long> fitting = counts.headMap(limit, true);
     long shorter = fitting.values().stream().mapToLong(Long::longValue).sum() / 2;

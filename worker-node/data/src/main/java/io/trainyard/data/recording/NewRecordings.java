@@ -81,7 +81,7 @@ public final class NewRecordings {
     }
   }
 
-  /** A recording of the values of each channel, with NaN for a gap. */
+  /** Makes a recording of the values of each channel, with NaN for a gap. */
   public Found of(double[][] channels) {
     float[][] values = new float[channels.length][];
     for (int channel = 0; channel < values.length; channel++) {
@@ -95,7 +95,6 @@ public final class NewRecordings {
     return found(Recording.whole(track, track.find(model.channelNames())), false);
   }
 
-  /** What people should know about the recordings, one sentence each. */
   public List<String> notes() {
     return notes.sentences(model.steps());
   }
@@ -113,7 +112,7 @@ public final class NewRecordings {
     }
     notes.add(ImportNote.WINDOWS_ANSWERED.sentence(windows.length(), windows.stride()));
     for (Segment segment : Segment.of(track, false)) {
-      // The last window ends with the segment, so that each row gets an answer.
+      // The last window ends with the segment, so that each row gets a prediction.
       int last = Math.max(segment.from(), segment.to() - windows.length());
       for (int from :
           IntStream.concat(segment.starts(windows).filter(at -> at < last), IntStream.of(last))

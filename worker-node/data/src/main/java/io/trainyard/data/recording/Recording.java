@@ -22,7 +22,7 @@ record Recording(Track track, int[] channels, int from, int to, String label) {
   }
 
   /**
-   * Why no item can be made of it, as the end of a sentence.
+   * Returns why no item can be made of it, as the end of a sentence.
    *
    * @param names of the item's channels
    */

@@ -49,7 +49,7 @@ public record RecordingContext(
   }
 
   /**
-   * For a sensor with these columns. The unwanted ones are left out later.
+   * Returns the context for a sensor with these columns. Unwanted columns are left out later.
    *
    * @param clock the column of times of the other sensors, which it shares if it can
    */
@@ -73,19 +73,17 @@ public record RecordingContext(
         && (label.matches("\\d+") || WordIndex.of(columns).find(label.strip()) >= 0);
   }
 
-  /** Whether it is still open if tables are joined. Other recordings follow the training data. */
+  /** Returns whether joining tables is undecided. Other recordings follow the training data. */
   boolean mayJoin() {
     return model == null
         && place.split() != Split.TEST
         && !Boolean.FALSE.equals(options.series().joinFiles());
   }
 
-  /** Returns the context for the file of a test set. */
   RecordingContext tested() {
     return in(new SplitAndClass(Split.TEST, Optional.empty()), false);
   }
 
-  /** Returns the context for a file inside this one. */
   public RecordingContext in(SplitAndClass inner, boolean many) {
     Split split = place.split() == Split.TEST ? place.split() : inner.split();
     return new RecordingContext(

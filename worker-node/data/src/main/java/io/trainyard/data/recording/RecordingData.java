@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Recordings over time. */
 public record RecordingData(SeriesPreparation recordings) implements DataKind {
   @Override
   public DatasetKind kind() {

@@ -59,8 +59,8 @@ final class RecordingDatasetReader {
       }
       TrackFile chosen =
           tracks instanceof SensorTracks all ? all.only(sensors, first.hasLabelColumn()) : tracks;
-      // The choice of sensors can change the steps and the names of the channels, and a column of
-      // labels the classes.
+      // Survey again if needed: the choice of sensors can change the steps and channels, and a
+      // column of labels can change the classes.
       RecordingPlanner planner =
           sensors.size() == 1 || !first.sensors().rare().isEmpty() || first.someLackLabelColumn()
               ? survey(chosen, options)

@@ -27,7 +27,6 @@ final class RecordingNotes {
     longest = Math.max(longest, recording.to() - recording.from());
   }
 
-  /** The sentences, for items of so many steps. */
   List<String> sentences(int steps) {
     List<String> all = new ArrayList<>(sentences);
     if (gaps > 0) {

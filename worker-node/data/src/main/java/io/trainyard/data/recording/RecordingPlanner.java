@@ -28,7 +28,7 @@ final class RecordingPlanner implements TrackSink {
   /** If more than one in this many tracks changes its label, the tracks are logs. */
   private static final int RARE = 10;
 
-  /** Among more tracks, a single one that changes its label has a mistake. */
+  /** Among this many tracks or more, a single one that changes its label is a mistake. */
   private static final int FEW_TRACKS = 6;
 
   private static final int MIN_WINDOW = 16;
@@ -138,7 +138,6 @@ final class RecordingPlanner implements TrackSink {
     return sensorChannels.rare();
   }
 
-  /** The labels, if they are classes. */
   List<String> classes() {
     return List.copyOf(stepsOfLabel.keySet());
   }

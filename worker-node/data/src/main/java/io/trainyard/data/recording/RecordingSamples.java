@@ -16,7 +16,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/** Shows stored recordings. */
 final class RecordingSamples {
   private static final int OF_CLASS = 3;
   private static final int OF_NUMBER = 12;
@@ -45,7 +44,7 @@ final class RecordingSamples {
     return chosen;
   }
 
-  /** Its values are the range of each channel, for those who cannot draw it. */
+  /** Makes a sample whose values are the range of each channel, for clients that cannot draw it. */
   static ItemSample of(String label, SeriesPreparation preparation, float[] item) {
     RecordingSample recording = RecordingSample.of(preparation, item);
     List<String> ranges =

@@ -73,7 +73,7 @@ public final class RoleDetection {
       List<TableColumn> channels,
       FreeColumns rest) {}
 
-  /** Each step names the columns that it chooses from, which shows which role goes first. */
+  /** Each step names the columns that it chooses from, which shows which role has priority. */
   private ColumnRoles roles() {
     Asked asked = asked();
     Optional<TableColumn> namedLabel = asked.label().or(() -> namedLabel(asked.rest()));

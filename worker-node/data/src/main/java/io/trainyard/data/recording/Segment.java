@@ -30,7 +30,7 @@ record Segment(int from, int to) {
     return to - from;
   }
 
-  /** Divides it evenly into as many parts as have at least so many steps. */
+  /** Divides the segment evenly into as many parts of at least {@code steps} as fit. */
   List<Segment> parts(long steps) {
     long count = Math.max(1, length() / steps);
     return IntStream.range(0, (int) count)

@@ -20,7 +20,7 @@ record TimeColumns(List<TableColumn> times, FreeColumns rest) {
   private static final double ORDERED = 0.8;
 
   /**
-   * Finds them by their cells and names.
+   * Finds the time columns by their cells and names.
    *
    * @param withIds whether ids divide the rows into recordings, in each of which time starts again
    */
@@ -56,8 +56,8 @@ record TimeColumns(List<TableColumn> times, FreeColumns rest) {
   }
 
   /**
-   * As a channel, a second clock would give away the label, which lasts for a time. The name t is
-   * left to temperatures.
+   * Returns further clocks, which as channels would give away the label, since it lasts for a time.
+   * The name t is left to temperatures.
    */
   List<TableColumn> otherClocks(TableHead head) {
     if (times.isEmpty()) {

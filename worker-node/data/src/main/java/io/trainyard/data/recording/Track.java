@@ -91,7 +91,6 @@ public record Track(
     return steps == null ? new double[0] : steps.table().times(steps.timeline());
   }
 
-  /** The line at which a step is written. */
   long lineAt(int step) {
     return steps == null ? place.line() : steps.table().line(steps.timeline().rowNear(step));
   }

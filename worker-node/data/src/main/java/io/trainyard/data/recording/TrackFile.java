@@ -39,7 +39,7 @@ sealed interface TrackFile extends Closeable
   }
 
   /**
-   * A short first recording is no header, and times are one if a name such as label is among them.
+   * A first row of mostly decimals is a header of times only if it also has a name such as label.
    */
   private static boolean isHeader(List<String> first, boolean detected) {
     long decimals =

@@ -11,10 +11,10 @@ public interface TrackSink {
 
   default void fault(DatasetFault fault) throws IOException {}
 
-  /** What people should know about the way a file was read. */
+  /** Receives a sentence about how the file was read. */
   default void note(String sentence) {}
 
-  /** A recording of which no table has the steps of one sensor. */
+  /** Reports a recording in which no table has the steps of one sensor. */
   default void noSensor(String recording) throws IOException {
     fault(DatasetFault.ofFile(recording, ImportNote.FAULT_NO_SENSOR.sentence()));
   }

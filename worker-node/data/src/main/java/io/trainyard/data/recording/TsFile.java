@@ -98,7 +98,7 @@ public final class TsFile implements TrackFile {
     sink.add(new Track(place, context.place().className().orElse(label), names, values, null));
   }
 
-  /** Times can have colons, too. */
+  /** Removes the times from (time,value) pairs, because times can contain colons, too. */
   private static String withoutTimes(String written) {
     StringBuilder plain = new StringBuilder();
     int pair = -1;

@@ -58,7 +58,7 @@ final class ClipGroups {
         && trainingFiles.getOrDefault(stratum(clip), 0) < Speakers.MIN_GROUPS;
   }
 
-  /** Takes how many items each clip has given. */
+  /** Takes the number of items that each clip was cut into. */
   List<DataWarning> warnings(int[] pieces) {
     Stream<DataWarning> apart =
         IntStream.range(0, pieces.length)

@@ -10,7 +10,7 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/** The lengths and levels that count for the training and for predictions. */
+/** The lengths and levels of clips, which training and predictions share. */
 final class ClipWindows {
   /** This is 70 dB below full scale: louder than 16-bit dither, but quieter than a room. */
   static final float SILENT = 3e-4f;
@@ -21,8 +21,8 @@ final class ClipWindows {
   private ClipWindows() {}
 
   /**
-   * The samples of an item: enough for all clips but the longest in a hundred, and those twice as
-   * long as most.
+   * Returns the samples of an item: enough for all clips except the longest hundredth and those
+   * over twice the usual length.
    */
   static int choose(IntStream lengths) {
     int[] sorted = lengths.sorted().toArray();

@@ -13,7 +13,6 @@ import io.trainyard.data.kind.StoredItem;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Clips of sound. */
 public record SoundData(SoundPreparation sound) implements DataKind {
   @Override
   public DatasetKind kind() {

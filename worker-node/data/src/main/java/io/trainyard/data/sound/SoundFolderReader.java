@@ -47,8 +47,8 @@ public record SoundFolderReader(IOFunction<Upload, ParsedDataset> others) implem
   }
 
   /**
-   * How much a file speaks for sounds. A text counts little against them, because each clip may
-   * have its transcript; but a folder of texts with a stray clip must get the messages about texts.
+   * Returns how much a file suggests sounds. A text counts little against them, because each clip
+   * may have a transcript; but texts with a stray clip must get the messages about texts.
    */
   private static int weight(ArchivePath path, Predicate<ArchivePath> clips) {
     if (clips.test(path)) {

@@ -103,7 +103,7 @@ final class SoundItemPreparer implements ItemPreparer {
     return loudest(item).item();
   }
 
-  /** The window of a sound that is answered. */
+  /** The window of a sound that is predicted. */
   private record Loudest(PreparedItem item, boolean ofSeveral) {}
 
   private Loudest loudest(Item item) {
@@ -203,7 +203,7 @@ final class SoundItemPreparer implements ItemPreparer {
     }
   }
 
-  /** Adds an item for each window of a file, and one without an answer if it cannot be read. */
+  /** Adds an item for each window of a file, and one without a prediction if it cannot be read. */
   private void answer(
       String file, UnaryOperator<List<String>> row, IOSupplier<InputStream> source, ItemSink sink)
       throws IOException {

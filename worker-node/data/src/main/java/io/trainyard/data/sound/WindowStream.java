@@ -41,7 +41,7 @@ final class WindowStream implements IOConsumer<float[]> {
 
   @Override
   public void accept(float[] piece) throws IOException {
-    // What an encoder appends to a clip that fits is no window of its own.
+    // The padding that an encoder appends to a clip gets no window of its own.
     if (samples > 0 && piece.length < SoundPreparation.MIN_SAMPLES) {
       return;
     }
@@ -55,7 +55,6 @@ final class WindowStream implements IOConsumer<float[]> {
     samples += piece.length;
   }
 
-  /** Passes on the last window. */
   void finish() throws IOException, UnreadableSoundException {
     ClipWindows.checkLength(samples);
     pass(count == 0);

@@ -93,7 +93,6 @@ public record DuplicateItems(StagedPool pool, int[] groups, String table) {
     return warnings;
   }
 
-  /** The note that says what becomes of copies. */
   public ImportNote noteFor(HoldOut holdOut) {
     if (!canStayTogether()) {
       return ImportNote.FEW_DIFFERENT_ITEMS;

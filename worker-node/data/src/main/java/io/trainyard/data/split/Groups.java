@@ -79,7 +79,7 @@ public final class Groups {
     return (int) IntStream.range(0, items).filter(item -> groups[item] == item).count();
   }
 
-  /** Warns of the items of a given test set whose ids in a column other items have, too. */
+  /** Warns if items of a given test set have ids that items of other splits have, too. */
   public static Optional<DataWarning> tested(StagedPool pool, int[] ids, String column)
       throws IOException {
     int[] known =

@@ -87,7 +87,7 @@ public final class ClassNumbering {
     return joined(groups);
   }
 
-  /** Names those that are similar, or were merged. */
+  /** Returns warnings that name the classes that are similar, or were merged. */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     NamingNotes.of(ImportNote.SIMILAR_CLASSES, similarNames(), MAX_NAMED).ifPresent(warnings::add);
@@ -96,7 +96,7 @@ public final class ClassNumbering {
     return warnings;
   }
 
-  /** What names that can be merged have in common. */
+  /** Returns the form of a name that is equal for names that can be merged. */
   public static String key(String name) {
     String word = name.replaceFirst("\\.$", "");
     return word.length() > 1 ? word.toLowerCase(Locale.ROOT) : word;

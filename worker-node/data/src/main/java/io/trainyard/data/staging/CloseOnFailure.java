@@ -5,9 +5,7 @@ import java.io.IOException;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.function.IOSupplier;
 
-/**
- * For a resource that the result takes over, so that try-with-resources would close it too soon.
- */
+/** Closes a resource only if making the result fails, because the result takes it over. */
 public final class CloseOnFailure {
   private CloseOnFailure() {}
 

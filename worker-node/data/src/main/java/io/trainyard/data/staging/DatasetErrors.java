@@ -23,12 +23,10 @@ public final class DatasetErrors {
     return new TrainyardException(ErrorCode.INVALID_DATASET, sentence, cause);
   }
 
-  /** The file is invalid; the catalogue has the sentence for the code. */
   public static TrainyardException invalidFile(ReasonCode code, Object... values) {
     return TrainyardException.of(ErrorCode.INVALID_DATASET, CodedReason.of(code, values));
   }
 
-  /** An item for a prediction does not fit the model. */
   public static TrainyardException invalidItem(ReasonCode code, Object... values) {
     return TrainyardException.of(ErrorCode.INVALID_ITEM, CodedReason.of(code, values));
   }
@@ -38,7 +36,6 @@ public final class DatasetErrors {
     return invalidFile(reason.sentence(), cause).withReason(ReasonCode.FILE_DAMAGED, name);
   }
 
-  /** An upload option does not fit the file; the catalogue has the sentence for the code. */
   public static TrainyardException invalidOption(String field, ReasonCode code, Object... values) {
     return TrainyardException.ofField(
         ErrorCode.INVALID_DATASET, field, CodedReason.of(code, values));

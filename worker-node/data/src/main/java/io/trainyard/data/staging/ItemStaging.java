@@ -77,7 +77,6 @@ public final class ItemStaging implements Closeable {
     return pool(itemBytes, numberLabel, null);
   }
 
-  /** Returns the pool of items that may have tags. */
   public StagedPool pool(int itemBytes, boolean numberLabel, StagedPool.@Nullable Tags tags)
       throws IOException {
     List<StagedItems> items = new ArrayList<>();

@@ -10,7 +10,6 @@ import java.util.Optional;
 public final class NamingNotes {
   private NamingNotes() {}
 
-  /** Returns empty if there is nothing to name. */
   public static Optional<String> of(ImportNote note, Collection<String> names, int most) {
     return names.isEmpty()
         ? Optional.empty()

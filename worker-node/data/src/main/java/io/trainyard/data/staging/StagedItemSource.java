@@ -17,7 +17,7 @@ public record StagedItemSource(
     void write(ByteBuffer staged, ByteBuffer into);
   }
 
-  /** For items without texts that were staged in the form in which they are stored. */
+  /** Returns items without texts that were staged in the form in which they are stored. */
   public static IndexedItems unchanged(StagedItems staged, ItemShape shape, NumberFormat format) {
     int bytes = shape.size() * format.bytes();
     Encoder withoutLabel = (item, into) -> into.put(item.limit(bytes));

@@ -26,7 +26,6 @@ public record StagedItems(
     return sortedPositions.length;
   }
 
-  /** The label of an item, from 0. */
   public int label(long index) {
     return sortedPositions[labels[Math.toIntExact(index)] & 0xFFFF];
   }

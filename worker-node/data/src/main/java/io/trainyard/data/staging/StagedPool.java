@@ -34,7 +34,6 @@ public record StagedPool(
     return parts.get(0);
   }
 
-  /** Returns the items of a validation set that the user has given. */
   public Optional<StagedItems> validation() {
     return hasValidation() ? Optional.of(parts.get(1)) : Optional.empty();
   }

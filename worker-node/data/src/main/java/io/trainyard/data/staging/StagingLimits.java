@@ -11,7 +11,6 @@ public record StagingLimits(long maxBytes, Runnable diskSpaceCheck) {
 
   private static final long STEP = 64L << 20;
 
-  /** Throws if the growth from one size to the other is too much. */
   public void check(long before, long after) {
     if (after > maxBytes) {
       throw DatasetErrors.invalidFile(

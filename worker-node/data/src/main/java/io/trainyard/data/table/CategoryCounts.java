@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** Counts the cells of a category in the training rows, and chooses its inputs. Not thread-safe. */
 final class CategoryCounts {
-  /** Of lists, only the most usual combinations are values; of scattered codes, as few. */
+  /** Lists and scattered codes get inputs only for their few most frequent values. */
   private static final CategoryValues FEW = new CategoryValues(10, 10);
 
   /** A value that this many rows have need not be split into parts. */
@@ -40,7 +40,6 @@ final class CategoryCounts {
     return Math.min(counts.length, CategoryValues.USUAL) * (form == Form.PLAIN ? 1 : 2);
   }
 
-  /** Returns whether it may want more than the usual number of inputs. */
   boolean isLarge() {
     return counts.length > CategoryValues.USUAL;
   }

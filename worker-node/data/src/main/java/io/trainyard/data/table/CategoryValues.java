@@ -12,19 +12,19 @@ import java.util.stream.IntStream;
  * Chooses the words of a category that get an input each; all others count as one other value.
  *
  * @param most the most inputs of a column, if the further words are frequent
- * @param mostIfAll of a column of over 1,000 words, if all its frequent ones then have an input
+ * @param mostIfAll the limit for a column of over 1,000 words, if all frequent ones then fit
  */
 record CategoryValues(int most, int mostIfAll) {
   /** This many words get an input however rare they are. */
   static final int USUAL = 100;
 
-  /** The numbers that the further words may add to all rows together: 100 MB. */
+  /** The floats that the further words may add to all rows together (100 MB). */
   private static final long FURTHER_NUMBERS = 25_000_000;
 
-  /** What they may add to one row, so that the network stays small. */
+  /** The inputs that the further words may add to one row, so that the network stays small. */
   private static final int FURTHER_INPUTS = 2000;
 
-  /** This many times the room is worth it if no frequent word is lost. */
+  /** A column may take this many times its room if all its frequent words then have an input. */
   private static final int ROOM_FOR_ALL = 4;
 
   /**
@@ -35,7 +35,7 @@ record CategoryValues(int most, int mostIfAll) {
    */
   static CategoryValues of(long rows, long large, long taken) {
     long further = Math.min(FURTHER_INPUTS, FURTHER_NUMBERS / Math.max(1, rows));
-    // Folds are worth more than words. They end at 25 million numbers, with those of a test table.
+    // Folds matter more than words, and end at 25 million floats, including a test table's.
     long left = rows > 12_000 ? Long.MAX_VALUE : 20_000_000 / Math.max(1, rows) - taken;
     long share = further / Math.max(1, large);
     long ifAll = Math.min(ROOM_FOR_ALL * share, Math.max(0, left) / Math.max(1, large));
@@ -51,7 +51,7 @@ record CategoryValues(int most, int mostIfAll) {
   }
 
   /**
-   * The most frequent first; at least one.
+   * Returns at least one word, the most frequent first.
    *
    * @param usual how many get an input however rare they are
    */

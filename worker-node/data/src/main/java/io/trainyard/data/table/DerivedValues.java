@@ -16,7 +16,6 @@ public final class DerivedValues {
 
   private DerivedValues() {}
 
-  /** The parts of the calendar that such a column has. */
   static List<DerivedInput> partsOf(NumericColumnFormat syntax) {
     return syntax.isDate()
         ? List.of(DerivedInput.HOUR, DerivedInput.WEEKDAY, DerivedInput.DAY, DerivedInput.MONTH)

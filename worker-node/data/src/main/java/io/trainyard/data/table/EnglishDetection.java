@@ -13,16 +13,14 @@ final class EnglishDetection {
   private static final int EXAMINED_CHARACTERS = 300;
   private static final Pattern NO_LETTERS = Pattern.compile("[^\\p{L}\\p{M}]+");
 
-  /**
-   * Without words that are as frequent in a neighbouring language, such as a, in, is, me and no.
-   */
+  /** Frequent English words, except those frequent in other languages, such as a, in, is and no. */
   private static final Set<String> ENGLISH =
       words(
           "the and you your for that this with have has are not but what how can it my be from"
               + " they will would about there when where which who why just get please very were"
               + " been our their its at by if out up new good great she his to of");
 
-  /** Frequent in other languages with Latin letters, and rare in English. */
+  /** Words that are frequent in other languages with Latin letters, and rare in English. */
   private static final Set<String> OTHER =
       words(
           "der das und ist nicht ich ein eine mit den zu sehr auf wie mein bitte het een niet ik"

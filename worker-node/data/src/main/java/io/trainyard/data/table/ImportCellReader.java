@@ -24,7 +24,7 @@ public record ImportCellReader(int[] positions, CellParser[] parsers) {
   }
 
   /**
-   * The same inputs in another file.
+   * Returns a reader for the same inputs in another file.
    *
    * @param positions the column of each input in that file
    */

@@ -144,7 +144,7 @@ final class ImputationAndScaling {
     return Dashes.zerosOf(input) == column.zeros() ? input : input.withZeros(column.zeros());
   }
 
-  /** A prediction tells the unit by the example, whose row can have a gap or one of many units. */
+  /** Predictions take the unit from the example, whose row can have a gap or one of many units. */
   private String withUnit(int i, NumericColumnFormat syntax, String example) {
     ColumnProfile profile = columns.get(i).profile();
     boolean bare = example.isEmpty() || NumberCells.unit(example).isEmpty();

@@ -38,7 +38,7 @@ public final class LabelCells {
     this.names = number ? List.of(Words.printable(column.name())) : column.words().names();
   }
 
-  /** The room for a label at the end of a staged row. */
+  /** Returns the bytes that a label takes at the end of a staged row. */
   static int bytes(boolean number) {
     return number ? Double.BYTES : 0;
   }

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses how a label that is a number is stored and trained on. */
 final class NumberLabelFit {
-  /** A value is wild if it is this many times farther from the others than those are apart. */
+  /** An outlier is this many times farther from the usual values than those are apart. */
   private static final int WILD = 5;
 
-  /** The others are all but one in this many at each end. */
+  /** The usual values are all but one in this many at each end. */
   private static final int TRIMMED = 100;
 
   private static final double SKEWED = 1;
@@ -35,7 +35,7 @@ final class NumberLabelFit {
             tame[0], tame[tame.length - 1], offset, mean(learned), Math.sqrt(moment(learned, 2))));
   }
 
-  /** Replaces each wild value with the nearest other one. */
+  /** Replaces each outlier with the nearest usual value. */
   private static double[] tamed(double[] sorted) {
     // Among many zeros, a hundredth of all values would be a large part of the others.
     int cut =

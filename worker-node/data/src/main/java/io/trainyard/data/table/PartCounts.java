@@ -59,7 +59,7 @@ final class PartCounts {
   /**
    * Returns the parts that become inputs.
    *
-   * @param most of those that are 1 or 0
+   * @param most the limit for the parts that are 1 or 0
    */
   List<CellPart> choose(int most) {
     List<CellPart> parts =

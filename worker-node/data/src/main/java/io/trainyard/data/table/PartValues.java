@@ -48,7 +48,7 @@ final class PartValues {
         });
   }
 
-  /** The unknown part of a cell that is none of the values: an item of a list, or all of it. */
+  /** Returns the unknown part of a cell that is no value: an item of a list, or the whole cell. */
   Optional<String> unknown(String cell) {
     return list
         ? CellParts.flags(cell, true).stream()

@@ -93,7 +93,7 @@ public record ProfiledTable(
     return table;
   }
 
-  /** For a format that has nothing but rows, of which none is a note or a total. */
+  /** Opens a format that has nothing but rows, of which none is a note or a total. */
   public static ProfiledTable ofAllRows(TableText text, TableLayout layout) throws IOException {
     return profile(text, layout, (line, cells) -> {}, SkippedRows.SHORT_NOTES, Map.of());
   }
@@ -125,7 +125,7 @@ public record ProfiledTable(
         .toList();
   }
 
-  /** For tags in so many columns: beside their empty cells, a text is a row and no footnote. */
+  /** With tags in so many columns, a text beside their empty cells is a row and not a footnote. */
   ProfiledTable withUnlabelledRows(int ofTags) throws IOException {
     return layout.width() - ofTags <= 1 && skippedBelowHeader() > 0
         ? profile(text, layout, (line, cells) -> {}, SkippedRows.SHORT_NOTES, gaps)
@@ -133,7 +133,7 @@ public record ProfiledTable(
   }
 
   /**
-   * Commas also split the sentences of a letter.
+   * Refuses running text, such as a letter, whose sentences were split at their commas.
    *
    * @param ragged number of rows with another number of cells
    */
@@ -167,7 +167,7 @@ public record ProfiledTable(
   }
 
   /**
-   * Opens a file whose rows all need an answer.
+   * Opens a file whose rows all need a prediction.
    *
    * @param skipped which rows are no data
    */
@@ -180,7 +180,7 @@ public record ProfiledTable(
         text, () -> profile(text, layout, refusing(file.name(), layout), skipped, Map.of()));
   }
 
-  /** Refuses a file with a row of another width, which could get no answer. */
+  /** Refuses a file with a row of another width, which could get no prediction. */
   public static RaggedRows refusing(String file, TableLayout layout) {
     return (line, cells) -> {
       throw DatasetErrors.invalidFile(
@@ -228,7 +228,6 @@ public record ProfiledTable(
     return rowsAnd((line, cells) -> {});
   }
 
-  /** Passes on the cells of all rows that have the width of the table. */
   public void forEach(TableText.Rows out) throws IOException {
     rows().forEach(row -> out.add(row.texts(layout.width())));
   }
@@ -240,18 +239,17 @@ public record ProfiledTable(
         .toList();
   }
 
-  /** Another table that stands for the same file. Its first row has the names of its columns. */
+  /** Writes another table for the same file. Its first row has the names of its columns. */
   public ProfiledTable rewritten(Path folder, IOConsumer<TableText.Rows> rows) throws IOException {
     // Semicolons tell that commas separate decimals.
     String delimiter = layout.hasSemicolons() ? ";" : ",";
     int[] lost = {skippedBelowHeader()};
-    // Only the rows of another width matter: the other table will not know of them.
+    // This pass only counts the rows of another width, which the new table will not know of.
     rowsAnd((line, cells) -> lost[0]++).forEach(row -> {});
     TableText other = text.rewritten(folder, delimiter, rows, TableWarnings.skippedLines(lost[0]));
     return CloseOnFailure.get(other, () -> of(other, delimiter, true, List.of(), gaps));
   }
 
-  /** The number of lines with text below the header that were skipped. */
   public int skippedBelowHeader() {
     return notes - layout.notes();
   }

@@ -51,7 +51,6 @@ final class RowStaging {
     return withoutClass;
   }
 
-  /** Stages all rows of a table. */
   void addAll(
       ProfiledTable table,
       ImportCellReader inputs,

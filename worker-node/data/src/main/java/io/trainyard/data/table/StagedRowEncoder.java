@@ -26,9 +26,6 @@ final class StagedRowEncoder {
   /** For each category, the final position of each word; null for numbers. */
   private final double[] @Nullable [] positions;
 
-  /**
-   * @param columns the column of each input of the preparation
-   */
   StagedRowEncoder(TablePreparation preparation, List<TableColumn> columns) {
     this.preparation = preparation;
     this.preparer = new RowPreparer(preparation);

@@ -50,7 +50,6 @@ final class StagedTexts {
     return slots.bytes();
   }
 
-  /** Writes the texts of a row, given by their cells. */
   void write(List<String> cells, ByteBuffer into) {
     List<String> texts = cells.stream().map(TextCells::of).toList();
     for (int i = 0; i < texts.size(); i++) {
@@ -63,7 +62,6 @@ final class StagedTexts {
     rows++;
   }
 
-  /** Takes note of a training row whose texts start at an offset. */
   void addTraining(byte[] row, int offset) {
     List<String> texts = slots.read(row, offset);
     boolean sampled = trainingRows++ % (1 + rows / LANGUAGE_ROWS) == 0;

@@ -22,14 +22,12 @@ final class StoredCells {
 
   private StoredCells() {}
 
-  /** The first numbers in the units of their columns. */
   static List<String> values(List<Feature> features, float[] numbers) {
     return IntStream.range(0, Math.min(MAX_VALUES, numbers.length))
         .mapToObj(i -> formatNumber(original(features.get(i), numbers[i])))
         .toList();
   }
 
-  /** The first cells by column. */
   static Map<String, String> of(TablePreparation table, float[] numbers) {
     Map<String, String> cells = new LinkedHashMap<>();
     int at = 0;

@@ -11,7 +11,7 @@ import java.util.List;
 public final class StoredTablePreparation {
   private StoredTablePreparation() {}
 
-  /** Such manifests have only features, all of them numbers with a decimal point. */
+  /** Earlier manifests have only features, all of them numbers with a decimal point. */
   public static TablePreparation of(List<Feature> features) {
     List<InputColumn> inputs =
         features.stream().<InputColumn>map(StoredTablePreparation::toInput).toList();

@@ -77,7 +77,7 @@ public record TableHead(ProfiledTable table, List<TableColumn> columns, List<Lis
         .collect(BitSet::new, BitSet::set, BitSet::or);
   }
 
-  /** Returns whether at least this share of its changes go in one direction. */
+  /** Returns whether at least this fraction of the column's changes go in one direction. */
   public boolean isOrdered(TableColumn column, double share) {
     double[] values = cells(column).mapToDouble(parser(column)::parse).toArray();
     long up = IntStream.range(1, values.length).filter(i -> values[i] > values[i - 1]).count();

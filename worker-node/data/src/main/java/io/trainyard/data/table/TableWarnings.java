@@ -24,7 +24,6 @@ public final class TableWarnings {
 
   private TableWarnings() {}
 
-  /** Says how many rows were left out because they have no label, if there are any. */
   public static List<String> unlabelled(TableColumn label, long rows) {
     if (rows == 0) {
       return List.of();
@@ -100,7 +99,6 @@ public final class TableWarnings {
     }
   }
 
-  /** Says how many lines were skipped; empty for none. */
   public static List<String> skippedLines(int lines) {
     return switch (lines) {
       case 0 -> List.of();

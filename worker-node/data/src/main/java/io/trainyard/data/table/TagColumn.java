@@ -19,7 +19,7 @@ final class TagColumn {
   private TagColumn() {}
 
   /**
-   * The column with the tags, or one for each tag.
+   * Returns the column with the tags, or one column for each tag.
    *
    * @param added the label that a preview shows for the latter, and that a client may send back
    */

@@ -47,7 +47,7 @@ final class TagTable implements Closeable {
   private final boolean joinsRows;
   private final List<ProfiledTable> written = new ArrayList<>();
 
-  /** They stay in the table, so that the other columns keep their numbers. */
+  /** These columns stay in the table, so that the others keep their numbers. */
   private final Set<String> leftOut = new TreeSet<>();
 
   private final List<DataWarning> notes = new ArrayList<>();
@@ -85,7 +85,7 @@ final class TagTable implements Closeable {
     return UploadOptions.of(fields);
   }
 
-  /** Applies both to the training table and to the test table. */
+  /** Returns the training or test table with all tags of an item in one cell. */
   ProfiledTable plain(ProfiledTable given) throws IOException {
     ProfiledTable table =
         given.withUnlabelledRows(

@@ -44,7 +44,7 @@ final class JsonTags {
     if (field.isPresent()) {
       add(node.path(field.get()), tags);
     } else if (node.isObject()) {
-      // Such as {"red": true, "big": 0.0}.
+      // An object such as {"red": true, "big": 0.0} has a flag for each tag.
       node.properties().stream()
           .filter(entry -> entry.getValue().asDouble() >= 0.5)
           .forEach(entry -> tags.add(entry.getKey()));

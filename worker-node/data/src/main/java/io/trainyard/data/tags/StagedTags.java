@@ -35,7 +35,6 @@ public final class StagedTags {
   private final ClassNumbering numbering = new ClassNumbering();
   private final Map<Split, Part> parts = new EnumMap<>(Split.class);
 
-  /** The items of a split. */
   private static final class Part {
     /** The numbers of the tags of all items, in the order of appearance. */
     private final StringBuilder tags = new StringBuilder();
@@ -85,7 +84,6 @@ public final class StagedTags {
     return "tags";
   }
 
-  /** Returns whether all these tags can be added. */
   public static boolean areValid(String joined) {
     return TagCells.split(joined).stream().allMatch(ClassNumbering::isValidName);
   }

@@ -70,14 +70,12 @@ public final class TagCells {
     return List.of(vector.substring(1, vector.length() - 1).strip().split("[,\\s]+", -1));
   }
 
-  /** Returns the union of two texts of joined tags. */
   public static String union(String some, String others) {
     return Stream.concat(split(some).stream(), split(others).stream())
         .distinct()
         .collect(Collectors.joining(TagLabel.JOINER));
   }
 
-  /** The reverse of joining tags with {@link TagLabel#JOINER}. */
   public static List<String> split(String joined) {
     return joined.isEmpty() ? List.of() : List.of(joined.split("\\|", -1));
   }

@@ -52,7 +52,7 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
   private static final List<String> OTHER_MARKS =
       List.of("/", "+", "&", " and ", "_", "-", ":", ".");
 
-  /** No more tags have blanks between them, and no sentence is among them. */
+  /** Matches up to 20 words with blanks between them, but no sentence. */
   private static final Pattern WORDS = Pattern.compile("([^\\s\"]*[^\\s.!?:\"]( +|$)){0,20}");
 
   private static final Pattern RANGE = Pattern.compile("[\\[(][-\\d.]+, ?[-\\d.]+[])]");
@@ -182,7 +182,7 @@ public record TagSurvey(String column, Collection<String> cells, @Nullable Strin
     return !TagCells.isList(cell) && NUMBER.matcher(cell).matches();
   }
 
-  /** Whether some cell has several tags, or the user has said so, and not just denied blanks. */
+  /** Returns whether a cell has several tags, or the user said so, and not just denied blanks. */
   public boolean hasLists() {
     return (asked != null && !new TagSurvey(column, cells, null).separator().equals(" "))
         || combinations(separator()).findAny().isPresent();

@@ -44,7 +44,7 @@ public final class ComputeThreads implements AutoCloseable {
     T run(int index) throws IOException;
   }
 
-  /** Threads that have the computer to themselves. They start when they are first needed. */
+  /** Creates threads that have the computer to themselves. They start when first needed. */
   public ComputeThreads(int limit) {
     this(limit, new CoreBudget(limit, null));
   }
@@ -55,7 +55,7 @@ public final class ComputeThreads implements AutoCloseable {
     this.pool = new Pool(limit, budget);
   }
 
-  /** Threads that share the limit with all processes that name the same file. */
+  /** Creates threads that share the limit with all processes that name the same file. */
   public static ComputeThreads sharing(int limit, Path file) throws IOException {
     return new ComputeThreads(limit, new CoreBudget(limit, UsageFile.open(file)));
   }

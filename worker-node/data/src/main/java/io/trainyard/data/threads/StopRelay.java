@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
-/** Passes a stop signal that only its creator's thread may ask on to pieces on other threads. */
+/** Passes a stop signal that only its creator's thread may poll to pieces on other threads. */
 final class StopRelay implements BooleanSupplier {
   private final Thread owner = Thread.currentThread();
   private final BooleanSupplier signal;
@@ -34,7 +34,7 @@ final class StopRelay implements BooleanSupplier {
     return stopped;
   }
 
-  /** Callers count each question as progress, so a piece that hangs must not cause any. */
+  /** Callers count each poll as progress, so a piece that hangs must not cause any. */
   void askIfProgressed() {
     if (progressed.getAndSet(false)) {
       ask();

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Tells from the file of a blob what its record was, except for the attributes. */
+/** Rebuilds the record of a blob from its file, except for the attributes. */
 public final class BlobRecognition {
   private static final int ZIP_NAME_OFFSET = 30;
   private static final String FIRST_ENTRY_OF_MODEL = "configuration.json";

@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Decides whether a blob without a reference is deleted, and when. Its time is short only if the
- * journal shows that the blob is not about to get one. Thread-safe.
+ * Decides whether a blob without a reference is deleted, and when. The delay is short only if the
+ * journal shows that the blob is not about to get a reference. Thread-safe.
  *
  * @param ofDeletedRuns how long the models and checkpoints of deleted runs stay
  */
@@ -16,7 +16,7 @@ public record BlobRetention(
     DroppedCheckpoints dropped, DeletionEvidence evidence, Duration ofDeletedRuns) {
   static final Delays USUAL = new Delays(Duration.ofHours(1), Duration.ofHours(24));
 
-  /** Lets a prediction that has just chosen the checkpoint read it. */
+  /** The delay lets a prediction that has just chosen the checkpoint read it. */
   static final Delays DROPPED = new Delays(Duration.ZERO, Duration.ofMinutes(5));
 
   /**
@@ -33,7 +33,7 @@ public record BlobRetention(
         || (run != null && (evidence.isRunDeleted(run) || evidence.hasGivenUp(run, blob.kind())));
   }
 
-  /** The blobs that only wait for their time. Throws if the references are not known. */
+  /** Returns a test for blobs that only await deletion. Throws if the references are unknown. */
   public Predicate<BlobRecord> awaitingDeletion(List<Supplier<Set<String>>> references) {
     Set<String> referenced = BlobGarbageCollector.referencedIds(references);
     return blob -> isGivenUp(blob) && !referenced.contains(blob.id());
@@ -49,7 +49,7 @@ public record BlobRetention(
         : USUAL;
   }
 
-  /** False for an imported copy, which has no attempt attribute and will get a reference. */
+  /** Returns false for an imported copy, which has no attempt and will get a reference. */
   boolean isDropped(BlobRecord blob) {
     return blob.kind() == BlobKind.CHECKPOINT
         && blob.attributes().containsKey(BlobRecord.ATTEMPT)

@@ -59,7 +59,7 @@ public interface BlobStorage {
     return Optional.empty();
   }
 
-  /** Gives records to intact bytes without one, if the two are kept in different places. */
+  /** Restores the records of intact bytes without one, if the two are kept in different places. */
   default void restoreRecords() {}
 
   BlobRecords records();

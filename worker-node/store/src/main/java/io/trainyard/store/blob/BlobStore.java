@@ -159,7 +159,6 @@ public final class BlobStore {
     return storage.records().allWithQuorum().stream().map(TimestampedBlobRecord::blob).toList();
   }
 
-  /** Number of copies of each blob when all are up. */
   public int replicas() {
     return storage.replicas();
   }
@@ -251,7 +250,6 @@ public final class BlobStore {
     return embeddings;
   }
 
-  /** Returns the storage, for the garbage collection. */
   BlobStorage storage() {
     return storage;
   }
@@ -272,7 +270,7 @@ public final class BlobStore {
     return all();
   }
 
-  /** The ids of bytes that are no blob: unfinished, damaged, or their record is lost. Slow. */
+  /** Returns the ids of bytes that are unfinished, damaged or without a record. It is slow. */
   public Set<String> idsWithoutRecord() {
     Set<String> ids = new HashSet<>(storage.bytes().ids());
     all().forEach(blob -> ids.remove(blob.id()));

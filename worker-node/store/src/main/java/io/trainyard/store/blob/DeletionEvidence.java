@@ -2,7 +2,7 @@ package io.trainyard.store.blob;
 
 import java.util.Set;
 
-/** What is recorded about the owners of blobs. An unknown owner has given up nothing. */
+/** The records of what became of the owners of blobs. An unknown owner has given up nothing. */
 public interface DeletionEvidence {
   boolean isRunDeleted(String runId);
 

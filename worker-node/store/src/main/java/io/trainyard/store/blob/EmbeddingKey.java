@@ -1,7 +1,7 @@
 package io.trainyard.store.blob;
 
 /**
- * Names the embeddings of consecutive items of one chunk.
+ * Identifies the embeddings of consecutive items of one chunk.
  *
  * @param embedding the id of the step that computes them
  */

@@ -54,7 +54,6 @@ record GarbageCollectionPlan(
     return new GarbageCollectionPlan(mark, delete, unmark);
   }
 
-  /** Returns whether a marked blob has had no reference for long enough. */
   static boolean isExpired(TimestampedBlobRecord version, BlobRetention retention, Instant now) {
     Duration delay = retention.of(version.blob()).untilDeletion();
     return version.unreferencedSince().filter(since -> hasPassed(since, delay, now)).isPresent()

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /** The blobs that nothing references and nobody gave up. Only the user deletes them. Blocking. */
 public record LeftoverBlobs(BlobStore store, BlobRetention retention) {
 
-  /** The oldest first. Asks for the references last, so that it has those of all it has listed. */
+  /** Returns the oldest first. It reads the references last, so they cover every listed blob. */
   public List<BlobRecord> find(Supplier<Set<String>> references) {
     List<BlobRecord> all = store.allWithRestored();
     Set<String> referenced = references.get();

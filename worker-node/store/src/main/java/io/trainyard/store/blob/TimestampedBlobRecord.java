@@ -10,7 +10,6 @@ import java.util.Optional;
  * @param writtenAt microseconds, by the clock of the writer
  */
 public record TimestampedBlobRecord(BlobRecord blob, long writtenAt) {
-  /** The timestamp for a change of this version. */
   public long nextTimestamp() {
     return writtenAt + 1;
   }
@@ -20,7 +19,6 @@ public record TimestampedBlobRecord(BlobRecord blob, long writtenAt) {
         .map(Instant::parse);
   }
 
-  /** The timestamp for a change of this version at a given time. */
   public long timestampAt(Instant moment) {
     return Math.max(nextTimestamp(), toMicros(moment));
   }

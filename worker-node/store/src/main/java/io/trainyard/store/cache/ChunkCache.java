@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Holds the stored bytes of chunks for a while. No method fails with the cache. Thread-safe. */
+/** Holds the stored bytes of chunks for a while. Its failures are not thrown. Thread-safe. */
 public interface ChunkCache {
   /** Returns empty if the cache does not have the chunk, or does not answer in time. */
   Optional<byte[]> get(String blobId);

@@ -19,7 +19,7 @@ public final class LinkMeter {
     this.nanoTime = nanoTime;
   }
 
-  /** A request leaves that the exchange answers without waiting. */
+  /** Notes the start of a request that the exchange answers without waiting. */
   public synchronized void began() {
     if (inFlight++ == 0) {
       busySince = nanoTime.getAsLong();
@@ -37,7 +37,7 @@ public final class LinkMeter {
     }
   }
 
-  /** A value has ended a wait, of which only its size tells how much was transfer. */
+  /** Notes a value that ended a wait. Only its size tells how much of the wait was transfer. */
   public synchronized void arrived(int length) {
     nanos += Math.round(length * nanosPerByte);
   }

@@ -39,7 +39,6 @@ final class BlobPartOutputStream extends OutputStream {
     part = ByteBuffer.allocate(BlobPartTable.PART_BYTES);
   }
 
-  /** Passes on the last part, which may be shorter. */
   @Override
   public void close() {
     if (part.position() > 0) {

@@ -65,7 +65,6 @@ record BlobTable(CassandraSession session) implements BlobRecords {
     session.writeWithQuorum(CLEAR_UNDER_REPLICATED, version.nextTimestamp(), version.blob().id());
   }
 
-  /** Marks a blob as unreferenced. The next put() writes its bytes again and removes the mark. */
   @Override
   public void markUnreferenced(TimestampedBlobRecord version, Instant now) {
     setAttribute(version, BlobRecord.UNREFERENCED_SINCE, now.toString(), version.timestampAt(now));
@@ -101,7 +100,6 @@ record BlobTable(CassandraSession session) implements BlobRecords {
         first(result.value()).map(TimestampedBlobRecord::blob), result.quorum());
   }
 
-  /** Reads the row from a quorum; throws without one. */
   @Override
   public Optional<TimestampedBlobRecord> findWithQuorum(String id) {
     return first(session.readWithQuorum(session.bind(SELECT, id)));
@@ -119,7 +117,7 @@ record BlobTable(CassandraSession session) implements BlobRecords {
         .toList();
   }
 
-  /** Returns empty for the rest of a row that was updated during its deletion. */
+  /** Returns empty for the remains of a row that was updated during its deletion. */
   private static Optional<TimestampedBlobRecord> fromRow(Row row) {
     String kind = row.getString("kind");
     if (kind == null || row.isNull("written_at")) {
@@ -144,7 +142,6 @@ record BlobTable(CassandraSession session) implements BlobRecords {
     return session.write(session.bind(DELETE, id));
   }
 
-  /** Deletes what was written up to a time in microseconds; throws without a quorum. */
   @Override
   public void deleteWrittenUntil(String id, long time) {
     session.writeWithQuorum(DELETE_AT, time, id);

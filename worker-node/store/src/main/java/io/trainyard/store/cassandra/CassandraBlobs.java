@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Blobs in parts of a table, with a replica on each Cassandra node that keeps one. */
+/** Stores blobs in parts, as the rows of a replicated Cassandra table. */
 public final class CassandraBlobs implements BlobStorage {
   private static final Logger log = LoggerFactory.getLogger(CassandraBlobs.class);
   private static final SlowStoreRetry RETRY = SlowStoreRetry.REAL_TIME;

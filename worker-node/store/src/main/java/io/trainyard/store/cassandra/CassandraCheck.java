@@ -13,7 +13,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Checks Cassandra. */
 public final class CassandraCheck {
   private static final String NAME = "cassandra";
   private static final String IMPACT = CodedReason.of(ReasonCode.CASSANDRA_DOWN).sentence();

@@ -69,20 +69,17 @@ public final class CassandraDatasets implements DatasetTable {
     return full;
   }
 
-  /** Adds the digest of another source that gave the same dataset. */
   @Override
   public void addSource(String id, String source) {
     writeAndMark(id, session.bind(ADD_SOURCE, Set.of(source), PARTITION, id));
   }
 
-  /** The datasets that the reachable nodes know. */
   @Override
   public Listing list() {
     QuorumResult<List<Row>> result = session.readAndWait(SELECT, PARTITION);
     return new Listing(toDatasetRows(result.value()), result.quorum());
   }
 
-  /** All datasets, read from a quorum; throws CASSANDRA_UNAVAILABLE without one. */
   @Override
   public List<DatasetRow> allWithQuorum() {
     return toDatasetRows(session.readWithQuorum(session.bind(SELECT, PARTITION)));
@@ -92,7 +89,7 @@ public final class CassandraDatasets implements DatasetTable {
     return rows.stream().flatMap(row -> toDatasetRow(row).stream()).toList();
   }
 
-  /** Returns empty for the rest of a row to which a source was added during its deletion. */
+  /** Returns empty for the remains of a row to which a source was added during its deletion. */
   private static Optional<DatasetRow> toDatasetRow(Row row) {
     Set<String> sources = row.getSet("sources", String.class);
     return Optional.ofNullable(row.getString("description"))

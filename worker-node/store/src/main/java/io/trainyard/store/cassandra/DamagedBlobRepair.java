@@ -120,7 +120,6 @@ final class DamagedBlobRepair {
     return true;
   }
 
-  /** Overwrites the damaged copies among the parts of one read. */
   private boolean overwriteDamaged(IntactBlob intact, ReplicaScan scan, int from) {
     List<String> hashes = intact.partHashes();
     int end = Math.min(from + BlobPartTable.PARTS_PER_READ, hashes.size());

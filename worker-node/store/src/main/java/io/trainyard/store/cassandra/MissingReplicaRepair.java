@@ -34,10 +34,9 @@ import org.slf4j.LoggerFactory;
 public final class MissingReplicaRepair {
   private static final Logger log = LoggerFactory.getLogger(MissingReplicaRepair.class);
 
-  /** A mark is set before its record is written, so it may only be early if there is no record. */
+  /** A mark is set before its record is written, so a mark without a record is kept this long. */
   private static final Duration EARLY_MARK_DELAY = Duration.ofMinutes(1);
 
-  /** Delay before the next try after a failure. */
   private static final Duration FAILURE_DELAY = Duration.ofMinutes(5);
 
   /** Delay for a dataset that waits for its blobs, and for a lost blob that may be stored again. */

@@ -22,7 +22,7 @@ final class PartWriter {
   private int parts;
   private boolean quorum = true;
 
-  /** A zip stream that is closed after a failure writes on, which must not wait again. */
+  /** A zip stream that is closed after a failure writes on, and must not wait again. */
   private @Nullable RuntimeException failure;
 
   private record Sent(int part, ByteBuffer bytes, CompletionStage<Boolean> answer) {}

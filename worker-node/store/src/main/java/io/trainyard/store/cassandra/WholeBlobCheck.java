@@ -38,9 +38,7 @@ final class WholeBlobCheck {
     return hash;
   }
 
-  /**
-   * @return the SHA-256 of each part; empty if a part is missing or the whole has another hash
-   */
+  /** Returns the SHA-256 of each part; empty if a part is missing or the whole has another hash. */
   Optional<List<String>> finish() {
     return partHashes.size() == blob.parts() && isIntact()
         ? Optional.of(List.copyOf(partHashes))

@@ -56,7 +56,7 @@ record BlobFiles(Path folder, Database database, Retry retry) implements BlobByt
   /** Throws an IOException only if the content does. */
   void write(String id, BlobContent content) throws IOException {
     Path unfinished = attempt(() -> Files.createTempFile(directory(UNFINISHED), id, ""));
-    // Not a channel, which an interrupt would close.
+    // A stream is used, because an interrupt would close a channel.
     FileOutputStream file = attempt(() -> new FileOutputStream(unfinished.toFile()));
     try (OutputStream out = new BufferedOutputStream(reportingFailures(file), BUFFER_BYTES)) {
       content.writeTo(out);
@@ -100,7 +100,7 @@ record BlobFiles(Path folder, Database database, Retry retry) implements BlobByt
     return published;
   }
 
-  /** One attempt in each transaction, because all pauses last longer than other writers wait. */
+  /** Each attempt has its own transaction, because all retries outlast other writers' wait. */
   private Path rename(Path from, Path to) throws IOException {
     Optional<IOException> refusal =
         database.write(

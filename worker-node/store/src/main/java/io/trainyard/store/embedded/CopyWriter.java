@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
-/** Writes a database with what cannot be computed again. Blocks no writer of the source. */
+/** Writes a copy of the data that cannot be computed again. It blocks no writer of the source. */
 record CopyWriter(StoreFolder folder) {
   private static final List<String> TABLES =
       List.of(

@@ -82,7 +82,6 @@ final class Database implements AutoCloseable {
     return read(sql -> sql.query(query, reader, values));
   }
 
-  /** A transaction of one statement. */
   void update(Durability durability, String statement, Object... values) {
     change(durability, sql -> sql.update(statement, values));
   }

@@ -35,7 +35,7 @@ final class DatabaseCopies {
   }
 
   synchronized void copyIfChanged() {
-    // Not by the clock, which goes on while the computer sleeps.
+    // The cost is not measured by the clock, which goes on while the computer sleeps.
     long began = System.nanoTime();
     try {
       List<Path> earlier = folder.copies();
@@ -59,7 +59,7 @@ final class DatabaseCopies {
     return copy.holdsUndamaged(sql -> DatabaseFile.revision(sql).equals(revision));
   }
 
-  /** A copy with events that the new one lacks stays for good. */
+  /** A copy with events that the new one lacks is never deleted. */
   private static void deleteSuperseded(List<Path> earlier, DatabaseFile copy)
       throws SQLException, IOException {
     for (Path old : earlier.stream().skip(1).toList()) {

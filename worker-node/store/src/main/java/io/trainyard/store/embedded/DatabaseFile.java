@@ -31,7 +31,7 @@ record DatabaseFile(Path path) {
         });
   }
 
-  /** Throws what SQLite throws for damage, also if the journal has lost records. */
+  /** Throws SQLITE_CORRUPT for damage, and also if the journal has lost records. */
   static void verify(Sql sql) throws SQLException {
     boolean intact =
         sql.query("PRAGMA main.quick_check(1)", row -> row.getString(1)).equals(List.of("ok"))

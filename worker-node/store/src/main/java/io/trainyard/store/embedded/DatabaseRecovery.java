@@ -109,7 +109,7 @@ public final class DatabaseRecovery {
     }
   }
 
-  /** The best first. Damage often spares the small tables that matter most. */
+  /** Returns the best source first. Damage often spares the small tables that matter most. */
   private List<Source> sources() throws SQLException, IOException {
     List<Path> copies = folder.copies();
     List<Source> sources = new ArrayList<>();
@@ -160,7 +160,7 @@ public final class DatabaseRecovery {
     return "There is no usable copy, so a new one has replaced it. Names, labels, tokens, searches, metrics, logs and runs without a model are lost";
   }
 
-  /** The database goes first and comes last, so that it never meets the log of another one. */
+  /** The database file goes first and comes last, so it never meets another's write-ahead log. */
   private String install(Path copy) throws IOException {
     Path draft =
         Files.copy(

@@ -22,7 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Everything in one folder, which the processes of one computer can use at the same time. */
+/** Keeps all stores in one folder, which the processes of one computer can use at the same time. */
 public final class EmbeddedStores implements Stores {
   /** A larger database would delay the start; its damage shows when it is read or copied. */
   private static final long MAX_BYTES_CHECKED_AT_START = 64 << 20;

@@ -30,7 +30,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Blobs as files with a record in the database. There is one copy, so damage is only reported. */
+/** Stores blobs as files with a record in the database. With one copy, damage is only reported. */
 final class FileBlobs implements BlobStorage {
   private static final Logger LOG = LoggerFactory.getLogger(FileBlobs.class);
 
@@ -91,7 +91,7 @@ final class FileBlobs implements BlobStorage {
   private EncodedBlob read(BlobRecord blob) {
     byte[] bytes = new byte[Math.toIntExact(blob.storedBytes())];
     try (DataInputStream in = new DataInputStream(openFile(blob))) {
-      // In pieces, because Java copies each through native memory of its size.
+      // Reads in pieces, because Java copies each read through native memory of its size.
       for (int from = 0; from < bytes.length; from += BlobRecord.PART_BYTES) {
         in.readFully(bytes, from, Math.min(BlobRecord.PART_BYTES, bytes.length - from));
       }

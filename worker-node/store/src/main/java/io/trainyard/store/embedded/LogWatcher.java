@@ -32,7 +32,7 @@ final class LogWatcher implements AutoCloseable {
 
   private static final long IDLE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A record is late by at most this share of the silence before it. */
+  /** A record is seen late by at most the time since the last change, divided by this. */
   private static final int PAUSES_PER_SILENCE = 8;
 
   private final RecordTable table;

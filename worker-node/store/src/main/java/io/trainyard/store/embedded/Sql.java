@@ -45,7 +45,7 @@ final class Sql implements AutoCloseable {
     config.setGetGeneratedKeys(false);
     // The system's file cache does this work for all connections.
     config.setCacheSize(-512);
-    // As a URI, because the driver takes a question mark in a plain path for its own options.
+    // A URI is used, because the driver takes a question mark in a path for its own options.
     this.connection = config.createConnection("jdbc:sqlite:" + file.toUri().toASCIIString());
   }
 

@@ -10,7 +10,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 
-/** The published datasets in a table. */
 record SqliteDatasets(Database database) implements DatasetTable {
   @Override
   public boolean put(DatasetRow row) {

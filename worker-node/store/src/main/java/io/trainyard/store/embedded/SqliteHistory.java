@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The run history in tables. No write waits for the disk: a power cut that takes it also takes the
- * later bookmark, so the records are copied again.
+ * Stores the run history in tables. No write waits for the disk: a power cut that loses it also
+ * loses the later bookmark, so the records are copied again.
  */
 record SqliteHistory(Database database) implements HistoryTable {
   private static final String LINES = "SELECT line FROM run_logs WHERE run_id = ?";

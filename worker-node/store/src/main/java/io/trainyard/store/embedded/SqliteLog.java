@@ -174,7 +174,7 @@ final class SqliteLog implements RecordLog, AutoCloseable {
 
       @Override
       public void close() {
-        // A change makes this a commit, which syncs all before it.
+        // Writing the version makes this a real commit, which syncs all earlier ones.
         table
             .database()
             .change(

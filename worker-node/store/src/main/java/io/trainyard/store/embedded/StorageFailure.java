@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
-/** Words a failure of the database or of a blob's file. */
+/** Turns a failure of the database or of a blob's file into an error for people. */
 final class StorageFailure {
   private static final int PRIMARY_CODE = 0xff;
   private static final String REMEDY =

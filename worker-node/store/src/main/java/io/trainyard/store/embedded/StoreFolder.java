@@ -51,7 +51,7 @@ record StoreFolder(Path root) {
   }
 
   /**
-   * What a recovery or the user has set aside, and the copies that the journal does not continue.
+   * Returns what a recovery or the user set aside, and copies that the journal does not continue.
    */
   List<Path> otherDatabases() throws IOException, SQLException {
     List<Path> others = new ArrayList<>();

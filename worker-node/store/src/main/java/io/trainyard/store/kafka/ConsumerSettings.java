@@ -9,16 +9,15 @@ import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 /** The settings of Kafka's consumers for each use. */
 final class ConsumerSettings {
   /**
-   * For a consumer that reads end offsets: a broker answers such a request only after the
-   * consumer's previous fetch, which it holds for this long if there are no new records. Kafka's
-   * default is 500 ms.
+   * The fetch wait of a consumer that reads end offsets. A broker answers such a request only after
+   * the previous fetch, which it holds this long without new records. Kafka's default is 500 ms.
    */
   private static final int SHORT_FETCH_WAIT_MS = 100;
 
   /**
-   * For a consumer that follows the same partitions for good and asks for nothing else. A new
-   * record ends the wait at once, and empty fetches are most of the work of an idle broker. Half of
-   * the request timeout is left for a slow answer.
+   * The fetch wait of a consumer that only follows fixed partitions. A new record ends it at once,
+   * and empty fetches are most of an idle broker's work. Half of the request timeout is left for a
+   * slow answer.
    */
   private static final int LONG_FETCH_WAIT_MS = KafkaClients.REQUEST_TIMEOUT_MS / 2;
 

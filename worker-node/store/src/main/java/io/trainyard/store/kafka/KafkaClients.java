@@ -44,7 +44,7 @@ public final class KafkaClients {
     return bootstrap;
   }
 
-  /** How many the cluster has at least. */
+  /** Returns the number of brokers that the cluster has at least. */
   int brokers() {
     return bootstrap.split(",", -1).length;
   }

@@ -20,7 +20,6 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 
-/** The log in Kafka's topics. */
 public final class KafkaLog implements RecordLog, AutoCloseable {
   private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(2);
 
@@ -28,7 +27,7 @@ public final class KafkaLog implements RecordLog, AutoCloseable {
   private final String id;
   private final Admin offsets;
 
-  /** Separate, because a question to the quorum blocks the connection to a broker. */
+  /** A separate client, because a request to the quorum blocks the connection to a broker. */
   private final Admin probe;
 
   private KafkaLog(KafkaClients clients, String id) {

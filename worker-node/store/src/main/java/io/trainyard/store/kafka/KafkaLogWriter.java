@@ -8,7 +8,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 
-/** A Kafka producer as a writer of the log. */
 record KafkaLogWriter(KafkaProducer<String, byte[]> producer) implements LogWriter {
   @Override
   public CompletableFuture<Long> send(NewRecord record) {

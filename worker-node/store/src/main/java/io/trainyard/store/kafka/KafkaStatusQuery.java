@@ -79,7 +79,7 @@ record KafkaStatusQuery(Admin admin, int knownBrokers, long deadline) {
     Map<String, KafkaFuture<TopicDescription>> described =
         admin.describeTopics(Topics.names()).topicNameValues();
     List<KafkaStatus.Broker> brokers = brokers(await(cluster.nodes()));
-    // Before the question to the quorum, which blocks the connection to a broker while it waits.
+    // These come before the request to the quorum, which blocks the connection to a broker.
     List<KafkaFuture<?>> greetings = brokers.stream().<KafkaFuture<?>>map(this::greet).toList();
     OptionalInt controller = controller(millisLeft() / 2);
     if (controller.isEmpty()) {

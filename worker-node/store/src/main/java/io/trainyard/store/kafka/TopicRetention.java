@@ -45,7 +45,6 @@ public final class TopicRetention {
     this.limit = limit;
   }
 
-  /** The settings of a new topic. */
   static Map<String, String> settingsOf(Topics topic) {
     long retention = topic.retention().toMillis();
     return retention < 0

@@ -4,7 +4,7 @@ import io.trainyard.contract.codec.RecordCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a writer appends. Nobody modifies the arrays.
+ * A record that a writer appends. Nobody modifies the arrays.
  *
  * @param header the value of {@link RecordCodec#HEADER}; null in a record of another program
  */

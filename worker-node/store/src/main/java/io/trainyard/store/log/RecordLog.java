@@ -51,7 +51,7 @@ public interface RecordLog {
   CompletableFuture<Void> saveBookmarks(String group, Map<Partition, Long> offsets);
 
   /**
-   * What a master repeats every minute, so that old records are deleted.
+   * Returns the task that a master repeats every minute to delete old records.
    *
    * @param limit the longest retention of all topics but the journal
    */

@@ -5,7 +5,6 @@ import io.trainyard.store.blob.BlobRecord;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A blob with its record. */
 record BlobPiece(BlobRecord blob) implements Piece {
   @Override
   public String name() {

@@ -7,7 +7,6 @@ import io.trainyard.store.blob.EmbeddingRows;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** The embeddings of one chunk. */
 record EmbeddingsPiece(String chunkId) implements Piece {
   @Override
   public String name() {

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
 
-/** Stands for a collection of values in any order. For one thread. */
+/** A checksum of a collection of values, whatever their order. Not thread-safe. */
 final class Fingerprint {
   private final MessageDigest digest = Checksums.sha256();
   private long count;

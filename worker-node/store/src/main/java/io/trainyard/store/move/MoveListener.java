@@ -1,6 +1,6 @@
 package io.trainyard.store.move;
 
-/** Follows a {@link StoreCopy}. */
+/** Receives the progress and the notes of a {@link StoreCopy}. */
 public interface MoveListener {
   enum Stage {
     COPY,

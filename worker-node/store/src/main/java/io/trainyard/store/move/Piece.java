@@ -4,7 +4,6 @@ import io.trainyard.store.Stores;
 
 /** A part of the data that is copied and checked as a whole, such as one blob. */
 interface Piece {
-  /** Returns the name that users see. */
   String name();
 
   /** Returns the approximate bytes of the piece, for the progress. */
@@ -23,6 +22,5 @@ interface Piece {
     return fingerprint;
   }
 
-  /** Reads the whole piece into the fingerprint. */
   void addTo(Fingerprint fingerprint, Stores stores);
 }

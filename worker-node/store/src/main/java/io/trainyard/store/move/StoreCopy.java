@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  */
 public record StoreCopy(Stores from, Stores to, MoveListener listener) {
 
-  /** Returns if the copy is whole and on the disk. Otherwise, discard the target. */
+  /** Returns normally if the copy is complete and on the disk. If it throws, discard the target. */
   public void run() {
     from.createTables();
     to.createTables();

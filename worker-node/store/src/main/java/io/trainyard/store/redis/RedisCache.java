@@ -37,7 +37,7 @@ public final class RedisCache implements ChunkCache, AutoCloseable {
   private final RedisCircuitBreaker breaker;
   private final Semaphore writePermits = new Semaphore(MAX_PENDING_WRITES);
 
-  /** Half of what the client queues, because it counts a command a little longer than we do. */
+  /** Allows half of the client's queue, because the client counts a command a little longer. */
   private final Semaphore commandPermits =
       new Semaphore(RedisConnector.MAX_QUEUED_COMMANDS / 2, true);
 
@@ -52,7 +52,6 @@ public final class RedisCache implements ChunkCache, AutoCloseable {
     connector.open();
   }
 
-  /** The value; empty if Redis has none or does not answer in time. */
   @Override
   public Optional<byte[]> get(String blobId) {
     return await(send(commands -> commands.get(key(blobId)).thenApply(Optional::ofNullable)))
@@ -87,13 +86,11 @@ public final class RedisCache implements ChunkCache, AutoCloseable {
             });
   }
 
-  /** Removes a value in the background. Returns whether Redis did; the future never fails. */
   @Override
   public CompletableFuture<Boolean> evict(String blobId) {
     return send(commands -> commands.unlink(key(blobId))).handle((n, failure) -> failure == null);
   }
 
-  /** The ids whose values Redis has, without counting as use; empty without a timely answer. */
   @Override
   public Optional<Set<String>> findCached(Collection<String> blobIds) {
     Map<String, CompletableFuture<Boolean>> answers = new LinkedHashMap<>();

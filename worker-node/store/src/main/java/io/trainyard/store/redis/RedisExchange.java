@@ -135,7 +135,7 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
   private void send(
       int bytes, Function<RedisAsyncCommands<String, byte[]>, RedisFuture<?>> command) {
     StatefulRedisConnection<String, byte[]> used = connection();
-    // First, because on a busy computer the answer can be there before this thread goes on.
+    // This comes first, because on a busy computer the answer can precede the next statement.
     link.began();
     try {
       RedisFuture<?> sent = command.apply(used.async());

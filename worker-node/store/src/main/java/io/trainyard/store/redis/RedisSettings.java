@@ -18,14 +18,13 @@ import java.util.concurrent.TimeUnit;
 public record RedisSettings(URI uri, Duration timeout, boolean onlyOwn) {
   public static final Duration DEFAULT_TIMEOUT = Duration.ofMillis(250);
 
-  /** Four chunks at 2 Mbit/s. Asking Cassandra sooner would fetch them twice over the same link. */
+  /** Four chunks take this long at 2 Mbit/s. Asking Cassandra sooner would fetch them twice. */
   public static final Duration SLOW_LINK_TIMEOUT = Duration.ofSeconds(90);
 
   /** By default, the client would wait for up to 30 s after Redis can be reached again. */
   private static final Delay RECONNECT_DELAY =
       Delay.exponential(Duration.ofMillis(50), Duration.ofSeconds(1), 2, TimeUnit.MILLISECONDS);
 
-  /** The address for the Redis client, with this timeout for commands. */
   public RedisURI address(Duration commandTimeout) {
     RedisURI address = RedisURI.create(uri);
     address.setTimeout(commandTimeout);

@@ -106,7 +106,6 @@ public record RunHistory(HistoryTable table) implements MetricStore {
     table.forEachLine(runId, json -> action.accept(StoredJson.read(json, LogLine.class)));
   }
 
-  /** All runs that have a history. Slow. */
   public Set<String> runIds() {
     return table.runIds();
   }

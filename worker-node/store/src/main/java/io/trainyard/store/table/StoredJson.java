@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the JSON that a table has in a column. */
 public final class StoredJson {
   private StoredJson() {}
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table in which a form is looked for, with what is already decided about it.
+ * A table whose layout is being detected, with the options that are already decided.
  *
  * @param model set for newer rows, which may be too few to show their form
  */
@@ -39,7 +39,7 @@ record FormSearch(TableHead head, UploadOptions options, @Nullable ForecastPrepa
         && (column.name().equalsIgnoreCase(asked.strip()) || asked.equals(column.index() + 1 + ""));
   }
 
-  /** A rewriting moves columns, so their numbers would mean others. */
+  /** Replaces column numbers by names, because rewriting a table moves its columns. */
   UploadOptions optionsByName() {
     UnaryOperator<String> name = asked -> named(asked).map(TableColumn::name).orElse(asked);
     Map<String, String> fields = options.fields();
@@ -98,7 +98,7 @@ record FormSearch(TableHead head, UploadOptions options, @Nullable ForecastPrepa
     return new ArrayList<>(head.table().header());
   }
 
-  /** Returns whether a share of the cells of a column passes the test. */
+  /** Returns whether at least this fraction of the column's cells passes the test. */
   boolean most(TableColumn column, double share, Predicate<String> test) {
     long allowed = (long) ((1 - share) * head.rows().size());
     return head.cells(column).filter(test.negate()).skip(allowed).findAny().isEmpty();

@@ -65,7 +65,7 @@ record NamedPeriod(Length length, LocalDate start) {
     Matcher name = NAME.matcher(text);
     Matcher month = MONTH_NAME.matcher(text);
     if (name.matches()) {
-      // Each decimal number of a table comes here.
+      // Every decimal number of a table matches, so this case must be fast.
       return name.group(1).isEmpty() && name.group(4).isEmpty() ? Optional.empty() : numbered(name);
     }
     if (month.matches() && (month.group(1) == null) != (month.group(3) == null)) {
@@ -106,7 +106,7 @@ record NamedPeriod(Length length, LocalDate start) {
     return WITHOUT_YEAR.matcher(cell).matches() ? of(cell + " 2001") : Optional.empty();
   }
 
-  /** Whether there are enough of these for a year: M1 to M3 or S1 and S2 are other things. */
+  /** Returns whether the cells name enough periods for a year, unlike M1 to M3 or S1 and S2. */
   static boolean fillYear(Stream<String> cells) {
     Set<NamedPeriod> all =
         cells.map(NamedPeriod::withoutYear).flatMap(Optional::stream).collect(Collectors.toSet());

@@ -83,7 +83,7 @@ final class PlanFile {
     }
   }
 
-  /** In one column, 3/4/2026 must not mean two days. */
+  /** Rewrites the plan's dates if their format differs, so that 3/4/2026 has one meaning. */
   private static Function<List<String>, String> cell(
       TableColumn column, ProfiledTable plan, int place) {
     NumericColumnFormat own = column.use() == ColumnUse.DATE ? column.syntax() : null;

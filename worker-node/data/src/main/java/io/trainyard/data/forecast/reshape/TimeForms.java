@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Times that are no dates in one column: named periods, and parts of a time side by side. */
 final class TimeForms {
-  /** Agencies put some lines about the series above its values. */
+  /** Only this fraction must be periods, since agencies put some lines above the values. */
   private static final double MAJORITY = 0.8;
 
   private static final Pattern WEEK_NAME = Pattern.compile("(?i).*(week|woche|\\bkw|\\bwk).*");
@@ -121,7 +121,7 @@ final class TimeForms {
             == Integer.parseInt(cell.substring(5));
   }
 
-  /** Whatever their columns are called. A year may stand only in the row of its first month. */
+  /** Joins years with their parts, by any name. A year may stand only in its first month's row. */
   static Optional<TableReshape> yearAndPart(FormSearch table) {
     List<TableColumn> free = table.hasDates() || table.countsSteps() ? List.of() : table.free();
     TableColumn year =

@@ -54,7 +54,7 @@ public final class PictureAugmenter {
     this.position = other.position;
   }
 
-  /** An augmenter for another thread, which starts so many items later. */
+  /** Returns an augmenter for another thread, which starts so many items later. */
   public PictureAugmenter after(int items) {
     PictureAugmenter later = new PictureAugmenter(this);
     later.skip(items);
@@ -120,7 +120,6 @@ public final class PictureAugmenter {
     return at + channels;
   }
 
-  /** The colour of a point between four pixels. */
   private float colour(int topLeft, int toRight, int toBottom, float right, float bottom) {
     int bottomLeft = topLeft + toBottom;
     float above = original[topLeft];

@@ -3,8 +3,8 @@ package io.trainyard.data.item.augmentation;
 import io.trainyard.data.item.SeedMixer;
 
 /**
- * One change of a picture: from which point each point of the new picture takes its colour. Both
- * coordinates are linear functions of the new point's row and column.
+ * One random affine change of a picture. It maps each point of the new picture to the point of the
+ * old one that gives its colour; both coordinates are linear in the new row and column.
  *
  * @param brightness factor for all colours
  */
@@ -50,7 +50,7 @@ record PictureChange(
     return y + row * yPerRow;
   }
 
-  /** A number from -1 to 1. */
+  /** Returns a random number from -1 to 1. */
   private static double between(long seed, int which) {
     return (SeedMixer.mix(seed, which) >> 11) * 0x1p-52;
   }

@@ -4,7 +4,7 @@ import java.awt.image.BufferedImage;
 import java.awt.image.WritableRaster;
 import java.util.Arrays;
 
-/** The colours of a picture with 16 bits, of which many cameras and scanners use only 10 to 14. */
+/** Scales pictures with 16 bits a colour, of which many cameras and scanners use only 10 to 14. */
 final class DeepSamples {
   private static final int BITS = 16;
   private static final int WHITE = (1 << BITS) - 1;

@@ -130,7 +130,7 @@ final class ExifOrientation {
           .map(directory -> directory.getInteger(ID));
     }
 
-    /** True skips the tag. */
+    /** Returns true to skip a tag. */
     @Override
     public boolean customProcessTag(
         int at, Set<Integer> visited, int start, RandomAccessReader file, int id, int bytes) {

@@ -28,7 +28,6 @@ final class JpegScans {
     }
   }
 
-  /** Returns whether the pixels are spread over several scans. */
   static boolean areSeveral(byte[] file) {
     int colours = 0;
     for (Iterator<JpegSegment> all = JpegSegment.in(file).iterator(); all.hasNext(); ) {

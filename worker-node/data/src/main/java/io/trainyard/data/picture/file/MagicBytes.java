@@ -5,7 +5,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Recognises file formats by their first bytes. */
 final class MagicBytes {
   private static final int MAX_LENGTH = 16;
 

@@ -3,8 +3,8 @@ package io.trainyard.data.picture.file;
 import java.util.concurrent.Semaphore;
 
 /**
- * Memory that threads take turns with, in the order in which they ask. Who needs more than all of
- * it works alone.
+ * Memory that threads take in turn, in the order in which they ask. A thread that needs more than
+ * all of it runs alone.
  */
 final class MemoryBudget {
   private final int total;
@@ -22,7 +22,7 @@ final class MemoryBudget {
   final class Share implements AutoCloseable {
     private int taken;
 
-    /** Waits until so much is free. Only once, or threads could wait for each other. */
+    /** Waits until so much is free. Call it only once, or threads could deadlock. */
     void take(long amount) {
       taken = (int) Math.max(0, Math.min(total, amount));
       free.acquireUninterruptibly(taken);

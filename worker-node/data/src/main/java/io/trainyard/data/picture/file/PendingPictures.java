@@ -3,7 +3,7 @@ package io.trainyard.data.picture.file;
 import java.io.IOException;
 import org.apache.commons.io.function.IOConsumer;
 
-/** The picture files of an upload, by some of which its size and brightness are chosen. */
+/** The picture files of an upload. A sample of them decides the items' size and brightness. */
 public interface PendingPictures {
   int pictures() throws IOException;
 

@@ -7,7 +7,7 @@ import java.io.IOException;
 final class PictureLimits {
   static final long MAX_PIXELS = 64_000_000;
 
-  /** Other JPEGs are decoded line by line. The largest sensors of phones have 201 million. */
+  /** JPEGs with one scan are decoded line by line. Phones have up to 201 million pixels. */
   private static final long MAX_JPEG_PIXELS = 210_000_000;
 
   /** The limit for JPEGs with several scans, which take up to 6 bytes of native memory a pixel. */

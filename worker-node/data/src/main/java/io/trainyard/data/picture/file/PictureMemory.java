@@ -64,12 +64,12 @@ public final class PictureMemory {
     }
     try (MemoryBudget.Share share = CONVERTING.share()) {
       share.take(Math.max(MIN_CONVERTED_PIXELS, pixels));
-      // It is read again, so that those that wait take no memory.
+      // The file is read again, so that waiting threads hold no memory.
       return use.apply(convert.apply(source.read()));
     }
   }
 
-  /** The bytes that it takes to decode every n-th pixel of a picture and to scale the result. */
+  /** Returns the bytes needed to decode every n-th pixel of a picture and to scale the result. */
   static long toDecode(
       PictureFormat format, byte[] file, ImageReader reader, int step, boolean drawing)
       throws IOException {

@@ -100,7 +100,6 @@ public record RgbPixels(int rows, int columns, byte[] rgb) {
     return new RgbPixels(newRows, newColumns, whole);
   }
 
-  /** The median of the border pixels, for each channel. */
   private byte[] borderColour() {
     byte[] colour = new byte[CHANNELS];
     for (int channel = 0; channel < CHANNELS; channel++) {

@@ -44,7 +44,7 @@ record Box(int left, int top, int right, int bottom) {
         Math.max(bottom, other.bottom));
   }
 
-  /** Larger by a quarter of its span on each side, as far as a picture of this size goes. */
+  /** Returns the box with a margin of a quarter of its span, within a picture of this size. */
   Box withMargin(int columns, int rows) {
     int margin = span() / 4;
     return new Box(

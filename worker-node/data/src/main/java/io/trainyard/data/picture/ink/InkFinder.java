@@ -24,10 +24,10 @@ record InkFinder(PictureStyle.Ink style) {
   /** Most people draw dark on light. */
   private static final double LIGHT_HANDICAP = 1.1;
 
-  /** What is this many times less prominent than its opposite is only a hole in that. */
+  /** Light or dark ink that is this many times weaker than its opposite is only a hole in that. */
   private static final double HOLE_RATIO = 4;
 
-  /** Empty if nothing stands out from plain paper in the way that {@code invert} asks for. */
+  /** Returns empty if nothing stands out from plain paper as {@code invert} asks. */
   Optional<FoundInk> find(RgbPixels picture, Invert invert) {
     return style.stroke() == null ? object(picture, invert) : lines(picture, invert);
   }

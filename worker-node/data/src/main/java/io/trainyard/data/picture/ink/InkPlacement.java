@@ -25,13 +25,13 @@ public record InkPlacement(PictureStyle style, ItemShape shape, boolean insists)
   /** Lines are widened in a drawing of at least so many pixels, so that the result is smooth. */
   private static final int WIDENED_SIDE = 160;
 
-  /** The pixels that a line of the wanted width has when lines are measured. */
+  /** The width in pixels to which a line of the wanted width is scaled for measuring. */
   private static final int MEASURED_STROKE = 5;
 
   /** How far a value beyond those of the training pictures moves into their range. */
   private static final double INSET = 0.15;
 
-  /** Empty if no drawing stands out from plain paper, unless the user insists on the ink. */
+  /** Returns empty if no drawing stands out from plain paper, unless the user insists. */
   public Optional<PredictionItem> place(DecodedPicture picture, Invert invert) {
     // Inverting changes colours, so for items with colours only the user decides on it.
     Invert used = invert == Invert.AUTO && shape.pictureChannels() > 1 ? Invert.NO : invert;
@@ -105,7 +105,7 @@ public record InkPlacement(PictureStyle style, ItemShape shape, boolean insists)
     return Optional.of(Box.around(wide, InkShape.THRESHOLD * WHITE).cut(wide));
   }
 
-  /** Measured in a copy so coarse that the grain of chalk does not split a line into many. */
+  /** Measures in a copy so coarse that the grain of chalk does not split a line into many. */
   private static double strokeOf(ChannelPixels ink, double wanted) {
     double scale = Math.min(1, MEASURED_STROKE / wanted);
     ChannelPixels coarse = ink.scaled(pixels(ink.width() * scale), pixels(ink.height() * scale));

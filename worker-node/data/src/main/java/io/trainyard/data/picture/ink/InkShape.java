@@ -11,7 +11,7 @@ import io.trainyard.data.picture.file.ChannelPixels;
  * @param outline the length of the edges of the ink
  */
 record InkShape(Box box, double massX, double massY, double area, double outline) {
-  /** Share of the range from paper to ink from which a pixel counts as ink. */
+  /** A pixel counts as ink from this fraction of the range between paper and ink. */
   static final float THRESHOLD = 0.25f;
 
   /** At least one pixel must be more than black. */

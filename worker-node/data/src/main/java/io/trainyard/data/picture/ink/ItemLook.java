@@ -28,14 +28,14 @@ public record ItemLook(
 
   private static final float EVEN = 12;
 
-  /** A new picture may exceed the range of the training pictures by this much and a share of it. */
+  /** A new picture may exceed the training range by a fixed margin plus a fraction of it. */
   private static final double BRIGHTNESS_MARGIN = 0.1;
 
   private static final double PLACE_MARGIN = 0.04;
   private static final double RANGE_MARGIN = 0.1;
   private static final double STROKE_MARGIN = 0.75;
 
-  /** The size and place of ink and the width of its lines, as shares of the item's sides. */
+  /** The size and position of ink and the width of its lines, as fractions of the item's sides. */
   record Figure(double size, double massX, double massY, double boxX, double boxY, double stroke) {}
 
   public static ItemLook of(byte[] item, ItemShape shape) {
@@ -71,7 +71,7 @@ public record ItemLook(
     return light ? lighter : darker;
   }
 
-  /** What is lighter, or darker, than the paper, as white on black. */
+  /** Returns the pixels that are lighter, or darker, than the paper, as white on black. */
   ChannelPixels ink(boolean light) {
     float level = Math.round(paper * WHITE);
     float gain = (float) ((light ? 1 : -1) / Math.max(MIN_CONTRAST, contrast(light)));

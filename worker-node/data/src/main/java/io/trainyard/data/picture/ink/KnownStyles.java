@@ -34,8 +34,8 @@ public final class KnownStyles {
   private static final Measure MIDDLE = new Measure(0.5, 0.5, 0.5, false);
 
   /**
-   * As MNIST is described: 20 of 28 pixels, with the centre of mass in the middle. The true stroke
-   * is unknown, so only very thin lines are widened.
+   * The style of MNIST's description: 20 of 28 pixels, with the centre of mass in the middle. The
+   * true stroke is unknown, so only very thin lines are widened.
    */
   private static final PictureStyle ASSUMED =
       new PictureStyle(

@@ -14,7 +14,7 @@ final class LinePolarity {
 
   private LinePolarity() {}
 
-  /** How many times more there is of light lines than of dark ones; NaN without any. */
+  /** Returns the ratio of light lines to dark ones, or NaN if there are no lines. */
   static double lightByDark(ChannelPixels picture) {
     ChannelPixels small = Planes.reduced(picture, MAX_SIDE);
     return lightLines(small) / lightLines(small.inverted());

@@ -9,7 +9,7 @@ import java.util.stream.DoubleStream;
 
 /** The values of one property in the pictures of a dataset. Not thread-safe. */
 final class Observations {
-  /** Quartiles of a class that differ by more from those of all pictures tell the class. */
+  /** A property depends on the class if a class's quartiles differ by more from those of all. */
   private static final double CLASS_TOLERANCE = 0.1;
 
   /** A wider spread may matter in a way that quartiles do not show. */
@@ -24,7 +24,7 @@ final class Observations {
     all.accept(value);
   }
 
-  /** Adds a value of a training picture. All must be added before the first question. */
+  /** Adds a value of a training picture. Add all values before reading any result. */
   void add(double value, int label) {
     add(value);
     builders.computeIfAbsent(label, unused -> DoubleStream.builder()).add(value);

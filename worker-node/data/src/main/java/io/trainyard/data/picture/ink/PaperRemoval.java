@@ -19,7 +19,7 @@ record PaperRemoval(ChannelPixels picture, boolean light, PictureStyle.Ink style
 
   private static final float MIN_CONTRAST = 16;
 
-  /** Share of the contrast below which lines across the picture are the ruling of the paper. */
+  /** Lines across the picture below this fraction of the contrast are the ruling of the paper. */
   private static final float RULING = 0.5f;
 
   /** Paper whose grain has a larger share of the contrast is not plain. */
@@ -40,7 +40,7 @@ record PaperRemoval(ChannelPixels picture, boolean light, PictureStyle.Ink style
     if (style.stroke() == null || found.filter(ink -> !ink.crossesPicture()).isPresent()) {
       return found;
     }
-    // In a picture that is cropped to the drawing, what lies along the border is no frame.
+    // In a picture that is cropped to the drawing, lines along the border are not a frame.
     return found
         .flatMap(crossing -> find(/* continued= */ true, RULING))
         .filter(ink -> !ink.crossesPicture())

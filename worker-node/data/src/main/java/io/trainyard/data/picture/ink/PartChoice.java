@@ -8,10 +8,10 @@ import java.util.function.ToIntFunction;
 
 /** Tells the parts of a drawing from frames, specks, and things that reach into the picture. */
 final class PartChoice {
-  /** What touches the border must be so many times larger than what does not, to be the subject. */
+  /** A part at the border must be this many times larger than others to be the subject. */
   private static final double BORDER_HANDICAP = 4;
 
-  /** The shares of the main part from which another one belongs to it, anywhere and nearby. */
+  /** A part belongs to the main one from these fractions of its size: anywhere, and nearby. */
   private static final double LARGE = 0.2;
 
   private static final double SMALL = 0.03;

@@ -55,7 +55,6 @@ public final class EmbeddedPictures implements PendingPictures, Closeable {
     }
   }
 
-  /** Returns empty if the file has no such pictures. */
   public static Optional<EmbeddedPictures> open(DatasetFile file, Path folder) throws IOException {
     Optional<String> column = columnIn(file, folder);
     if (column.isEmpty()) {
@@ -76,7 +75,6 @@ public final class EmbeddedPictures implements PendingPictures, Closeable {
     return table.layout().names().get(pictures.index());
   }
 
-  /** The positions of the columns other than that of the pictures. */
   public List<Integer> others() {
     return IntStream.range(0, table.layout().width())
         .filter(at -> at != pictures.index())
@@ -84,7 +82,7 @@ public final class EmbeddedPictures implements PendingPictures, Closeable {
         .toList();
   }
 
-  /** Leaves out the column with the names of the files, which are no labels. */
+  /** Returns the other columns without the one with the file names, which are no labels. */
   public List<Integer> besides() {
     return others().stream()
         .filter(at -> !table.layout().names().get(at).equals(pictures.pathColumn()))

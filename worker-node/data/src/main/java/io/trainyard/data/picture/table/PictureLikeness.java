@@ -17,7 +17,7 @@ public final class PictureLikeness {
   /** Pictures use the upper half of the range from 0 to 255. */
   private static final int BRIGHT = 128;
 
-  /** Neighbours differ by at most this share of what pixels that are farther apart do. */
+  /** Neighbouring pixels differ by at most this fraction of the difference between distant ones. */
   private static final double NEAR = 0.85;
 
   private PictureLikeness() {}

@@ -37,7 +37,7 @@ public final class PictureRowOptions {
     }
   }
 
-  /** Returns whether it is left to the master what the rows are. */
+  /** Returns whether no option says what the rows are, so that the master detects it. */
   public boolean isOpen() {
     return options.series().equals(SeriesOptions.NONE);
   }
@@ -71,7 +71,6 @@ public final class PictureRowOptions {
     return options.series().wantsForecast() ? Optional.of("horizon") : Optional.empty();
   }
 
-  /** Offers to read a table as pictures, which are in these columns. */
   public static DataWarning offer(String columns) {
     return DataWarning.of(ImportNote.LOOKS_LIKE_PICTURES, Map.of("as", "pictures"), columns);
   }

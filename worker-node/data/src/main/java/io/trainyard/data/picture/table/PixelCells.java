@@ -50,7 +50,7 @@ public record PixelCells(List<Integer> positions, int rows, int columns, Clue cl
     return pixels >= MIN_PIXELS && side * side == pixels ? side : 0;
   }
 
-  /** The column whose cell is a square number of pixels, if it is. */
+  /** Returns the column as a picture if its cell holds a square number of pixels. */
   static Optional<PixelCells> inCell(int position, String name, String cell) {
     if (cell.length() < 2 * MIN_PIXELS - 1) {
       return Optional.empty();
@@ -140,7 +140,6 @@ public record PixelCells(List<Integer> positions, int rows, int columns, Clue cl
     return value <= WHITE && value == Math.rint(value) ? (int) value : INVALID;
   }
 
-  /** Names the columns for people. */
   public String describe(List<String> names) {
     String first = names.get(positions.get(0));
     return isOneCell() ? first : first + " ... " + names.get(positions.get(positions.size() - 1));

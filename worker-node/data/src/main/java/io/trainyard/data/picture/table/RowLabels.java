@@ -123,7 +123,6 @@ public final class RowLabels {
     return found;
   }
 
-  /** The refusal of a test table that lacks columns. */
   public static TrainyardException missingIn(ProfiledTable test, String columns) {
     return TrainyardException.of(
         ErrorCode.INVALID_DATASET,
@@ -147,7 +146,7 @@ public final class RowLabels {
                 : DataWarning.of(ImportNote.SPLITS_FROM_COLUMN, random, found.name()));
   }
 
-  /** What was left out of the rows so far. */
+  /** Returns notes about the rows and columns that were left out so far. */
   public List<String> notes() {
     List<String> notes = new ArrayList<>(TableWarnings.unlabelled(column, unlabelled));
     if (!leftOut.isEmpty()) {

@@ -54,7 +54,7 @@ final class SensorNames {
     return Optional.of(new Parts(sensor, name.replaceFirst("").replaceAll("^[ _.-]|[ _.-]$", "")));
   }
 
-  /** What Sensor Logger and phyphox write about a recording. */
+  /** Recognises the files in which Sensor Logger and phyphox describe a recording. */
   static boolean isMetadata(ArchivePath file) {
     return isInMetaFolder(file) || METADATA.matcher(of(file)).matches();
   }
@@ -63,7 +63,6 @@ final class SensorNames {
     return file.ending().equals("txt") && !isSensor(file) && parts(file).isEmpty();
   }
 
-  /** The folder of the recording to which a file belongs. */
   static List<String> folderOf(ArchivePath file) {
     return file.folders().subList(0, file.folders().size() - (isInMetaFolder(file) ? 1 : 0));
   }

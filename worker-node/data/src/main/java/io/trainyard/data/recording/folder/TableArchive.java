@@ -177,14 +177,13 @@ public final class TableArchive implements Closeable {
     return tables.size();
   }
 
-  /** A sentence about the files that are not read, if there are any. */
   public Optional<String> note() {
     return others.count() == 0
         ? Optional.empty()
         : Optional.of(ImportNote.FILES_NOT_READ.sentence(others.count(), others.first()));
   }
 
-  /** A question if the tables of a folder could also be the sensors of one recording. */
+  /** Returns a note if the tables of a folder could also be the sensors of one recording. */
   public Optional<String> doubt() {
     return SensorGroup.arePossible(tables.stream().map(Entry::path).toList())
         ? Optional.of(ImportNote.FILES_APART.sentence(tables.get(0).path(), tables.get(1).path()))

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** Counts in how many recordings each sensor or channel occurs. Not thread-safe. */
 public final class CommonNames {
-  /** A name that more recordings lack is left out; otherwise these recordings are faulty. */
+  /** A name is left out if a larger fraction of recordings lacks it; otherwise those are faulty. */
   private static final double MAX_LACKING = 0.1;
 
   private static final int MAX_NAMES = 10_000;

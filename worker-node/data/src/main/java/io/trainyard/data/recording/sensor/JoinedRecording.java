@@ -58,9 +58,7 @@ final class JoinedRecording {
     return fastest != null && columns * fastest.track().length() > StepRows.MAX_VALUES;
   }
 
-  /**
-   * Hands on the recording, or why there is none. It gets the given label unless a sensor has one.
-   */
+  /** Sends the recording or a fault. The recording gets the given label unless a sensor has one. */
   void sendTo(TrackSink sink, String otherLabel) throws IOException {
     if (fastest == null) {
       sink.noSensor(name);

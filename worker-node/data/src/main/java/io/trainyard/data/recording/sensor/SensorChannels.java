@@ -65,7 +65,7 @@ final class SensorChannels {
         roles.wide(), roles.label(), roles.person(), roles.ids(), roles.times(), kept, List.of());
   }
 
-  /** The channels of a single sensor keep their names, so that its file alone gets an answer. */
+  /** The channels of a single sensor keep their names, so that its file alone can be predicted. */
   List<String> names(String sensor, List<String> columns) {
     return context.sensors().size() == 1 ? columns : joinedNames(sensor, columns);
   }
@@ -96,7 +96,7 @@ final class SensorChannels {
     }
   }
 
-  /** Throws INVALID_DATASET if no sensor or channel has a name that is to be left out. */
+  /** Throws INVALID_DATASET if a name that is to be left out matches no sensor or channel. */
   void report(TrackSink sink) {
     if (context.sensors().isEmpty() && !notFound.isEmpty()) {
       throw DatasetErrors.invalidOption(

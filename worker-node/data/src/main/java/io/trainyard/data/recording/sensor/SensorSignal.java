@@ -22,7 +22,7 @@ record SensorSignal(List<String> channels, float[][] values, double[] times) {
     return values[0].length;
   }
 
-  /** Returns whether both ran at the same time, by the same clock. A slow one may report seldom. */
+  /** Returns whether both sensors ran at once, by the same clock. A slow one may report seldom. */
   boolean fits(SensorSignal fastest) {
     double[] own = clockBeside(fastest);
     double[] other = fastest.clockBeside(this);
@@ -55,7 +55,7 @@ record SensorSignal(List<String> channels, float[][] values, double[] times) {
     return shares;
   }
 
-  /** The labels of its steps at those of another; empty in a gap. */
+  /** Resamples the labels of its steps to the steps of another sensor; a gap has an empty label. */
   List<String> labelsAt(SensorSignal fastest, List<String> labels) {
     float[] numbers = new float[length()];
     IntStream.range(0, length()).forEach(step -> numbers[step] = step);

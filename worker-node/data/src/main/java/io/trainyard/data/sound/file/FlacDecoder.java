@@ -14,7 +14,7 @@ import org.jflac.metadata.Metadata;
 import org.jflac.metadata.StreamInfo;
 import org.jspecify.annotations.Nullable;
 
-/** FLAC of up to 24 bits, through jFLAC. */
+/** Decodes FLAC of up to 24 bits with jFLAC. */
 final class FlacDecoder implements SoundDecoder {
   private static final int STREAM_INFO_END = 42;
   private static final int MAX_BITS = 24;

@@ -10,7 +10,7 @@ import javazoom.jl.decoder.JavaLayerException;
 import javazoom.jl.decoder.SampleBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** MP3, through JLayer. */
+/** Decodes MP3 with JLayer. */
 final class Mp3Decoder implements SoundDecoder {
   /** The library fills its static tables with the first frame of any decoder, without a lock. */
   private static final Object TABLES = new Object();

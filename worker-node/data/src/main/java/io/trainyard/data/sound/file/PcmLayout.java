@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * Where a whole number lies in the bytes of a WAV sample. The format wants it in the high bits, but
- * ALSA writes it into the low ones under the same header, so the samples must tell.
+ * The position of an integer in the bytes of a WAV sample. The format wants it in the high bits,
+ * but ALSA writes it into the low ones under the same header, so the samples must tell.
  *
  * @param width the bytes of a sample
  * @param shift the unused bits above the number

@@ -12,7 +12,7 @@ final class Resampler {
   /** The fraction of the lower rate's frequencies that is kept. */
   private static final double KEPT = 0.95;
 
-  /** All usual rates need fewer. Others are off by less than a thousandth of a sample. */
+  /** Usual rates need fewer filter phases. Others are off by less than a thousandth of a sample. */
   private static final int MAX_PHASES = 1024;
 
   private final int rate;
@@ -40,7 +40,7 @@ final class Resampler {
     }
   }
 
-  /** The output that these further samples complete. */
+  /** Adds input samples, and returns the output samples that they complete. */
   float[] add(float[] samples) {
     if (rate == RATE) {
       return samples;
@@ -59,12 +59,11 @@ final class Resampler {
     return Arrays.copyOf(out, count);
   }
 
-  /** The output that is left after the last sample. */
   float[] finish() {
     return rate == RATE ? new float[0] : add(new float[half]);
   }
 
-  /** Four sums, so that an addition need not wait for the one before. */
+  /** Keeps four sums, so that an addition need not wait for the one before. */
   private static float dot(float[] filter, float[] in, int at) {
     float a = 0;
     float b = 0;

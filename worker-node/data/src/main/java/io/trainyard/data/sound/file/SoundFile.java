@@ -94,7 +94,7 @@ public final class SoundFile {
     }
   }
 
-  /** Returns false if the file is none for our decoders; it has then given no samples. */
+  /** Returns false, without passing on any samples, if no built-in decoder reads the file. */
   private boolean decode(SoundFormat format, BufferedInputStream in)
       throws IOException, UnreadableSoundException {
     SoundDecoder frames = guarded(() -> format.open(in).orElse(null));
@@ -216,7 +216,7 @@ public final class SoundFile {
             && program.run(arguments(program, in, format, "-map 0:a:0"), folder, CONVERSION_TIME));
   }
 
-  /** With the format stated, FFmpeg takes no file for a playlist that names other files. */
+  /** The format is stated, so that FFmpeg cannot take the file for a playlist of other files. */
   private static List<String> arguments(
       ConverterProgram program, String in, SoundFormat format, String tracks) {
     String line =

@@ -15,13 +15,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/** The first stream of an Ogg Vorbis file, through JOrbis. */
+/** Decodes the first stream of an Ogg Vorbis file with JOrbis. */
 final class VorbisDecoder implements SoundDecoder {
   private static final int READ_BYTES = 1 << 13;
   private static final int MAX_PACKET_BYTES = 8 << 20;
   private static final int CODEBOOK_START = 0x564342;
 
-  /** Encoders write only some tens of thousands of these numbers. */
+  /** Encoders write only some tens of thousands of codebook values. */
   private static final long MAX_CODEBOOK_NUMBERS = 1 << 21;
 
   private static final byte[] NO_COMMENTS = "\3vorbis\0\0\0\0\0\0\0\0\1".getBytes(ISO_8859_1);

@@ -11,7 +11,7 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * WAV and RF64 with whole numbers, floats, A-law or mu-law. The JDK's reader knows no RF64, and
+ * Decodes WAV and RF64 with integers, floats, A-law or mu-law. The JDK's reader knows no RF64, and
  * finds no samples if a recorder has left their size at 0.
  */
 final class WavDecoder implements SoundDecoder {

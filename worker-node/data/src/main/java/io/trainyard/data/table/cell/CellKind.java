@@ -30,7 +30,6 @@ public enum CellKind {
     return date ? DATE : WORDS;
   }
 
-  /** Returns whether the cell has a number or a date. */
   public boolean isMeasured() {
     return this == NUMBER || this == DATE;
   }

@@ -24,7 +24,7 @@ public final class CellParts {
   /** The most digits by which codes are grouped. */
   public static final int MAX_LEADING_DIGITS = 4;
 
-  /** Around the items of lists as Python, JSON and PostgreSQL write them. */
+  /** The characters around the items of lists, as Python, JSON and PostgreSQL write them. */
   private static final String WRAPPING = " \t\r\n\"'[]{}";
 
   private static final Pattern SEPARATOR = Pattern.compile("[|;,]");

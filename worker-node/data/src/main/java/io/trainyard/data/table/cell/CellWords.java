@@ -23,7 +23,6 @@ public final class CellWords {
     return sorted(List.of(YesNoCells.NO));
   }
 
-  /** Currencies and units that can stand beside a number. */
   public static List<String> units() {
     return sorted(List.of(DecoratedNumber.CURRENCIES, DecoratedNumber.UNITS));
   }

@@ -40,9 +40,7 @@ public final class Dashes {
     return DecoratedNumber.isCurrency(unit);
   }
 
-  /**
-   * A model may have been trained with dashes among amounts as gaps, and then needs them as such.
-   */
+  /** A model that was trained with dashes among amounts as gaps still needs them as gaps. */
   public static ZeroCells zerosOf(NumberInput input) {
     if (input.zeros() != null) {
       return input.zeros();

@@ -215,7 +215,6 @@ public final class DateCells {
     return valid ? LocalDate.of(year, month, day).toEpochDay() : Double.NaN;
   }
 
-  /** The position behind the letters that start at a position. */
   static int endOfWord(CharSequence text, int from) {
     int end = from;
     while (end < text.length() && Character.isLetter(text.charAt(end))) {

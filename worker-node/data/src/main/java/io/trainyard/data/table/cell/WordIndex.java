@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * thread-safe while words are added.
  */
 public final class WordIndex {
-  /** Has one spelling apart from its letter case. */
+  /** Matches words that have only one spelling apart from their letter case. */
   private static final Pattern PLAIN = Pattern.compile("[!-~]*[!--/-~](?<!\\.0{1,9})");
 
   private static final Pattern INVISIBLE = Pattern.compile("\\p{Cf}");

@@ -8,7 +8,7 @@ final class CategoryRoom {
   /** The most inputs that such columns may add to one row. */
   private static final int MAX_INPUTS = 2000;
 
-  /** What a category takes before it shares the room for frequent words. */
+  /** The inputs that a category takes before it shares the room for frequent words. */
   private static final int USUAL_INPUTS = 100;
 
   private long inputs;

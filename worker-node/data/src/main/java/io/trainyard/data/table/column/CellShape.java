@@ -22,17 +22,16 @@ public record CellShape(Form form, long inputs) {
   /** Up to this many codes are each treated as a value of their own. */
   private static final int FEW_CODES = 20;
 
-  /** Short, with at most a few numbers. Hashes have more; file names have an ending. */
+  /** A code is short and has at most a few numbers. Hashes have more; file names have an ending. */
   private static final Pattern CODE =
       Pattern.compile("(?=.{1,24}$)(?!.*\\.\\p{Alpha}\\w{1,6}$)\\D*+(\\d++\\D*+){0,3}");
 
-  /** Parts with this many combinations for each cell are drawn to tell things apart. */
+  /** Cells are ids if their parts allow this many combinations for each cell. */
   private static final int SPARSE = 1000;
 
-  /** The mean length of items; clauses of sentences are longer. */
+  /** The limit for the mean length of items; clauses of sentences are longer. */
   private static final int ITEM_LENGTH = 20;
 
-  /** How the cells are built. */
   public enum Form {
     PLAIN,
     /** A list, such as wifi|pool. */

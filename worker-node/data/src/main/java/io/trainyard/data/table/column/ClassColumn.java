@@ -34,7 +34,7 @@ final class ClassColumn {
               .strip()
               .split("\\s", -1));
 
-  /** Usual names that are just as usual for inputs. */
+  /** Usual names of labels that are just as usual for inputs. */
   private static final Set<String> PROPERTY_NAMES =
       Set.of("kind", "category", "variety", "quality");
 
@@ -201,7 +201,6 @@ final class ClassColumn {
     throw question(last);
   }
 
-  /** Returns whether the column has fewer different values than every other candidate. */
   private boolean hasFewestValues(TableColumn column) {
     return candidates.stream()
         .allMatch(

@@ -17,7 +17,7 @@ public final class CodeDetection {
   private static final Pattern CODE_NAME =
       Pattern.compile(STANDING + "|(.* )?(code|codigo)|.+ (id|no|nr)");
 
-  /** What is numbered in order, as in week_no. */
+  /** Matches things that are numbered in order, as in week_no. */
   private static final Pattern ORDERED =
       Pattern.compile(
           "(.* )?(year|quarter|month|week|day|hour|floor|visit|trial|round|lap|step|cycle|row|line"

@@ -174,7 +174,7 @@ public final class ColumnDetection {
     WordSurvey.recount(columns.stream().filter(this::needsRecount).toList(), rows);
     TableColumn label = label(classColumn(columns), rules);
     IntPredicate open = index -> index != label.index() && !askedUses.containsKey(index);
-    // After the label is chosen, so that a postal code is not taken for the classes.
+    // Codes are found after the label is chosen, so that no postal code is taken for the classes.
     List<TableColumn> judged =
         CodeDetection.asCategories(columns, open).stream()
             .map(column -> column.index() == label.index() ? label : judge(column))

@@ -8,7 +8,6 @@ import io.trainyard.contract.dataset.TextColumn;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Describes the columns of a table for people. */
 public final class ColumnPreviews {
   private ColumnPreviews() {}
 
@@ -57,7 +56,7 @@ public final class ColumnPreviews {
     return values.stream().limit(ColumnPreview.MAX_VALUES).map(Words::printable).toList();
   }
 
-  /** For texts that come from files, which have no gaps, no range and no frequent values. */
+  /** Describes texts that come from files, which have no gaps, no range and no frequent values. */
   public static ColumnPreview ofTexts(TextColumn texts, int distinct) {
     return new ColumnPreview(
         texts.name(),

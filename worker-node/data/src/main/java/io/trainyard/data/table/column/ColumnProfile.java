@@ -48,9 +48,6 @@ public final class ColumnProfile {
   private @Nullable WordSurvey survey;
   private boolean recounted;
 
-  /**
-   * @param maxTexts how many different texts are counted
-   */
   public ColumnProfile(int maxTexts) {
     this.texts = new WordCounts(maxTexts);
   }
@@ -207,8 +204,8 @@ public final class ColumnProfile {
   }
 
   /**
-   * Returns whether so many cells are the rule in this column, and the others are exceptions: few,
-   * or all with the same one or two words.
+   * Returns whether so many cells are the rule in this column. The others must be few, or all have
+   * the same one or two words.
    */
   boolean areMost(long count) {
     boolean twoThirds = 3 * count >= 2 * values();
@@ -251,7 +248,6 @@ public final class ColumnProfile {
     return texts;
   }
 
-  /** The first different texts. */
   public List<String> someTexts() {
     return IntStream.range(0, texts.size()).mapToObj(texts::word).toList();
   }
@@ -260,7 +256,7 @@ public final class ColumnProfile {
     return manyTexts;
   }
 
-  /** Of many texts, it knows only the first ones unless they were counted again. */
+  /** Of many texts, the survey has only the first ones unless they were counted again. */
   public WordSurvey survey() {
     if (survey == null) {
       survey = WordSurvey.of(texts, cells - empty - texts.total());

@@ -24,7 +24,7 @@ record ColumnTypeDetection(boolean decimalComma, @Nullable Boolean dayFirst) {
 
   private static final double LAST_DAY_COUNT = 60_000;
 
-  /** How the last word of a column's name says that it has dates, as in created_at. */
+  /** Matches the last word of a name that says that a column has dates, as in created_at. */
   static final Pattern DATE_NAME =
       Pattern.compile("dates?|.*datum|datetime|timestamp|dob|on|at|fecha|дата|.*(日期|日付|年月日|날짜)");
 

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What people should know about the way a column was understood. */
 public final class ColumnWarnings {
   private static final int WORDS_NAMED = 3;
 

@@ -55,9 +55,7 @@ public final class ColumnsBesidePictures {
         && IntStream.range(0, texts.size()).allMatch(at -> splitOf(texts.word(at)).isPresent());
   }
 
-  /**
-   * The names of those that a table would use as inputs or predict: no ids, constants or splits.
-   */
+  /** Returns the columns that a table would use or predict, so no ids, constants or splits. */
   public List<String> informative() {
     return columns.stream()
         .filter(column -> !namesSplits(column))

@@ -18,7 +18,6 @@ public final class ListingColumns {
     this(layout, profiles, UploadOptions.NONE);
   }
 
-  /** With what the user said about decimal commas and dates. */
   public ListingColumns(TableLayout layout, List<ColumnProfile> profiles, UploadOptions options) {
     this.layout = layout;
     this.profiles = profiles;
@@ -65,7 +64,6 @@ public final class ListingColumns {
     return NumberLabelDetection.asLabel(column, codes ? LabelKind.CLASSES : kind);
   }
 
-  /** A column as numbers, dates or words. */
   public TableColumn column(int index) {
     return rules.understand(index, layout.names().get(index), profiles.get(index), null);
   }

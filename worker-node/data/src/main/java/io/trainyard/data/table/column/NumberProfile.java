@@ -20,8 +20,8 @@ final class NumberProfile {
   private static final int FAR = 3;
 
   /**
-   * At this multiple of the others' range, a float cannot hold both the number and their
-   * differences.
+   * An outlier lies this many times the others' range away, where a float cannot hold both it and
+   * their differences.
    */
   private static final double WILD = 1e6;
 
@@ -41,7 +41,6 @@ final class NumberProfile {
   private boolean steady = true;
   private boolean repeated;
 
-  /** Adds a value that this many cells have. */
   void add(double value, long cells) {
     if (count == 0) {
       first = value;
@@ -130,7 +129,6 @@ final class NumberProfile {
     return extreme(highest, false);
   }
 
-  /** How far the lowest and the highest number are apart. */
   double width() {
     return highest() - lowest();
   }

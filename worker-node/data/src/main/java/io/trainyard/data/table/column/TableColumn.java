@@ -102,7 +102,6 @@ public record TableColumn(
     return use == ColumnUse.CLASS && syntax != null;
   }
 
-  /** Which cells without a digit are 0. */
   public ZeroCells zeros() {
     return syntax == null || syntax.isNumber() ? profile.zeros() : ZeroCells.NONE;
   }

@@ -31,7 +31,7 @@ public final class TextDetection {
     return TEXT_NAME.matcher(UninformativeColumns.lastWord(name)).matches();
   }
 
-  /** Returns whether it says that the column has names, addresses or links. */
+  /** Returns whether the name of a column says that it has names, addresses or links. */
   static boolean isOtherName(String name) {
     return OTHER_NAME.matcher(UninformativeColumns.lastWord(name)).matches();
   }
@@ -71,7 +71,6 @@ public final class TextDetection {
     return profile.hasManyTexts() ? Integer.MAX_VALUE : profile.texts().size();
   }
 
-  /** Throws INVALID_DATASET if too many columns are texts. */
   static void checkCount(List<TableColumn> columns) {
     List<String> texts = columns.stream().filter(TableColumn::text).map(TableColumn::name).toList();
     if (texts.size() > TextColumn.MAX_COLUMNS) {

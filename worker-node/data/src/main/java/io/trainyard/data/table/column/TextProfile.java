@@ -4,7 +4,7 @@ import io.trainyard.data.detection.Shares;
 import io.trainyard.data.table.cell.TextCells;
 import io.trainyard.data.table.cell.TextLikeness;
 
-/** What the words of a column would be as texts. Not thread-safe. */
+/** Measures how much the cells of a column are like running text. Not thread-safe. */
 final class TextProfile {
   /** Beyond this many different cells, only some are examined, which keeps large tables fast. */
   private static final int ALL_EXAMINED = 2000;

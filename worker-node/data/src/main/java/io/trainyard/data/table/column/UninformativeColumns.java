@@ -55,7 +55,7 @@ final class UninformativeColumns {
     };
   }
 
-  /** One value and gaps, like a box that is ticked or not. */
+  /** Returns whether the column has one value and gaps, like a box that is ticked or not. */
   private static boolean isMark(ColumnProfile profile) {
     return Math.min(profile.gaps(), profile.values()) >= 2 * TableColumn.MIN_GAPS;
   }
@@ -134,7 +134,6 @@ final class UninformativeColumns {
         .toList();
   }
 
-  /** Returns empty if the name has no words. */
   static String lastWord(String name) {
     return words(name).stream().reduce("", (earlier, later) -> later);
   }

@@ -8,13 +8,13 @@ import java.util.stream.IntStream;
 
 /** Tells a quantity such as a score from the codes of classes, by how often each number occurs. */
 final class ValueCounts {
-  /** The most that neighbours differ, as a share of how much any two counts do. */
+  /** The most that neighbouring counts differ, as a fraction of how much any two counts do. */
   private static final double ROUGHNESS = 0.4;
 
   /** Each end is one in this many values. */
   private static final int ENDS = 8;
 
-  /** The most rows of an end, as a share of those of the fullest stretch of its length. */
+  /** An end has at most this fraction of the rows of the fullest stretch of its length. */
   private static final double THIN = 2.0 / 3;
 
   private ValueCounts() {}
@@ -54,7 +54,7 @@ final class ValueCounts {
   }
 
   /**
-   * Von Neumann's ratio (1941), of roots because their noise is the same for small and large
+   * Uses von Neumann's ratio (1941) on square roots, whose noise is the same for small and large
    * counts.
    */
   private static boolean areSmooth(long[] counts) {

@@ -43,7 +43,7 @@ final class VariedColumns {
   }
 
   /**
-   * Makes categories of them, as long as there is room.
+   * Turns such columns into categories, as long as there is room.
    *
    * @param open whether the column with this index may change
    */

@@ -34,7 +34,7 @@ public record WordSurvey(
   private static final int MAX_TEXTS = 600_000;
   private static final int MAX_CHARACTERS = 20_000_000;
 
-  /** This is more than the values for which a category has inputs. */
+  /** More texts are kept than a category can have inputs for. */
   private static final int MAX_KEPT_TEXTS = 10_000;
 
   /**

@@ -58,7 +58,7 @@ public final class ZeroWarnings {
     long gaps =
         Math.min(
             profile.gaps() + profile.possibleGaps(), profile.cells() - profile.numbers().count());
-    // A column without zeros has a unit that is no currency, or the user has said what its gaps
+    // ZeroCells.NONE means that the unit is no currency, or that the user has said what the gaps
     // mean.
     if (!label.isNumberLabel()
         || profile.zeros() == ZeroCells.NONE

@@ -26,9 +26,6 @@ final class CsvParser implements Closeable {
   private long line = 1;
   private boolean inQuotes;
 
-  /**
-   * @param file name of the file for messages
-   */
   CsvParser(String file, Reader in, CsvDialect dialect) {
     this.file = file;
     this.in = in;
@@ -37,7 +34,6 @@ final class CsvParser implements Closeable {
     this.quotes = dialect.quotes();
   }
 
-  /** Creates a parser for the first lines only. */
   static CsvParser ofHead(TableText text, CsvDialect dialect) throws IOException {
     return new CsvParser(text.name(), new StringReader(text.head()), dialect);
   }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What says more about the delimiter than the look of the cells, which misleads where they have
+ * Evidence for a delimiter that outweighs the look of the cells, which misleads where they have
  * sentences or tags: the names of columns, a header that fits, and rows that all fit.
  *
  * @param names of columns that the table is expected to have

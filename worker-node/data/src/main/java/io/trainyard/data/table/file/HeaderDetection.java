@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 
 /** Decides whether the first row of a table has the names of its columns. */
 final class HeaderDetection {
-  /** Where a column has numbers, the first row shows more than where it has words. */
+  /** A column of numbers gets this weight, because its first row shows more than among words. */
   private static final int CLEAR_VOTE = 3;
 
   private static final int MIN_COUNTED_CELLS = 3;

@@ -49,7 +49,6 @@ public final class LayoutDetection {
     return detect(text, delimiter, (first, detected) -> header == null ? detected : header, names);
   }
 
-  /** Detects the layout with a rule for the header. */
   public static TableLayout detect(
       TableText text, @Nullable String delimiter, HeaderRule header, List<String> names)
       throws IOException {

@@ -8,7 +8,6 @@ public final class RawRows implements Closeable {
   private final CsvParser parser;
   private int rowsToSkip;
 
-  /** Opens a table, and skips its header if it is to have one. */
   public RawRows(TableText text, TableLayout layout, boolean header) throws IOException {
     this.parser = new CsvParser(text.name(), text.reader(), layout.dialect());
     this.rowsToSkip = header ? layout.rowsBefore() : 0;

@@ -91,7 +91,6 @@ public final class Row {
     return cell;
   }
 
-  /** Copies of the first cells. */
   public List<String> texts(int width) {
     return IntStream.range(0, width).mapToObj(column -> cell(column).toString()).toList();
   }

@@ -7,7 +7,7 @@ package io.trainyard.data.table.file;
 public enum SkippedRows {
   /** Totals below all data, and rows with a single value wherever they stand. */
   TOTALS_AND_SINGLE_VALUES,
-  /** Totals below all data. A new row needs an answer even if most of its values are missing. */
+  /** Totals below all data. A new row needs a prediction even if most of its values are missing. */
   TOTALS,
   /** Only notes, because a word such as total is a usual value of this table. */
   NOTES,

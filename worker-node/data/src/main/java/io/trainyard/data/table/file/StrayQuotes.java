@@ -21,7 +21,7 @@ final class StrayQuotes {
 
   private StrayQuotes() {}
 
-  /** Whether quotes stay open although the lines are whole rows, as parts of a cell are not. */
+  /** Returns whether quotes stay open in lines that are whole rows, unlike parts of a cell. */
   static boolean areIn(TableText text) throws IOException {
     StrayQuotes quotes = new StrayQuotes();
     char[] buffer = new char[1 << 15];

@@ -66,7 +66,6 @@ public final class TableText implements Closeable {
         : ParquetParts.searchFirst(file, folder, search);
   }
 
-  /** Opens a file that has a {@link #pictureColumn}. */
   public static TableText open(DatasetFile file, Path folder, ParquetPictures pictures)
       throws IOException {
     ConvertedFile converted =
@@ -89,7 +88,7 @@ public final class TableText implements Closeable {
     void add(List<String> cells) throws IOException;
   }
 
-  /** Another text that stands for the same file, so it has its name and its warnings. */
+  /** Writes another text that stands for the same file, so it has its name and its warnings. */
   public TableText rewritten(
       Path folder, String delimiter, IOConsumer<Rows> rows, List<String> more) throws IOException {
     IOFunction<Path, List<String>> conversion =

@@ -67,12 +67,11 @@ record TrialSplit(CsvDialect dialect, List<Line> lines, int width) {
     return lines.stream().filter(line -> line.size() == width).toList();
   }
 
-  /** The number of the first fitting line. */
   long start() {
     return fitting().stream().mapToLong(Line::number).findFirst().orElse(0);
   }
 
-  /** The share of fitting lines from the first to the last one that fit in a split. */
+  /** Returns the fraction of lines that fit this split, within the lines of the given one. */
   double shareWithin(TrialSplit table) {
     long start = table.start();
     long end = table.fitting().stream().mapToLong(Line::number).max().orElse(Long.MAX_VALUE);

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A table of Weka (.arff): names of columns in a preamble, then rows. */
+/** Reads a table of Weka (.arff), which names its columns in a preamble before the rows. */
 public final class ArffFile {
   private static final String QUOTED = "'(?:[^'\\\\]++|\\\\.)*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"";
   private static final Pattern START = Pattern.compile("(?i)(?:\\s++|%[^\\n\\r]*+)*+@relation\\b");
@@ -70,7 +70,6 @@ public final class ArffFile {
     return lastNominal;
   }
 
-  /** Writes the table as text with a header. */
   public void writeTo(Path file) throws IOException {
     try (CommaTextWriter out = new CommaTextWriter(name, file)) {
       out.row(columns);

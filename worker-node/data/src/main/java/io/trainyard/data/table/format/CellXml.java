@@ -5,8 +5,8 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * Collects the text that a cell shows, without comments, drawings, readings of Japanese words and
- * the indentation of the XML. One for each cell.
+ * Collects the text that one cell shows, without comments, drawings, readings of Japanese words and
+ * the indentation of the XML.
  */
 final class CellXml {
   private static final Set<String> EXCEL_TEXTS = Set.of("t", "v");

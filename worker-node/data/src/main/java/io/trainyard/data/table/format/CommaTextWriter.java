@@ -20,9 +20,6 @@ final class CommaTextWriter implements Closeable {
   private int filledRows;
   private long written;
 
-  /**
-   * @param name name of the original file for messages
-   */
   CommaTextWriter(String name, Path file) throws IOException {
     this.name = name;
     // This writer replaces half an emoji, which escapes can spell, instead of failing.

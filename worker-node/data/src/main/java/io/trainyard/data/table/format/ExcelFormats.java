@@ -114,7 +114,7 @@ record ExcelFormats(List<Kind> kinds, boolean from1904) {
     return value.round(SHOWN_DIGITS);
   }
 
-  /** Writes a share as people see it, and as it stands in a CSV file of the same sheet. */
+  /** Writes a fraction as a percentage, as people see it and as the sheet's CSV file has it. */
   static String percent(String number) {
     try {
       BigDecimal share = shown(number).movePointRight(2);

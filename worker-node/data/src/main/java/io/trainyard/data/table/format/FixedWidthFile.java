@@ -81,7 +81,7 @@ public record FixedWidthFile(int[] starts) {
 
   private void write(String line, CommaTextWriter out) throws IOException {
     if (!hasBlanksBetweenColumns(line)) {
-      // A title or a footer.
+      // The line is a title or a footer.
       out.cell(0, RowCountLine.matches(line.strip()) ? "" : line.strip());
     } else if (!RULE.matcher(line).matches() && !RowCountLine.matches(line.strip())) {
       for (int column = 0; column < starts.length; column++) {

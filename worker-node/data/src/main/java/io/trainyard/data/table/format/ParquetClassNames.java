@@ -14,7 +14,7 @@ record ParquetClassNames(JsonNode features) {
 
   private static final String KEY = "huggingface";
 
-  /** What the rows of a test set have whose labels are kept secret. */
+  /** The label of the rows of a test set whose labels are kept secret. */
   private static final String NO_CLASS = "-1";
 
   static ParquetClassNames of(ParquetFile file) {

@@ -77,7 +77,7 @@ final class ParquetCounts {
     }
   }
 
-  /** Differences start with the size of a block, its parts, and their number, which is returned. */
+  /** Delta encoding starts with the block size, the miniblocks and the count, which is returned. */
   private static int checkDeltas(ByteBufferInputStream in) throws IOException {
     in.mark(Integer.MAX_VALUE);
     limited(BytesUtils.readUnsignedVarInt(in));
@@ -88,7 +88,7 @@ final class ParquetCounts {
     return values;
   }
 
-  /** These say how many bytes each text shares with the one before it. */
+  /** Checks the prefix lengths: how many bytes each text shares with the one before it. */
   private static void checkPrefixes(ByteBufferInputStream in) throws IOException {
     int values = checkDeltas(in);
     DeltaBinaryPackingValuesReader lengths = new DeltaBinaryPackingValuesReader();

@@ -175,7 +175,7 @@ public final class ParquetTable {
 
   private void write(Part part, ParquetFile file, CommaTextWriter out) throws IOException {
     Map<Key, Integer> own = positions(file);
-    // The labels of a table stay numbers, as its models have always answered them.
+    // The labels of a table stay numbers, because its models have always predicted those.
     ParquetClassNames classes =
         pictures == null ? ParquetClassNames.NONE : ParquetClassNames.of(file);
     for (RowGroup group : file.groups()) {

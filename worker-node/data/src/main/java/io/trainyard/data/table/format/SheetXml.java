@@ -28,9 +28,6 @@ record SheetXml(String name, InputStream in, XMLStreamReader reader) implements 
     FACTORY.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
   }
 
-  /**
-   * @param name name of the spreadsheet for messages
-   */
   static SheetXml open(String name, ZipFile zip, String part) throws IOException {
     ZipEntry entry = find(zip, part);
     if (entry == null) {

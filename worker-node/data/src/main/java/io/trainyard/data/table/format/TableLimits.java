@@ -4,7 +4,7 @@ import io.trainyard.data.archive.Unpacker;
 import io.trainyard.data.staging.DatasetErrors;
 import java.util.Locale;
 
-/** What a table file may have at most. */
+/** The size limits of table files. */
 public final class TableLimits {
   /** Size of the text of a table that is compressed or a spreadsheet. Plain text may be larger. */
   public static final long MAX_UNPACKED_BYTES = Unpacker.MAX_BYTES;
@@ -18,7 +18,6 @@ public final class TableLimits {
 
   private TableLimits() {}
 
-  /** Throws INVALID_DATASET if a cell has too many characters. */
   static void checkCell(String name, int length) {
     check(name, length, MAX_CELL_LENGTH, "a cell above the limit of %,d characters");
   }

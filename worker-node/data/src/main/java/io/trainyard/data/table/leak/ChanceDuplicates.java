@@ -15,14 +15,14 @@ final class ChanceDuplicates {
   /** If one in this many possible rows occurs, equal ones are to be expected. */
   private static final int DENSE = 4;
 
-  /** Of the different rows that chance makes, at least one in this many occurs only once. */
+  /** Chance leaves at least one in this many distinct rows without an equal one. */
   private static final int SINGLE = 20;
 
   private static final int MANY_ROWS = 50;
 
   private ChanceDuplicates() {}
 
-  /** Returns whether chance explains the equal rows of a sample. It writes no equal texts. */
+  /** Returns whether chance explains the equal rows of a sample. It never explains equal texts. */
   static boolean explains(RowSample sample) {
     long[] rows = sample.texts().clone();
     for (int input = 0; input < sample.inputs().length; input++) {

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Tells classes by the combination of the values of columns that have few of them. */
+/** Predicts classes from the combination of values in columns that have few of them. */
 final class CombinationFit implements DeterminingColumns.Fit {
   /** This many rows must share a combination on average, or it is pure by chance. */
   private static final int ROWS_OF_COMBINATION = 8;
@@ -44,7 +44,7 @@ final class CombinationFit implements DeterminingColumns.Fit {
         : 1;
   }
 
-  /** Gini's: the chance that a row and another of its group have different classes. */
+  /** Returns the Gini impurity: the probability that two rows of a group differ in class. */
   private double impurity(int[] groups) {
     int[] ofClass = crossed(groups, classes);
     int[] sizes = Groups.sizes(groups);

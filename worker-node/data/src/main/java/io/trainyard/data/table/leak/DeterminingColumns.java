@@ -25,7 +25,7 @@ final class DeterminingColumns {
   interface Fit {
     List<Integer> candidates();
 
-    /** The share of the label's spread that remains: 0 if they determine it, at most 1. */
+    /** Returns the fraction of the label's spread that remains, from 0 (determined) to 1. */
     double unexplained(List<Integer> columns);
   }
 

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What becomes of the equal rows of a table.
+ * Decides whether the equal rows of a table stay in one split.
  *
  * @param groups the rows that stay together, as {@link Groups} describes them
  * @param copies whether chance does not explain them
@@ -24,7 +24,7 @@ record EqualRows(int[] groups, boolean copies, List<DataWarning> warnings) {
 
   private static final int FEW = 2;
 
-  /** Rows that are equal by chance stay together only if no such group has one row in this many. */
+  /** Rows that are equal by chance stay together if no group exceeds one in this many rows. */
   private static final int LARGE = 20;
 
   static EqualRows of(TableScan table, SplitChoice choice, int inputs) throws IOException {

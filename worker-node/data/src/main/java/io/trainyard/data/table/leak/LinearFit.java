@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Least squares for a label that is a number, by Gram-Schmidt. */
+/** Fits a label that is a number by least squares, with Gram-Schmidt orthogonalisation. */
 record LinearFit(RowSample sample) implements DeterminingColumns.Fit {
-  /** A column of which less is new only repeats the earlier ones. */
+  /** A column that keeps less than this fraction of its squares only repeats the earlier ones. */
   private static final double MIN_NEW_SHARE = 1e-12;
 
   private static final double MIN_FILLED = 0.9;
@@ -34,7 +34,7 @@ record LinearFit(RowSample sample) implements DeterminingColumns.Fit {
     return Double.isNaN(share) ? 1 : share;
   }
 
-  /** Subtracts what the basis explains, and returns the share of the squares that remains. */
+  /** Subtracts what the basis explains, and returns the fraction of the squares that remains. */
   private static double remove(List<double[]> basis, double[] values) {
     double before = dot(values, values);
     for (double[] direction : basis) {

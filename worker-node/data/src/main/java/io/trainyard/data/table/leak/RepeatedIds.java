@@ -59,7 +59,7 @@ public final class RepeatedIds {
 
   /**
    * @param many whether the column has too many different cells to count them
-   * @param fewestIds from how many on a column without the name of individuals has ids
+   * @param fewestIds the fewest ids of a column whose name does not suggest individuals
    */
   public RepeatedIds(String column, boolean many, boolean numberLabel, long rows, int fewestIds) {
     this.column = column;
@@ -114,9 +114,7 @@ public final class RepeatedIds {
     return column;
   }
 
-  /**
-   * Says that the rows of an id stay together, or else proposes that with this word for the column.
-   */
+  /** Says that the rows of an id stay together, or proposes it with {@code word} for the column. */
   public DataWarning warning(boolean grouped, String word) {
     String shown = Words.printable(column);
     return grouped
@@ -125,7 +123,6 @@ public final class RepeatedIds {
         : DataWarning.of(ImportNote.IDS_APART, Map.of("group", word), shown, example, word);
   }
 
-  /** Returns the number of different ids in the sample. */
   public int count() {
     return firstLabels.size();
   }

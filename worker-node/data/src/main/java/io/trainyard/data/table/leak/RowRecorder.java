@@ -47,7 +47,7 @@ final class RowRecorder {
     return kept.stream().map(TableColumn::name).toList();
   }
 
-  /** Returns what records the rows of the table, or of a test table that may lack some columns. */
+  /** Returns a recorder for the rows of the table, or of a test table that may lack columns. */
   Function<Row, ItemOrigin> in(TableLayout other, String file) {
     int[] cells = find(kept, other);
     int idAt = group == null ? -1 : find(List.of(group), other)[0];

@@ -71,7 +71,7 @@ final class TargetLeakage {
             : unequalShare;
   }
 
-  /** Says nothing if no other column would be left: then the task is merely easy. */
+  /** Warns of nothing if no other column would be left, because the task is then merely easy. */
   List<DataWarning> warnings(TableScan table, List<TableColumn> inputs, List<String> classNames) {
     int[] found = alone(inputs);
     if (found.length == 0) {

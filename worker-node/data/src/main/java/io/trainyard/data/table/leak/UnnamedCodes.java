@@ -65,7 +65,7 @@ final class UnnamedCodes {
     return columns;
   }
 
-  /** Each has its label, and then its numbers. Shuffled, because rows of one day are alike, too. */
+  /** Returns rows of a label and its numbers, shuffled because rows of one day are alike, too. */
   private static List<double[]> read(TableScan table, List<TableColumn> candidates)
       throws IOException {
     List<CellParser> parsers = candidates.stream().map(TableHead::parser).toList();

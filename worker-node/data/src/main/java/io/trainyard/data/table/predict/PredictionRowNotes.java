@@ -28,7 +28,7 @@ final class PredictionRowNotes {
   private static final int MISSING_NAMED = 10;
   private static final String PERCENT = "%";
 
-  /** A gap, but one that nobody has left on purpose. */
+  /** Infinity counts as a gap, but gets a note because nobody left it on purpose. */
   private static final Pattern INFINITY = Pattern.compile("(?i)[+-]?inf(inity)?");
 
   private final Map<String, Cells> missing = new LinkedHashMap<>();
@@ -62,14 +62,14 @@ final class PredictionRowNotes {
     }
   }
 
-  /** The width of a range comes mostly from rows whose words the training had. */
+  /** The prediction range was measured mostly on rows whose words the training data had. */
   void checkRange(InputColumn category) {
     if (unknown.containsKey(category.name())) {
       textNotes.merge(ImportNote.CELL_BEYOND_RANGE.sentence(category.name()), 1L, Long::sum);
     }
   }
 
-  /** The width of a range allows for gaps only in columns that had them. A row says it once. */
+  /** The prediction range allows for gaps only in columns that had them. A row notes this once. */
   void checkRangeOfGap(InputColumn input) {
     if (!input.learnsFromGaps()) {
       textNotes.put(ImportNote.CELL_FILLED_BEYOND_RANGE.sentence(), 1L);

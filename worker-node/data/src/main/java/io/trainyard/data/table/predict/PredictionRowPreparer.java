@@ -120,12 +120,11 @@ public final class PredictionRowPreparer {
     return finish(start(row));
   }
 
-  /** Looks at a row of a file for what only all its rows show. */
+  /** Looks at a row of a file for swapped dates, which only all its rows together show. */
   void survey(Map<String, String> row) {
     dateColumns.forEach((name, dates) -> dates.add(row.getOrDefault(name, "")));
   }
 
-  /** Adds the notes of a row to those of the earlier ones. */
   ItemContent finish(Encoded row) {
     notes.addRow(row.notes());
     return row.content();
@@ -159,7 +158,6 @@ public final class PredictionRowPreparer {
         ofRow.sentences());
   }
 
-  /** The cell of each input and text. */
   private @Nullable Object[] cells(
       Map<String, ? extends @Nullable Object> row, PredictionRowNotes ofRow) {
     @Nullable Object[] cells = new Object[names.size()];

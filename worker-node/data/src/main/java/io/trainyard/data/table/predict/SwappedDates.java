@@ -33,7 +33,6 @@ final class SwappedDates {
     }
   }
 
-  /** Returns empty unless the cells show it. */
   Optional<String> note(String column) {
     return others || Math.min(converted, left) < MIN_DATES
         ? Optional.empty()

@@ -169,7 +169,7 @@ public final class TableItemPreparer implements ItemPreparer {
     }
   }
 
-  /** Rejects a row without any of the columns, because every answer to it would be the same. */
+  /** Rejects a row without any of the columns, because all such rows get the same prediction. */
   private Map<String, @Nullable Object> known(Item.Row row) {
     WordIndex given = WordIndex.of(List.copyOf(row.cells().keySet()));
     if (preparation.learnedColumns().stream().noneMatch(name -> given.find(name) >= 0)) {

@@ -126,7 +126,6 @@ public final class TableRows implements Closeable {
     return new PredictionRowPreparer(preparation, names, syntaxes, meanings);
   }
 
-  /** The columns that a model was trained on and that this file does not have. */
   List<String> lacking(TablePreparation preparation) {
     int[] found = new TrainedColumnMatcher(preparation).find(table.layout());
     return IntStream.range(0, found.length)

@@ -33,8 +33,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The training table of a model, which shows how to read new ones: what a person had to say about
- * it need not be said again. A new table may still be written in another way.
+ * Matches a new table to the training table of a model, so that its options need not be given
+ * again. The new table may still be written in another way.
  */
 final class TrainedColumnMatcher {
   /** Makes each line one cell: no text has the unit separator of ASCII. */

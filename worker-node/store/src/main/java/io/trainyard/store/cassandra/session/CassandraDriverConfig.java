@@ -43,7 +43,7 @@ final class CassandraDriverConfig {
 
   private CassandraDriverConfig() {}
 
-  /** With several replicas, it would also delay the fallback from a frozen node. */
+  /** Returns 0 with several replicas, where it would delay the fallback from a frozen node. */
   static Duration linkDelay(CassandraSettings settings) {
     return settings.slowLink() && settings.replicas() == 1 ? SLOW_LINK_DELAY : Duration.ZERO;
   }

@@ -25,9 +25,6 @@ final class CassandraNodeDiscovery implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           task -> NamedThreads.daemon("cassandra-ring", task));
 
-  /**
-   * @param expectedNodes number of nodes, according to the settings
-   */
   static CassandraNodeDiscovery start(CqlSession session, int expectedNodes) {
     CassandraNodeDiscovery nodeDiscovery = new CassandraNodeDiscovery(session, expectedNodes);
     nodeDiscovery.repeat(nodeDiscovery::discover);

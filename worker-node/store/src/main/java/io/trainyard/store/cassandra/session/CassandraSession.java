@@ -138,7 +138,6 @@ public final class CassandraSession implements AutoCloseable {
     new CassandraSchema(session, settings).awaitSchema(tableListener, timeout);
   }
 
-  /** Number of nodes that store each row when all are up. */
   public int replicas() {
     return settings.replicas();
   }
@@ -182,7 +181,6 @@ public final class CassandraSession implements AutoCloseable {
     return ring.checkNodes(!fallback.isDegraded());
   }
 
-  /** The nodes that store a row, as far as the driver knows. */
   public Collection<Node> replicasOf(String partitionKey) {
     return ring.replicasOf(partitionKey);
   }

@@ -26,7 +26,6 @@ public final class ConsistencyFallback {
 
   public record QuorumResult<T>(T value, boolean quorum) {}
 
-  /** Returns whether the last request found no quorum. */
   boolean isDegraded() {
     return degraded.get();
   }
