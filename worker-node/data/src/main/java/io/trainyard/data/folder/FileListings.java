@@ -6,6 +6,8 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.detection.Shares;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.staging.CloseOnFailure;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
@@ -19,8 +21,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -37,6 +47,16 @@ final class FileListings implements Closeable {
   private static final int MAX_UNMATCHED = 8;
 
   private static final int START_BYTES = 4096;
+
+  /** A .txt file is seldom a table, and the training decides on the columns. */
+  private static final Comparator<ArchivePath> LIKELY_FIRST =
+      Comparator.comparing((ArchivePath path) -> path.ending().equals("txt"))
+          .thenComparing(EdgeImpulseLabels::isIndex)
+          .thenComparing(path -> FileListing.splitOf(path).orElse(Split.TRAINING));
+
+  private static final int FEW_COMPANIONS = 8;
+  private static final Pattern VOC_LIST =
+      Pattern.compile("(^|/)ImageSets/(Main|Action|Layout|Segmentation)/[^/]+\\.txt$");
 
   private final List<FileListing> all = new ArrayList<>();
   private final List<Closeable> opened = new ArrayList<>();
@@ -67,11 +87,50 @@ final class FileListings implements Closeable {
     return CloseOnFailure.get(
         listings,
         () -> {
-          for (var table : TableEntries.of(zip, kind, files.files())) {
+          for (var table : tablesIn(zip, kind, files.files())) {
             listings.add(table.getKey(), table.getValue());
           }
           return listings;
         });
+  }
+
+  /** Returns the tables that may list the items, the most likely first. */
+  private static List<Map.Entry<ArchivePath, ZipEntry>> tablesIn(
+      UntrustedZipFile zip, FileKind kind, int items) throws IOException {
+    Map<ArchivePath, ZipEntry> tables = new LinkedHashMap<>();
+    zip.forEach(
+        (path, entry) -> {
+          if (kind.isTable(path) && !onlySeemsLabelled(path)) {
+            tables.put(path, entry);
+          }
+        });
+    Set<String> unmatched =
+        tables.keySet().stream()
+            .map(FileListings::stem)
+            .collect(Collectors.toCollection(HashSet::new));
+    zip.forEach(
+        (path, entry) -> {
+          if (kind.counts(path)) {
+            unmatched.remove(kind.stem(path.file()));
+          }
+        });
+    // Each item may have a file of its name, with its boxes, caption or transcript.
+    List<ArchivePath> companions =
+        tables.keySet().stream().filter(path -> !unmatched.contains(stem(path))).toList();
+    if (companions.size() > FEW_COMPANIONS && Shares.reaches(companions.size(), items, 10)) {
+      companions.forEach(tables::remove);
+    }
+    return tables.entrySet().stream().sorted(Map.Entry.comparingByKey(LIKELY_FIRST)).toList();
+  }
+
+  /** Recognises a competition's sample submission, and Pascal VOC's lists of objects. */
+  private static boolean onlySeemsLabelled(ArchivePath path) {
+    return path.file().toLowerCase(Locale.ROOT).contains("submission")
+        || VOC_LIST.matcher(path.whole()).find();
+  }
+
+  private static String stem(ArchivePath table) {
+    return table.file().substring(0, table.file().lastIndexOf('.'));
   }
 
   private void add(ArchivePath path, ZipEntry entry) throws IOException {

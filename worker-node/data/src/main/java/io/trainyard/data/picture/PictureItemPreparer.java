@@ -1,11 +1,15 @@
 package io.trainyard.data.picture;
 
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.dataset.picture.PictureStyle;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.PictureUse;
+import io.trainyard.contract.model.PictureUse.Fit;
+import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.data.array.NewArrays;
 import io.trainyard.data.array.NpzFile;
 import io.trainyard.data.folder.FileKind;
@@ -19,6 +23,8 @@ import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.data.picture.file.PictureMemory;
 import io.trainyard.data.picture.file.RgbPixels;
 import io.trainyard.data.picture.file.UnreadablePictureException;
+import io.trainyard.data.picture.ink.ItemLook;
+import io.trainyard.data.picture.ink.KnownStyles;
 import io.trainyard.data.picture.table.TrainedPixels;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
@@ -26,6 +32,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -154,5 +161,36 @@ record PictureItemPreparer(
 
   private static TrainyardException invalid(String sentence) {
     return TrainyardException.ofField(ErrorCode.INVALID_REQUEST, "item", sentence);
+  }
+
+  /** Names the likely cause, and the option to try, in case a model finds a picture unfamiliar. */
+  private record PictureDoubt(ItemShape shape, PicturePreparation trained) {
+    /** Returns empty if the preparation is no likely cause. */
+    Optional<String> about(Item.Picture asked, PredictionItem made) {
+      String otherWay = made.use().inverted() ? "no" : "yes";
+      if (trained.style() == null && trained.fit() != PicturePreparation.Fit.DRAWING) {
+        return made.use().inverted() || made.use().centred()
+            ? Optional.of(ImportNote.PICTURE_CHANGED.sentence())
+            : Optional.empty();
+      }
+      if (made.use().centred()) {
+        return Optional.of(ImportNote.PICTURE_CUT_OUT.sentence(otherWay));
+      }
+      PictureStyle style = KnownStyles.orAssumed(trained);
+      ItemLook look = ItemLook.of(made.item(), shape);
+      if (look.has(style)) {
+        return Optional.empty();
+      }
+      boolean light = style.ink().light();
+      // Where the ink was searched for in both ways, inverting would not find any.
+      boolean searched =
+          asked.fit() != Fit.WHOLE && (trained.style() != null || !made.hadSize(shape));
+      boolean bothWays = searched && asked.invert() == Invert.AUTO && shape.pictureChannels() == 1;
+      if (!bothWays && look.contrast(!light) > look.contrast(light)) {
+        return Optional.of(ImportNote.PICTURE_OPPOSITE.sentence(otherWay));
+      }
+      return Optional.of(
+          (searched ? ImportNote.PICTURE_WITHOUT_INK : ImportNote.PICTURE_NOT_CUT_OUT).sentence());
+    }
   }
 }

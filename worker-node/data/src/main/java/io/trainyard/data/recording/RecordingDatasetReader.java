@@ -6,11 +6,15 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitAssignment;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.data.split.SplitItems;
@@ -19,15 +23,19 @@ import io.trainyard.data.staging.DatasetCheck;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.staging.ItemStaging;
 import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.staging.StagedItemSource;
 import io.trainyard.data.staging.StagedItems;
 import io.trainyard.data.staging.StagedPool;
 import io.trainyard.data.table.StagedNumberLabels;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -136,16 +144,64 @@ final class RecordingDatasetReader {
     SplitAssignment splits = arrangement.splits();
     NumberLabel number =
         StagedNumberLabels.fit(RecordingLabels.nameIn(plan.source()), pool, splits, warnings);
-    List<Feature> scales =
-        RecordingItems.scales(pool.training(), splits, plan.channels(), plan.steps());
+    List<Feature> scales = scales(pool.training(), splits, plan.channels(), plan.steps());
     SeriesPreparation preparation =
         new SeriesPreparation(scales, plan.steps(), plan.source(), number);
-    Function<StagedItems, IndexedItems> items = some -> RecordingItems.of(some, preparation);
+    Function<StagedItems, IndexedItems> items = some -> standardised(some, preparation);
     List<ItemSample> samples =
         RecordingSamples.pick(items.apply(pool.training()), preparation, pool.classes());
     SplitItems.Preview preview =
         new SplitItems.Preview(List.of(), preparation.channelNames(), samples, List.of());
     return new SplitItems(staging, choice, arrangement)
         .toDataset(DatasetManifest.SERIES_CLASSIFICATION, items, preparation, preview, warnings);
+  }
+
+  private static IndexedItems standardised(StagedItems staged, SeriesPreparation preparation) {
+    int channels = preparation.channels().size();
+    StagedItemSource.Encoder standardise =
+        (item, into) -> {
+          for (float value : preparation.item(values(item, channels, preparation.steps()))) {
+            into.putFloat(value);
+          }
+        };
+    ItemShape shape = new ItemShape(preparation.itemShape());
+    return new StagedItemSource(staged, shape, NumberFormat.FLOAT, TextSlots.NONE, standardise);
+  }
+
+  /** The mean and the deviation of each channel in the training split (Welford, 1962). */
+  private static List<Feature> scales(
+      StagedItems staged, SplitAssignment splits, List<String> names, int steps)
+      throws IOException {
+    double[] means = new double[names.size()];
+    double[] squares = new double[names.size()];
+    long seen = 0;
+    for (long index = 0; index < staged.items(); index++) {
+      if (splits.splitOf(index) == Split.TRAINING) {
+        double[][] values = values(staged.get(index), names.size(), steps);
+        for (int channel = 0; channel < means.length; channel++) {
+          for (int step = 0; step < steps; step++) {
+            double distance = values[channel][step] - means[channel];
+            means[channel] += distance / (seen + step + 1);
+            squares[channel] += distance * (values[channel][step] - means[channel]);
+          }
+        }
+        seen += steps;
+      }
+    }
+    long count = seen;
+    return IntStream.range(0, means.length)
+        .mapToObj(
+            i ->
+                new Feature(
+                    names.get(i), means[i], squares[i] > 0 ? Math.sqrt(squares[i] / count) : 1))
+        .toList();
+  }
+
+  private static double[][] values(ByteBuffer item, int channels, int steps) {
+    double[][] values = new double[channels][steps];
+    for (double[] channel : values) {
+      Arrays.setAll(channel, step -> item.getFloat());
+    }
+    return values;
   }
 }

@@ -2,21 +2,28 @@ package io.trainyard.data.tags;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
+import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.staging.ClassCounts;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagedPool;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -162,5 +169,51 @@ public final class StagedTags {
 
   private Part part(Split split) {
     return parts.computeIfAbsent(split, none -> new Part());
+  }
+
+  /** Items of one class, with tags as their labels. Thread-safe. */
+  private record TaggedItems(IndexedItems plain, int classes, IntFunction<IntStream> tagsOfItem)
+      implements IndexedItems {
+    @Override
+    public long items() {
+      return plain.items();
+    }
+
+    @Override
+    public ItemShape itemShape() {
+      return plain.itemShape();
+    }
+
+    @Override
+    public NumberFormat format() {
+      return plain.format();
+    }
+
+    @Override
+    public TextSlots texts() {
+      return plain.texts();
+    }
+
+    @Override
+    public void read(long index, ByteBuffer into) throws IOException {
+      plain.read(index, into);
+    }
+
+    @Override
+    public int label(long index) {
+      return 0;
+    }
+
+    @Override
+    public LabelCodec labelCodec() {
+      return new LabelCodec.Tags(classes);
+    }
+
+    @Override
+    public double[] labelValues(long index) {
+      double[] values = new double[classes];
+      tagsOfItem.apply(Math.toIntExact(index)).forEach(tag -> values[tag] = 1);
+      return values;
+    }
   }
 }

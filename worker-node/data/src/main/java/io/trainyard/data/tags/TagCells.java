@@ -1,5 +1,10 @@
 package io.trainyard.data.tags;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.internal.text.GapWords;
 import java.util.ArrayList;
@@ -20,6 +25,15 @@ public final class TagCells {
 
   private static final Pattern OUTER_SPACE =
       Pattern.compile("^[\\h\\v]++|(?<![\\h\\v])[\\h\\v]++$");
+
+  private static final Pattern JSON_START =
+      Pattern.compile("(\\[\\s*)?\\{\\s*[\"'][^\"']*[\"']\\s*:");
+  private static final List<String> JSON_FIELDS =
+      List.of("choices", "labels", "taxonomy", "tags", "name", "label");
+
+  /** Python prints its dictionaries with single quotes. */
+  private static final ObjectMapper JSON_READER =
+      JsonMapper.builder().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES).build();
 
   private TagCells() {}
 
@@ -42,7 +56,7 @@ public final class TagCells {
   }
 
   private static List<String> parts(String text, String separator) {
-    Optional<List<String>> json = JsonTags.of(text);
+    Optional<List<String>> json = jsonTags(text);
     if (json.isPresent()) {
       return json.get();
     }
@@ -58,6 +72,39 @@ public final class TagCells {
       return text.startsWith("<") ? List.of(list.split("><", -1)) : items(list);
     }
     return (separator.isEmpty() ? text : text.replace(separator, "\n")).lines().toList();
+  }
+
+  /** Reads JSON such as {"choices": ["red"]} or [{"name": "red"}]; empty for other cells. */
+  private static Optional<List<String>> jsonTags(String cell) {
+    if (!JSON_START.matcher(cell).lookingAt()) {
+      return Optional.empty();
+    }
+    List<String> tags = new ArrayList<>();
+    try {
+      addJsonTags(
+          JSON_READER.readTree(
+              cell.replaceAll(": True\\b", ": true").replaceAll(": (False|None)\\b", ": false")),
+          tags);
+    } catch (JsonProcessingException notJson) {
+      return Optional.empty();
+    }
+    return Optional.of(tags);
+  }
+
+  private static void addJsonTags(JsonNode node, List<String> tags) {
+    Optional<String> field = JSON_FIELDS.stream().filter(node::has).findFirst();
+    if (field.isPresent()) {
+      addJsonTags(node.path(field.get()), tags);
+    } else if (node.isObject()) {
+      // An object such as {"red": true, "big": 0.0} has a flag for each tag.
+      node.properties().stream()
+          .filter(entry -> entry.getValue().asDouble() >= 0.5)
+          .forEach(entry -> tags.add(entry.getKey()));
+    } else if (node.isArray()) {
+      node.forEach(inner -> addJsonTags(inner, tags));
+    } else if (!node.isNull()) {
+      tags.add(node.asText());
+    }
   }
 
   /** Recognises vectors such as [0, 1, 0], or NumPy's [0. 1. 0.]. */

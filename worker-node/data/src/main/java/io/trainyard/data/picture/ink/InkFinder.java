@@ -27,6 +27,11 @@ record InkFinder(PictureStyle.Ink style) {
   /** Light or dark ink that is this many times weaker than its opposite is only a hole in that. */
   private static final double HOLE_RATIO = 4;
 
+  private static final int MAX_SIDE_FOR_POLARITY = 192;
+
+  /** Smaller differences are noise. */
+  private static final float FAINTEST_LINE = 6;
+
   /** Returns empty if nothing stands out from plain paper as {@code invert} asks. */
   Optional<FoundInk> find(RgbPixels picture, Invert invert) {
     return style.stroke() == null ? object(picture, invert) : lines(picture, invert);
@@ -34,8 +39,31 @@ record InkFinder(PictureStyle.Ink style) {
 
   private Optional<FoundInk> lines(RgbPixels picture, Invert invert) {
     ChannelPixels plane = denoised(Planes.reduced(clearest(picture), MAX_SIDE_FOR_LINES));
-    return isLight(LinePolarity.lightByDark(plane), invert)
+    return isLight(lightByDark(plane), invert)
         .flatMap(light -> new PaperRemoval(plane, light, style).find());
+  }
+
+  /**
+   * Returns the ratio of light lines to dark ones, or NaN if there are no lines. Lines are narrower
+   * than the paper between them, whereas the brightness of the paper and around it says nothing.
+   */
+  private static double lightByDark(ChannelPixels picture) {
+    ChannelPixels small = Planes.reduced(picture, MAX_SIDE_FOR_POLARITY);
+    return lightLines(small) / lightLines(small.inverted());
+  }
+
+  /** Adds up what is narrower than ever larger squares. The narrower it is, the more it counts. */
+  private static double lightLines(ChannelPixels plane) {
+    double sum = 0;
+    int side = Math.max(plane.width(), plane.height());
+    for (int radius = 1; radius <= Math.max(1, side / 6); radius *= 2) {
+      float[] paper = Planes.opened(plane, radius, /* continued= */ true).values();
+      for (int i = 0; i < paper.length; i++) {
+        double share = Math.max(0, plane.values()[i] - paper[i] - FAINTEST_LINE) / (2 * radius + 1);
+        sum += share * share;
+      }
+    }
+    return sum;
   }
 
   private Optional<FoundInk> object(RgbPixels picture, Invert invert) {
