@@ -4,7 +4,6 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.SystemFiles;
 import io.trainyard.data.staging.DatasetErrors;
 import java.text.Normalizer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -39,10 +38,8 @@ public record ArchivePath(List<String> folders, String file) {
     // Windows PowerShell separates folders by backslashes.
     String path = Normalizer.normalize(entry.replace('\\', '/'), Normalizer.Form.NFC);
     checkInside(path);
-    List<String> parts = new ArrayList<>();
-    Stream.of(path.split("/"))
-        .filter(part -> !part.isEmpty() && !part.equals("."))
-        .forEach(parts::add);
+    List<String> parts =
+        Stream.of(path.split("/")).filter(part -> !part.isEmpty() && !part.equals(".")).toList();
     boolean folder = path.endsWith("/") || parts.isEmpty();
     return folder
         ? new ArchivePath(parts, "")
@@ -84,12 +81,8 @@ public record ArchivePath(List<String> folders, String file) {
   }
 
   public String ending() {
-    return ending(file);
-  }
-
-  private static String ending(String name) {
-    int dot = name.lastIndexOf('.');
-    return dot < 0 ? "" : name.substring(dot + 1).toLowerCase(Locale.ROOT);
+    int dot = file.lastIndexOf('.');
+    return dot < 0 ? "" : file.substring(dot + 1).toLowerCase(Locale.ROOT);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.trainyard.data.array;
 
-import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
@@ -11,6 +10,7 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.picture.RawPictures;
 import io.trainyard.data.picture.file.RgbPixels;
+import io.trainyard.data.staging.NamingNotes;
 import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -78,8 +78,6 @@ final class ArrayStaging {
   }
 
   private void note(ImportNote note, List<String> arrays) {
-    if (!arrays.isEmpty()) {
-      files.notes().add(note.sentence(Words.some(arrays, MAX_NAMED)));
-    }
+    NamingNotes.of(note, arrays, MAX_NAMED).ifPresent(files.notes()::add);
   }
 }

@@ -75,8 +75,7 @@ public record ForecastData(ForecastPreparation forecast) implements DataKind {
         manifest.numberFormat() == NumberFormat.FLOAT
             && forecast.scaling().inputs().size() == forecast.source().inputs().size()
             && manifest.itemShape().equals(List.of(PastFeatures.of(forecast).size()))
-            && forecast.history().stream()
-                .allMatch(series -> Series.of(series).known().count() > 0);
+            && forecast.history().stream().allMatch(series -> Series.of(series).hasValue());
     return fits ? Optional.empty() : Optional.of("its examples do not fit its series");
   }
 

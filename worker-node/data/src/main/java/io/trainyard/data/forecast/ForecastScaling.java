@@ -20,7 +20,7 @@ final class ForecastScaling {
     List<Series> pasts =
         all.stream()
             .map(series -> series.before(Math.min(cutoff, series.end()), source, 0))
-            .filter(series -> series.known().findAny().isPresent())
+            .filter(Series::hasValue)
             .toList();
     int longest = pasts.stream().mapToInt(Series::length).max().orElse(0);
     List<Feature> inputs =

@@ -75,7 +75,7 @@ final class LastPeriod {
         before.entrySet().stream()
             .mapToLong(entry -> Math.min(entry.getValue(), now.getOrDefault(entry.getKey(), 0L)))
             .sum();
-    return Shares.reaches(again, before.values().stream().mapToLong(Long::longValue).sum(), 50);
+    return Shares.isHalfOrMore(again, before.values().stream().mapToLong(Long::longValue).sum());
   }
 
   private static Map<Float, Long> valuesAt(Observations rows, double time) {

@@ -1,10 +1,10 @@
 package io.trainyard.store.cache;
 
+import io.trainyard.store.blob.Checksums;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,8 +66,6 @@ public record CheckedExchange(WorkerExchange unchecked) implements WorkerExchang
   }
 
   private static int checksum(byte[] value, int length) {
-    CRC32C sum = new CRC32C();
-    sum.update(value, 0, length);
-    return (int) sum.getValue();
+    return Checksums.crc32c(ByteBuffer.wrap(value, 0, length));
   }
 }

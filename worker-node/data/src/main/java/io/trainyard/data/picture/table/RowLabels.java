@@ -1,6 +1,5 @@
 package io.trainyard.data.picture.table;
 
-import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
@@ -16,6 +15,7 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFaults;
+import io.trainyard.data.staging.NamingNotes;
 import io.trainyard.data.table.LabelCells;
 import io.trainyard.data.table.ProfiledTable;
 import io.trainyard.data.table.TableWarnings;
@@ -149,9 +149,7 @@ public final class RowLabels {
   /** Returns notes about the rows and columns that were left out so far. */
   public List<String> notes() {
     List<String> notes = new ArrayList<>(TableWarnings.unlabelled(column, unlabelled));
-    if (!leftOut.isEmpty()) {
-      notes.add(ImportNote.COLUMNS_BESIDE_PICTURES.sentence(Words.some(leftOut, MAX_NAMED)));
-    }
+    NamingNotes.of(ImportNote.COLUMNS_BESIDE_PICTURES, leftOut, MAX_NAMED).ifPresent(notes::add);
     return notes;
   }
 }

@@ -11,7 +11,6 @@ import io.trainyard.data.table.file.TableLayout;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The other columns of a table whose rows hold pictures: the label, the split, and the rest. */
@@ -49,10 +48,10 @@ public final class ColumnsBesidePictures {
   }
 
   private static boolean namesSplits(TableColumn column) {
-    WordCounts texts = column.profile().texts();
-    return texts.size() > 0
+    List<String> texts = column.profile().someTexts();
+    return !texts.isEmpty()
         && !column.profile().hasManyTexts()
-        && IntStream.range(0, texts.size()).allMatch(at -> splitOf(texts.word(at)).isPresent());
+        && texts.stream().allMatch(text -> splitOf(text).isPresent());
   }
 
   /** Returns the columns that a table would use or predict, so no ids, constants or splits. */

@@ -7,6 +7,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.detection.Shares;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.DatasetFile;
+import io.trainyard.data.staging.NamingNotes;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -170,7 +171,7 @@ public final class ParquetTable {
 
   private static List<String> note(ImportNote note, Collection<String> about) {
     List<String> names = about.stream().map(Words::printable).toList();
-    return names.isEmpty() ? List.of() : List.of(note.sentence(Words.some(names, NAMED)));
+    return NamingNotes.of(note, names, NAMED).stream().toList();
   }
 
   private void write(Part part, ParquetFile file, CommaTextWriter out) throws IOException {

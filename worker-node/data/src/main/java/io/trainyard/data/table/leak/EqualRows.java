@@ -30,7 +30,7 @@ record EqualRows(int[] groups, boolean copies, List<DataWarning> warnings) {
   static EqualRows of(TableScan table, SplitChoice choice, int inputs) throws IOException {
     StagedPool pool = choice.pool();
     DuplicateItems equal = DuplicateItems.find(pool, table.file());
-    if (Groups.count(equal.groups(), pool.size()) == pool.size()) {
+    if (Groups.areSingle(equal.groups())) {
       return new EqualRows(equal.groups(), false, List.of());
     }
     boolean copies = !ChanceDuplicates.explains(RowSample.of(pool, inputs, row -> true));
