@@ -32,7 +32,7 @@ final class MultiLabelEvaluator implements Evaluator {
   public void add(Batch batch, float[] probabilities) {
     count(batch, probabilities);
     for (int i = 0; i < batch.items() * tagCount; i++) {
-      lossSum += BinaryCrossEntropy.loss(batch.labels()[i], probabilities[i]);
+      lossSum += BinaryCrossEntropyLoss.loss(batch.labels()[i], probabilities[i]);
     }
   }
 

@@ -27,7 +27,7 @@ import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
 
 /**
  * Multi-label classification: each tag has a sigmoid output, and the loss is the sum of their
- * {@link BinaryCrossEntropy binary cross-entropies}.
+ * {@link BinaryCrossEntropyLoss binary cross-entropies}.
  *
  * @param outputSize the number of tags
  */
@@ -85,8 +85,8 @@ public record MultiLabelTarget(int outputSize) implements Target {
     double loss = 0;
     for (int tag = 0; tag < outputSize; tag++) {
       double label = batch.labels()[item * outputSize + tag];
-      loss += BinaryCrossEntropy.loss(label, probabilities[tag]);
-      probabilities[tag] = BinaryCrossEntropy.gradient(label, probabilities[tag], weight);
+      loss += BinaryCrossEntropyLoss.loss(label, probabilities[tag]);
+      probabilities[tag] = BinaryCrossEntropyLoss.gradient(label, probabilities[tag], weight);
     }
     return weight * loss;
   }

@@ -23,7 +23,7 @@ final class ClassificationEvaluator implements Evaluator {
       int actual = batch.classOf(item);
       int offset = item * target.classCount();
       confusionMatrix[actual][target.mostProbable(probabilities, offset)]++;
-      lossSum += CrossEntropy.loss(probabilities[offset + actual]);
+      lossSum += CrossEntropyLoss.loss(probabilities[offset + actual]);
       items++;
     }
   }

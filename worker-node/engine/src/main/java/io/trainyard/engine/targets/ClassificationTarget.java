@@ -18,7 +18,7 @@ import org.nd4j.linalg.lossfunctions.impl.LossMCXENT;
 
 /**
  * Single-label classification: the outputs are a softmax over the classes, and the loss is the
- * {@link CrossEntropy}.
+ * {@link CrossEntropyLoss}.
  *
  * @param labelSmoothing the fraction of each target that is spread evenly over all classes; it
  *     applies to training, but not to evaluation
@@ -67,12 +67,12 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
 
   @Override
   public void activate(float[] logits, int offset) {
-    CrossEntropy.softmax(logits, offset, classCount);
+    CrossEntropyLoss.softmax(logits, offset, classCount);
   }
 
   @Override
   public double lossAndGradient(Batch batch, int item, float weight, float[] probabilities) {
-    return CrossEntropy.lossAndGradient(
+    return CrossEntropyLoss.lossAndGradient(
         probabilities, classCount, batch.classOf(item), labelSmoothing, weight);
   }
 

@@ -7,13 +7,13 @@ import org.nd4j.linalg.factory.Nd4j;
 import org.nd4j.linalg.lossfunctions.impl.LossL2;
 
 /**
- * Adapts {@link TweedieDeviance} for training with DL4J's own layers. It must never be written to a
+ * Adapts {@link TweedieLoss} for training with DL4J's own layers. It must never be written to a
  * model file, because plain DL4J could not load that file.
  */
 public final class Dl4jTweedieLoss extends LossL2 {
-  private final TweedieDeviance deviance;
+  private final TweedieLoss deviance;
 
-  public Dl4jTweedieLoss(TweedieDeviance deviance) {
+  public Dl4jTweedieLoss(TweedieLoss deviance) {
     this.deviance = deviance;
   }
 

@@ -10,7 +10,7 @@ import java.util.List;
  * <p>A <i>value</i> is in the unit of the label, an <i>output</i> is what the network computes, and
  * a <i>target</i> is a true value as the loss takes it.
  */
-public sealed interface RegressionLoss permits SquaredErrorLoss, TweedieDeviance {
+public sealed interface RegressionLoss permits SquaredErrorLoss, TweedieLoss {
   /** One bound of a prediction interval, which is {@code factor * valueOf(output + shift)}. */
   record IntervalBound(double shift, double factor) {}
 

@@ -41,14 +41,14 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   /** Chooses the loss for a value of the hyperparameter {@code answer}. */
   public static RegressionTarget of(NumberLabel label, String predictionType) {
     boolean expected = predictionType.equals(Sums.EXPECTED);
-    return expected && TweedieDeviance.suits(label)
-        ? new RegressionTarget(label, TweedieDeviance.of(label), true)
+    return expected && TweedieLoss.suits(label)
+        ? new RegressionTarget(label, TweedieLoss.of(label), true)
         : new RegressionTarget(label, new SquaredErrorLoss(label.targets()), expected);
   }
 
   @Override
-  public Optional<TweedieDeviance> deviance() {
-    return loss instanceof TweedieDeviance tweedie ? Optional.of(tweedie) : Optional.empty();
+  public Optional<TweedieLoss> deviance() {
+    return loss instanceof TweedieLoss tweedie ? Optional.of(tweedie) : Optional.empty();
   }
 
   /**
@@ -58,7 +58,7 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
     if (deviance().isPresent()) {
       return Sums.EXPECTED;
     }
-    return TweedieDeviance.suits(label) ? Sums.TYPICAL : Sums.MEAN;
+    return TweedieLoss.suits(label) ? Sums.TYPICAL : Sums.MEAN;
   }
 
   @Override

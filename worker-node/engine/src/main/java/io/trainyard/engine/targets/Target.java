@@ -27,7 +27,7 @@ public interface Target {
    * Returns the Tweedie deviance if predictions are expected values of a skewed amount. Models must
    * then be compared by this loss, because the mean absolute error favours the median.
    */
-  default Optional<TweedieDeviance> deviance() {
+  default Optional<TweedieLoss> deviance() {
     return Optional.empty();
   }
 

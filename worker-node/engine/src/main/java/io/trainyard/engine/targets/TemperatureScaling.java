@@ -22,7 +22,7 @@ public final class TemperatureScaling {
       logits[i] =
           (float) (StrictMath.log(Math.max(probabilities[i], MIN_PROBABILITY)) / temperature);
     }
-    CrossEntropy.softmax(logits, 0, logits.length);
+    CrossEntropyLoss.softmax(logits, 0, logits.length);
     return logits;
   }
 }

@@ -1,7 +1,7 @@
 package io.trainyard.engine.trees;
 
 import io.trainyard.engine.targets.Target;
-import io.trainyard.engine.targets.TweedieDeviance;
+import io.trainyard.engine.targets.TweedieLoss;
 import java.util.function.IntPredicate;
 
 /**
@@ -67,7 +67,7 @@ final class GradientBoosting implements EnsembleMethod {
   /** The hessian of the cross-entropy is doubled, because all logits move at once. */
   private void setGradients(int row, float[] outputs, GradientsAndHessians gradients) {
     if (tweedie) {
-      double root = TweedieDeviance.sqrtMean(rawScores[row]);
+      double root = TweedieLoss.sqrtMean(rawScores[row]);
       gradients.set(
           row, 0, (float) (root - targets[row] / root), (float) (root + targets[row] / root) / 2);
       return;

@@ -1,6 +1,6 @@
 package io.trainyard.engine.trees;
 
-import io.trainyard.engine.targets.CrossEntropy;
+import io.trainyard.engine.targets.CrossEntropyLoss;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -125,7 +125,7 @@ public final class TreeEnsemble {
   private float[] activate(float[] rawScores) {
     float[] outputs = rawScores.clone();
     if (hasSoftmax()) {
-      CrossEntropy.softmax(outputs, 0, outputSize);
+      CrossEntropyLoss.softmax(outputs, 0, outputSize);
     }
     return outputs;
   }

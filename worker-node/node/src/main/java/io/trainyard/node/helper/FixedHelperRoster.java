@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The helpers of {@link FixedHelpers}, as known from their messages. A helper is never released:
+ * The helpers of {@link FixedHelperCoordinator}, as known from their messages. A helper is never released:
  * after a late result it gets no shard until its backoff is over. Times are monotonic nanoseconds.
  * Not thread-safe.
  */

@@ -49,7 +49,7 @@ public final class HelperSession implements Runnable {
   private long lastOfferAt;
 
   /** This is null unless the dataset is loaded. */
-  private volatile @Nullable ShardHelper shardHelper;
+  private volatile @Nullable HelperShardExecutor shardExecutor;
 
   public HelperSession(
       RunToHelp run,
@@ -82,7 +82,7 @@ public final class HelperSession implements Runnable {
   public void run() {
     try {
       while (!stopped && isNeeded()) {
-        if (shardHelper == null && jobRunner.runPostedJobs(this::noteWorkAndCheckStop)) {
+        if (shardExecutor == null && jobRunner.runPostedJobs(this::noteWorkAndCheckStop)) {
           waitingSince = nanoTime.getAsLong();
         }
         offerHelp();
@@ -140,38 +140,38 @@ public final class HelperSession implements Runnable {
   }
 
   private boolean isNeeded() {
-    return shardHelper != null || nanoTime.getAsLong() - waitingSince < OFFER_TIMEOUT_NANOS;
+    return shardExecutor != null || nanoTime.getAsLong() - waitingSince < OFFER_TIMEOUT_NANOS;
   }
 
   private void offerHelp() {
     long now = nanoTime.getAsLong();
     if (now - lastOfferAt >= OFFER_INTERVAL_NANOS) {
       lastOfferAt = now;
-      send(new HelperMessage.Available(workerId, shardHelper != null));
+      send(new HelperMessage.Available(workerId, shardExecutor != null));
     }
   }
 
   private void handle(MessageEnvelope envelope) throws IOException {
     HelperMessage message = envelope.message();
-    if (message instanceof HelperMessage.TrainFixedShard request && shardHelper != null) {
-      shardHelper.trainFixedShard(request, this::noteWorkAndCheckStop);
-    } else if (message instanceof HelperMessage.TrainAdaptiveShard request && shardHelper != null) {
-      shardHelper.trainAdaptiveShard(
+    if (message instanceof HelperMessage.TrainFixedShard request && shardExecutor != null) {
+      shardExecutor.trainFixedShard(request, this::noteWorkAndCheckStop);
+    } else if (message instanceof HelperMessage.TrainAdaptiveShard request && shardExecutor != null) {
+      shardExecutor.trainAdaptiveShard(
           request, new QuantizedDelta(envelope.payload()), this::noteWorkAndCheckStop);
-    } else if (message instanceof HelperMessage.Predict request && shardHelper != null) {
-      shardHelper.predict(request, this::noteWorkAndCheckStop);
+    } else if (message instanceof HelperMessage.Predict request && shardExecutor != null) {
+      shardExecutor.predict(request, this::noteWorkAndCheckStop);
     } else if (message instanceof HelperMessage.UnloadDataset) {
       unloadDataset();
       waitingSince = nanoTime.getAsLong();
-    } else if (message instanceof HelperMessage.LoadDataset request && shardHelper == null) {
+    } else if (message instanceof HelperMessage.LoadDataset request && shardExecutor == null) {
       loadDataset(request.shuffleWindow());
-      send(new HelperMessage.Available(workerId, shardHelper != null));
+      send(new HelperMessage.Available(workerId, shardExecutor != null));
     }
   }
 
   private void loadDataset(int shuffleWindow) {
-    shardHelper =
-        new ShardHelper(
+    shardExecutor =
+        new HelperShardExecutor(
             trainingLoader.load(run, shuffleWindow, this::noteWorkAndCheckStop),
             workerId,
             exchange,
@@ -196,7 +196,7 @@ public final class HelperSession implements Runnable {
    */
   boolean isWorking() {
     Long last = lastWorkAt;
-    long maxGap = shardHelper == null ? MAX_JOB_GAP_NANOS : MAX_SHARD_GAP_NANOS;
+    long maxGap = shardExecutor == null ? MAX_JOB_GAP_NANOS : MAX_SHARD_GAP_NANOS;
     return !stopped && last != null && nanoTime.getAsLong() - last < maxGap;
   }
 
@@ -205,9 +205,9 @@ public final class HelperSession implements Runnable {
   }
 
   private void unloadDataset() {
-    if (shardHelper != null) {
-      shardHelper.close();
-      shardHelper = null;
+    if (shardExecutor != null) {
+      shardExecutor.close();
+      shardExecutor = null;
     }
   }
 }

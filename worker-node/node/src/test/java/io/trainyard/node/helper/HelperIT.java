@@ -157,8 +157,8 @@ class HelperIT {
         };
     TrainingJob job = TrainingJob.of(LAYOUT, SETTINGS, training, held, held);
     try (RedisExchange exchange = new RedisExchange(redis);
-        FixedHelpers helpers =
-            new FixedHelpers(
+        FixedHelperCoordinator helpers =
+            new FixedHelperCoordinator(
                 exchange,
                 new ExchangeKeys(runId, 1),
                 2,

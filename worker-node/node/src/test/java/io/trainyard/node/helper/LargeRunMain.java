@@ -88,8 +88,8 @@ final class LargeRunMain implements TrainingListener {
       awaitHelper(exchange, keys, job);
     }
     // With a clock that stands still, a helper is never late.
-    try (FixedHelpers helpers =
-        new FixedHelpers(
+    try (FixedHelperCoordinator helpers =
+        new FixedHelperCoordinator(
             exchange,
             keys,
             2,

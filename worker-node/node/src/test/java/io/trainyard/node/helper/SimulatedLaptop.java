@@ -34,7 +34,7 @@ final class SimulatedLaptop implements WorkerExchange {
 
   private final InMemoryExchange local = new InMemoryExchange();
   private final TreeMap<Long, byte[]> arrivals = new TreeMap<>();
-  private final ShardHelper help;
+  private final HelperShardExecutor help;
   private boolean loaded;
   private long nextOffer;
 
@@ -46,7 +46,7 @@ final class SimulatedLaptop implements WorkerExchange {
     BatchTrainer trainer =
         new BatchTrainer(network, items, job.hyperparameters(), new PhaseTimer(local.clock::get));
     help =
-        new ShardHelper(
+        new HelperShardExecutor(
             new HelperTraining(network, trainer, trainer::predict, () -> {}),
             "laptop",
             local,

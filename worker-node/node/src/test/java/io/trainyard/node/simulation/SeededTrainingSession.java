@@ -10,7 +10,7 @@ import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.node.helper.BatchingConfig;
 import io.trainyard.node.helper.ExchangeKeys;
-import io.trainyard.node.helper.FixedHelpers;
+import io.trainyard.node.helper.FixedHelperCoordinator;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.worker.AttemptSpec;
@@ -43,7 +43,7 @@ final class SeededTrainingSession implements TrainingSession {
   private final Random random;
   private final Learning learning;
   private final int shares;
-  private @Nullable FixedHelpers helpers;
+  private @Nullable FixedHelperCoordinator helpers;
   private @Nullable SimulatedRounds rounds;
   private @Nullable RunWorkers workers;
   private List<Steering> pending = List.of();
@@ -172,8 +172,8 @@ final class SeededTrainingSession implements TrainingSession {
   }
 
   private SimulatedRounds openRounds() {
-    FixedHelpers opened =
-        new FixedHelpers(
+    FixedHelperCoordinator opened =
+        new FixedHelperCoordinator(
             learning.exchange(),
             new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt()),
             shares,

@@ -7,7 +7,7 @@ import io.trainyard.engine.export.Templates;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import io.trainyard.engine.targets.RegressionLoss;
-import io.trainyard.engine.targets.TweedieDeviance;
+import io.trainyard.engine.targets.TweedieLoss;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -80,7 +80,7 @@ public record RegressionExport(String name, RegressionLoss loss, double shift, d
                 .collect(Collectors.joining(", ")))
         .with(
             "meaning",
-            loss instanceof TweedieDeviance || loss.scaling().logOffset() == null
+            loss instanceof TweedieLoss || loss.scaling().logOffset() == null
                 ? "an expected value"
                 : "a typical value")
         .withOptional("logOffset", loss.scaling().logOffset());

@@ -1,7 +1,7 @@
 package io.trainyard.engine.train.blend;
 
 import io.trainyard.engine.targets.Target;
-import io.trainyard.engine.targets.TweedieDeviance;
+import io.trainyard.engine.targets.TweedieLoss;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +84,7 @@ record BlendWeights(int stage, float boosted, float forest) {
   /** Returns the error as a function of the weights, at this stage of the boosted trees. */
   private ToDoubleFunction<BlendWeights> errorsAtStage(
       List<MemberPredictions> items, Target target, double[] itemWeights) {
-    TweedieDeviance deviance = target.deviance().orElse(null);
+    TweedieLoss deviance = target.deviance().orElse(null);
     if (deviance != null) {
       return choice ->
           items.stream()

@@ -7,10 +7,10 @@ import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.train.folds.FoldTrainer;
 import io.trainyard.engine.train.folds.FoldWorkers;
 import io.trainyard.engine.train.parallel.HelperWorkers;
-import io.trainyard.node.helper.AdaptiveHelpers;
+import io.trainyard.node.helper.AdaptiveHelperCoordinator;
 import io.trainyard.node.helper.BatchingConfig;
 import io.trainyard.node.helper.ExchangeKeys;
-import io.trainyard.node.helper.FixedHelpers;
+import io.trainyard.node.helper.FixedHelperCoordinator;
 import io.trainyard.node.helper.HelperPredictions;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.OwnerFoldJobs;
@@ -22,8 +22,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the training loop of an attempt with the right kind of helpers: none, {@link FixedHelpers},
- * {@link AdaptiveHelpers}, or helpers for folds. It blocks until the training ends.
+ * Runs the training loop of an attempt with the right kind of helpers: none, {@link FixedHelperCoordinator},
+ * {@link AdaptiveHelperCoordinator}, or helpers for folds. It blocks until the training ends.
  */
 record AttemptTrainer(
     AttemptSpec attemptSpec,
@@ -42,8 +42,8 @@ record AttemptTrainer(
     WorkerExchange exchange = resources.exchange();
     ExchangeKeys keys = new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt());
     if (limit.fixed()) {
-      try (FixedHelpers helpers =
-          new FixedHelpers(
+      try (FixedHelperCoordinator helpers =
+          new FixedHelperCoordinator(
               exchange,
               keys,
               limit.max(),
@@ -57,8 +57,8 @@ record AttemptTrainer(
     if (limit.max() == 1 || !exchange.reachesOthers()) {
       return train(job, listener, HelperWorkers.NONE);
     }
-    try (AdaptiveHelpers helpers =
-        new AdaptiveHelpers(
+    try (AdaptiveHelperCoordinator helpers =
+        new AdaptiveHelperCoordinator(
             exchange,
             keys,
             job,

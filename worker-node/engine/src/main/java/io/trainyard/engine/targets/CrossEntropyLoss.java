@@ -6,14 +6,14 @@ import io.trainyard.engine.vectors.Vectors;
  * The softmax and its cross-entropy loss, {@code -sum(target * log(softmax(logits)))}. It uses
  * StrictMath, which gives the same bits on every computer.
  */
-public final class CrossEntropy {
+public final class CrossEntropyLoss {
   /** As in DL4J, this keeps the loss finite if the actual class has probability 0. */
   private static final double MIN_PROBABILITY = 1e-10;
 
   /** Smaller gradients change nothing, and their products would be slow subnormal floats. */
   private static final float MIN_GRADIENT = 1e-12f;
 
-  private CrossEntropy() {}
+  private CrossEntropyLoss() {}
 
   /** Replaces the logits of one item, which start at the offset, with their softmax. */
   public static void softmax(float[] logits, int offset, int classCount) {

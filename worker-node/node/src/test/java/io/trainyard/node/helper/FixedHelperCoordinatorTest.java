@@ -13,7 +13,7 @@ import java.util.Collections;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class FixedHelpersTest {
+class FixedHelperCoordinatorTest {
   private static final ExchangeKeys KEYS = new ExchangeKeys("run", 1);
   private static final Duration PATIENCE = Duration.ofSeconds(2);
   private static final NetworkState NETWORK =
@@ -23,7 +23,7 @@ class FixedHelpersTest {
 
   @Test
   void aFixedNumberOfWorkersHoldsIfFewerExist() {
-    FixedHelpers helpers = helpers(8);
+    FixedHelperCoordinator helpers = helpers(8);
     tell(new HelperMessage.Available("worker-2", true));
 
     int shards = helpers.shardCountOfNextRound(0);
@@ -34,7 +34,7 @@ class FixedHelpersTest {
 
   @Test
   void onlyResultsOfTheCurrentRoundCount() {
-    FixedHelpers helpers = ready(3);
+    FixedHelperCoordinator helpers = ready(3);
     helpers.startRound(round(3), NETWORK);
     answer(1, 1, 10);
     assertThat(parameter(helpers, 1)).contains(10f);
@@ -49,7 +49,7 @@ class FixedHelpersTest {
 
   @Test
   void aResultThatRedisHasEvictedIsMissing() {
-    FixedHelpers helpers = ready(2);
+    FixedHelperCoordinator helpers = ready(2);
     helpers.startRound(round(2), NETWORK);
     answer(1, 1, 10);
 
@@ -60,7 +60,7 @@ class FixedHelpersTest {
 
   @Test
   void theExchangeHoldsOnlyTheCurrentRoundAndNothingAtTheEnd() {
-    FixedHelpers helpers = ready(2);
+    FixedHelperCoordinator helpers = ready(2);
     helpers.startRound(round(2), NETWORK);
     answer(1, 1, 10);
 
@@ -73,7 +73,7 @@ class FixedHelpersTest {
 
   @Test
   void theLossesOfADivergedShardArrive() {
-    FixedHelpers helpers = ready(2);
+    FixedHelperCoordinator helpers = ready(2);
     helpers.startRound(round(2), NETWORK);
     double[] losses = {1.5, Double.POSITIVE_INFINITY, Double.NaN};
     AveragedState result = new AveragedState(NETWORK);
@@ -88,8 +88,8 @@ class FixedHelpersTest {
         .isEqualTo(losses);
   }
 
-  private FixedHelpers helpers(int count) {
-    return new FixedHelpers(
+  private FixedHelperCoordinator helpers(int count) {
+    return new FixedHelperCoordinator(
         exchange,
         KEYS,
         count,
@@ -103,8 +103,8 @@ class FixedHelpersTest {
     return new Round(1, 0, shards, Collections.nCopies(10, 0.001));
   }
 
-  private FixedHelpers ready(int workers) {
-    FixedHelpers helpers = helpers(workers);
+  private FixedHelperCoordinator ready(int workers) {
+    FixedHelperCoordinator helpers = helpers(workers);
     for (int worker = 2; worker <= workers; worker++) {
       tell(new HelperMessage.Available("worker-" + worker, true));
     }
@@ -113,7 +113,7 @@ class FixedHelpersTest {
   }
 
   /** The first parameter of a shard's result. */
-  private static Optional<Float> parameter(FixedHelpers helpers, int shard) {
+  private static Optional<Float> parameter(FixedHelperCoordinator helpers, int shard) {
     FloatArray result = FloatArray.allocate(3);
     return helpers
         .awaitResult(shard, PATIENCE, () -> false, result::put)

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param unit approximately the mean of the label
  */
-public record TweedieDeviance(double unit, NumberLabel.Targets scaling) implements RegressionLoss {
+public record TweedieLoss(double unit, NumberLabel.Targets scaling) implements RegressionLoss {
   /** Larger outputs occur only when a training diverges, and would overflow. */
   static final double MAX_OUTPUT = 30;
 
@@ -20,14 +20,14 @@ public record TweedieDeviance(double unit, NumberLabel.Targets scaling) implemen
    */
   private static final double HEADROOM = 3;
 
-  static TweedieDeviance of(NumberLabel label) {
+  static TweedieLoss of(NumberLabel label) {
     // Datasets do not store their mean. This estimate is exact if most labels are zero, and close
     // for log-normal ones.
     double unit = StrictMath.hypot(label.median(), label.levels().spread());
     NumberLabel.Targets standard = label.targets();
     double lowest =
         standard.lowest() > 0 ? standard.lowest() : Math.min(unit, standard.highest()) / 100;
-    return new TweedieDeviance(
+    return new TweedieLoss(
         unit, new NumberLabel.Targets(lowest, standard.highest(), 0.0, StrictMath.log(unit), 1));
   }
 

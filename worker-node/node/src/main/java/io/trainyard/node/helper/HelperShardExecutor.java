@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Does what the owner asks of a helper that has loaded the dataset: it trains shards, predicts
  * items, and sends the results back. Only the training thread uses it.
  */
-final class ShardHelper {
+final class HelperShardExecutor {
   private final HelperTraining training;
   private final String workerId;
   private final WorkerExchange exchange;
@@ -34,7 +34,7 @@ final class ShardHelper {
 
   private long lastSequence;
 
-  ShardHelper(
+  HelperShardExecutor(
       HelperTraining training,
       String workerId,
       WorkerExchange exchange,

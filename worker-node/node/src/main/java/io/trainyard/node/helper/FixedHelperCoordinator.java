@@ -22,11 +22,11 @@ import org.slf4j.LoggerFactory;
 /**
  * The owner's side of training with {@code --workers N}: every round has N equal shards, and whole
  * networks are exchanged without quantization. The owner trains any shard that no helper delivers,
- * with a bit-identical result. {@link AdaptiveHelpers} is the counterpart without that option. Only
+ * with a bit-identical result. {@link AdaptiveHelperCoordinator} is the counterpart without that option. Only
  * the training thread uses it.
  */
-public final class FixedHelpers implements HelperWorkers, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(FixedHelpers.class);
+public final class FixedHelperCoordinator implements HelperWorkers, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(FixedHelperCoordinator.class);
 
   private static final long READ_INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
 
@@ -48,7 +48,7 @@ public final class FixedHelpers implements HelperWorkers, AutoCloseable {
   /**
    * @param listener receives the throughput of each worker, about once a second
    */
-  public FixedHelpers(
+  public FixedHelperCoordinator(
       WorkerExchange exchange,
       ExchangeKeys keys,
       int workerCount,

@@ -32,14 +32,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The owner's side of training without {@code --workers}: each helper gets a shard that fits its
- * measured speed, for as long as it shortens the run. {@link FixedHelpers} is the counterpart for a
+ * measured speed, for as long as it shortens the run. {@link FixedHelperCoordinator} is the counterpart for a
  * fixed number of workers.
  *
  * <p>This class decides to release a helper in two places: {@link #awaitResult} for a late or
  * implausible result, and {@link #releaseUselessHelpers} for a helper that saves no time. Only the
  * training thread uses it.
  */
-public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseable {
+public final class AdaptiveHelperCoordinator implements AdaptiveHelperWorkers, AutoCloseable {
 
   /**
    * Networks drift apart fastest early in training, so the first rounds are limited to this length.
@@ -72,7 +72,7 @@ public final class AdaptiveHelpers implements AdaptiveHelperWorkers, AutoCloseab
   /**
    * @param listener receives the throughput of each worker, about once a second
    */
-  public AdaptiveHelpers(
+  public AdaptiveHelperCoordinator(
       WorkerExchange exchange,
       ExchangeKeys keys,
       TrainingJob job,

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Whole trainings of a small network with a helper, in simulated time. Most are long tests, whose
  * JVM has the fast path.
  */
-class AdaptiveHelpersTest {
+class AdaptiveHelperCoordinatorTest {
   private static final int ITEMS = 6_400;
   private static final int EPOCHS = 12;
   private static final double SECONDS_ALONE = ITEMS * EPOCHS * (SimulatedLaptop.ITEM_NANOS / 1e9);
@@ -257,8 +257,8 @@ class AdaptiveHelpersTest {
             afterEpoch.accept(report.epoch());
           }
         };
-    try (AdaptiveHelpers helpers =
-        new AdaptiveHelpers(
+    try (AdaptiveHelperCoordinator helpers =
+        new AdaptiveHelperCoordinator(
             laptop,
             SimulatedLaptop.KEYS,
             job,
