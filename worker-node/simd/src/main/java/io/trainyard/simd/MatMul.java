@@ -30,7 +30,7 @@ public final class MatMul {
   /** The right operand, with the shape (panelsDown, panelsAcross, panelDepth, WIDTH). */
   private final AlignedFloats packedRight = new AlignedFloats();
 
-  private int height;
+  private int depth;
   private int width;
   private int panelDepth;
   private int panelsAcross;
@@ -68,7 +68,7 @@ public final class MatMul {
     Transposed.write(
         part,
         Math.min(WIDTH, width - first),
-        Math.min(panelDepth, height - from),
+        Math.min(panelDepth, depth - from),
         packedRight.array,
         start(panel),
         WIDTH);
@@ -76,7 +76,7 @@ public final class MatMul {
 
   private void reserve(int rows, int columns) {
     int panelsDown = (rows - 1) / GemmTile.DEPTH + 1;
-    height = rows;
+    depth = rows;
     width = columns;
     panelDepth = Matrix.roundUp((rows - 1) / panelsDown + 1, 2);
     panelsAcross = (columns - 1) / WIDTH + 1;
@@ -105,8 +105,8 @@ public final class MatMul {
     for (int row = 0; row < rows; row += GemmTile.ROWS) {
       int count = Math.min(GemmTile.ROWS, rows - row);
       int firstRow = result.firstRow() + row;
-      for (int from = 0; from < height; from += panelDepth) {
-        tile.packLeft(left, row, count, from, Math.min(panelDepth, height - from));
+      for (int from = 0; from < depth; from += panelDepth) {
+        tile.packLeft(left, row, count, from, Math.min(panelDepth, depth - from));
         tile.setAccumulate(accumulate || from > 0);
         for (int i = 0; i < panelsAcross; i++) {
           int panel = start(from / panelDepth * panelsAcross + i);

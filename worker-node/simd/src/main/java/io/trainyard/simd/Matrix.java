@@ -1,6 +1,6 @@
 package io.trainyard.simd;
 
-import static io.trainyard.simd.VectorWidth.INDEX;
+import static io.trainyard.simd.VectorWidth.INDEX_MASK;
 
 import io.trainyard.simd.tile.GemmTile;
 import io.trainyard.simd.tile.LeftOperand;
@@ -84,9 +84,9 @@ public final class Matrix {
     float[] row5 = source.row(Math.min(last, first + 5));
     float[] row6 = source.row(Math.min(last, first + 6));
     float[] row7 = source.row(Math.min(last, first + 7));
-    int from = source.column() & INDEX;
+    int from = source.column() & INDEX_MASK;
     float[][] rows = to.matrix.rows;
-    int at = (to.column + first) & INDEX;
+    int at = (to.column + first) & INDEX_MASK;
     for (int i = 0; i < length; i++) {
       float[] destination = rows[to.firstRow + i];
       destination[at] = row0[from + i];

@@ -2,7 +2,7 @@ package io.trainyard.simd;
 
 import static io.trainyard.simd.SparsePanel.DEPTH;
 import static io.trainyard.simd.SparsePanel.WIDTH;
-import static io.trainyard.simd.VectorWidth.INDEX;
+import static io.trainyard.simd.VectorWidth.INDEX_MASK;
 
 import io.trainyard.simd.Layer.Pass;
 import java.util.Arrays;
@@ -127,13 +127,13 @@ final class SparseMatMul {
 
   private static void count(Slice source, int row, int[] counts) {
     for (int i = source.starts[row], end = source.ends[row]; i < end; i++) {
-      counts[(source.rowOffsets[i] & INDEX) / WIDTH]++;
+      counts[(source.rowOffsets[i] & INDEX_MASK) / WIDTH]++;
     }
   }
 
   private static void scatter(Slice source, int row, int rowOffset, Slice sorted, int[] next) {
     for (int i = source.starts[row], end = source.ends[row]; i < end; i++) {
-      int at = next[(source.rowOffsets[i] & INDEX) / WIDTH]++;
+      int at = next[(source.rowOffsets[i] & INDEX_MASK) / WIDTH]++;
       sorted.values[at] = source.values[i];
       sorted.rowOffsets[at] = rowOffset;
     }

@@ -1,7 +1,7 @@
 package io.trainyard.simd;
 
 import static io.trainyard.simd.VectorWidth.FLOATS;
-import static io.trainyard.simd.VectorWidth.INDEX;
+import static io.trainyard.simd.VectorWidth.INDEX_MASK;
 import static io.trainyard.simd.VectorWidth.LANES;
 
 import io.trainyard.simd.Matrix.Block;
@@ -62,7 +62,7 @@ final class SparsePanel {
       float[] result,
       int firstColumn,
       boolean accumulate) {
-    int column = firstColumn & INDEX;
+    int column = firstColumn & INDEX_MASK;
     float[] array = rows.array;
     float[] sums = accumulate ? result : ZEROS;
     int start = accumulate ? column : 0;
@@ -75,7 +75,7 @@ final class SparsePanel {
     FloatVector g = EIGHT_VECTORS ? FloatVector.fromArray(FLOATS, sums, start + 6 * LANES) : a;
     FloatVector h = EIGHT_VECTORS ? FloatVector.fromArray(FLOATS, sums, start + 7 * LANES) : a;
     for (int i = from; i < to; i++) {
-      int at = (rows.origin + rowOffsets[i]) & INDEX;
+      int at = (rows.origin + rowOffsets[i]) & INDEX_MASK;
       FloatVector x = FloatVector.broadcast(FLOATS, factors[i]);
       a = x.fma(FloatVector.fromArray(FLOATS, array, at), a);
       b = x.fma(FloatVector.fromArray(FLOATS, array, at + LANES), b);

@@ -27,7 +27,7 @@ final class EncoderLayers {
     String up = weights.adapter(layer + LoraAdapters.UP);
     if (down != null && up != null) {
       // The runtime computes this sum of constants once, when it loads the graph.
-      String scaled = graph.apply("Mul", up, graph.scalar(LoraLinear.SCALE));
+      String scaled = graph.apply("Mul", up, graph.scalar(LoraLinear.ADAPTER_SCALE));
       inputs.set(
           1,
           graph.add("Gemm", List.of(scaled, down, inputs.get(1)), OnnxAttribute.of("transA", 1)));

@@ -31,16 +31,16 @@ sealed interface Computation permits SimdComputation, Dl4jComputation, LoraCompu
    *
    * @param classWeights the weight of each class in the loss; null if all count the same
    * @param seed the seed of dropout and importance sampling
-   * @param shardCount see {@link Network#trainStep(Batch, double)}
-   * @param gradientScale the factor of the batch's mean gradient
+   * @param shardsPerBatch see {@link Network#trainStep(Batch, double)}
+   * @param batchWeight the factor of the batch's mean gradient
    */
   @SuppressWarnings("ArrayRecordComponent")
   record StepSettings(
       double learningRate,
       float @Nullable [] classWeights,
       long seed,
-      double shardCount,
-      double gradientScale) {}
+      double shardsPerBatch,
+      double batchWeight) {}
 
   /**
    * The mean loss and the score of a batch, from the forward pass before the update.

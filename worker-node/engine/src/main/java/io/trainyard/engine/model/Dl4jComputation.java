@@ -27,7 +27,7 @@ final class Dl4jComputation implements Computation {
   private final Target target;
   private final NativeBatchArrays arrays;
   private float @Nullable [] appliedClassWeights;
-  private double gradientScale = 1;
+  private double batchWeight = 1;
 
   Dl4jComputation(MultiLayerNetwork network, NetworkLayout layout, double learningRate) {
     this.groups = new ParameterGroups(network, learningRate);
@@ -43,8 +43,8 @@ final class Dl4jComputation implements Computation {
   private final class GradientScaler extends BaseTrainingListener {
     @Override
     public void onGradientCalculation(Model model) {
-      if (gradientScale != 1) {
-        network.getFlattenedGradients().muli(gradientScale);
+      if (batchWeight != 1) {
+        network.getFlattenedGradients().muli(batchWeight);
       }
     }
   }
@@ -73,7 +73,7 @@ final class Dl4jComputation implements Computation {
       appliedClassWeights = classWeights;
     }
     groups.setDl4jRate(settings.learningRate());
-    gradientScale = settings.gradientScale();
+    batchWeight = settings.batchWeight();
     boolean scored = network.getIterationCount() % SCORE_INTERVAL == 0;
     Score score = scored ? target.score(batch, predict(batch)) : null;
     // DL4J's loss includes the weight decay's penalty, which no loss that users see does.

@@ -166,16 +166,16 @@ public final class Network implements TrainableNetwork {
   /**
    * Trains on one worker's shard of a batch, with an update as large as that for the whole batch.
    *
-   * @param shardCount how many shards of this size make the whole batch; it need not be whole
+   * @param shardsPerBatch how many shards of this size make the whole batch; it need not be whole
    */
-  public double trainStep(Batch batch, double shardCount) {
+  public double trainStep(Batch batch, double shardsPerBatch) {
     // The seed depends only on the run's seed and the iteration, so a resume has the same dropout.
     long seed = NetworkConfiguration.nativeSeed(SeedMixer.mix(hyperparameters.seed(), iteration()));
     Computation.StepResult result =
         computation.trainStep(
             batch,
             new Computation.StepSettings(
-                learningRate, classWeights, seed, shardCount, gradientScale(batch, shardCount)));
+                learningRate, classWeights, seed, shardsPerBatch, batchWeight(batch, shardsPerBatch)));
     if (result.score() != null) {
       trainingScore = result.score();
     }
@@ -186,8 +186,8 @@ public final class Network implements TrainableNetwork {
    * The mean gradient of a few items is mostly noise, which the optimizer's moments would carry
    * into the following steps. So a tiny batch counts only as much as its items would in a full one.
    */
-  private static double gradientScale(Batch batch, double shardCount) {
-    double fraction = batch.items() * shardCount / batch.capacity();
+  private static double batchWeight(Batch batch, double shardsPerBatch) {
+    double fraction = batch.items() * shardsPerBatch / batch.capacity();
     return fraction < TINY_BATCH_FRACTION ? fraction : 1;
   }
 

@@ -67,20 +67,20 @@ enum Optimizer {
       double weightDecay,
       List<OptimizerStep.Group> groups) {
     return new OptimizerStep(
-        rule(beta2, settings.shardCount()),
+        rule(beta2, settings.shardsPerBatch()),
         settings.learningRate(),
         iteration,
         decouplesDecay() ? 0 : weightDecay,
         decouplesDecay() ? weightDecay : 0,
         groups,
-        settings.gradientScale());
+        settings.batchWeight());
   }
 
-  private UpdateRule rule(double beta2, double shardCount) {
+  private UpdateRule rule(double beta2, double shardsPerBatch) {
     return this == SGD
         ? new Sgd(MOMENTUM)
         : new io.trainyard.simd.optimizer.Adam(
-            Adam.DEFAULT_ADAM_BETA1_MEAN_DECAY, beta2, Adam.DEFAULT_ADAM_EPSILON, shardCount);
+            Adam.DEFAULT_ADAM_BETA1_MEAN_DECAY, beta2, Adam.DEFAULT_ADAM_EPSILON, shardsPerBatch);
   }
 
   private boolean decouplesDecay() {

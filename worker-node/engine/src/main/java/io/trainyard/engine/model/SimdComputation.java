@@ -29,7 +29,7 @@ final class SimdComputation implements Computation {
   private SoftReference<SimdNetwork> layers = new SoftReference<>(null);
 
   /** The layers that have trained, for as long as they may keep the parameters in another order. */
-  private @Nullable SimdNetwork reorderedLayers;
+  private @Nullable SimdNetwork trainedLayers;
 
   private @Nullable FloatBuffer gradient;
 
@@ -62,9 +62,9 @@ final class SimdComputation implements Computation {
 
   @Override
   public ParameterStore parameterStore() {
-    if (reorderedLayers != null) {
-      reorderedLayers.restoreOrder();
-      reorderedLayers = null;
+    if (trainedLayers != null) {
+      trainedLayers.restoreOrder();
+      trainedLayers = null;
     }
     return store;
   }
@@ -83,8 +83,8 @@ final class SimdComputation implements Computation {
     BatchLoss loss = new BatchLoss(target, batch, settings.classWeights());
     // This comes first, because it may move the parameters into the heap.
     TrainingBuffers buffers = trainingBuffers();
-    reorderedLayers = layers();
-    reorderedLayers.trainStep(
+    trainedLayers = layers();
+    trainedLayers.trainStep(
         batch.features(),
         batch.items(),
         settings.seed(),

@@ -52,7 +52,7 @@ final class LocalHelpers implements HelperWorkers {
   }
 
   @Override
-  public int shardCountOfNextRound(int current) {
+  public int refreshAndCountWorkers(int current) {
     return shardsOfRound.applyAsInt(started);
   }
 

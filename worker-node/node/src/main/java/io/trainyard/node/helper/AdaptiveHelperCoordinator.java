@@ -95,7 +95,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelperWorkers, A
   }
 
   @Override
-  public int shardCountOfNextRound(int previousCount) {
+  public int refreshAndCountWorkers(int previousCount) {
     roster.readMessagesIfDue();
     releaseUselessHelpers();
     int workers = 1 + (int) roster.all().stream().filter(RecruitedHelper::hadShard).count();

@@ -67,7 +67,7 @@ public final class FixedHelperCoordinator implements HelperWorkers, AutoCloseabl
   }
 
   @Override
-  public int shardCountOfNextRound(int previousCount) {
+  public int refreshAndCountWorkers(int previousCount) {
     if (workerCount == 1) {
       return 1;
     }

@@ -26,7 +26,7 @@ class FixedHelperCoordinatorTest {
     FixedHelperCoordinator helpers = helpers(8);
     tell(new HelperMessage.Available("worker-2", true));
 
-    int shards = helpers.shardCountOfNextRound(0);
+    int shards = helpers.refreshAndCountWorkers(0);
 
     assertThat(shards).isEqualTo(8);
     assertThat(helpers.startRound(round(shards), NETWORK)).isEqualTo(1);
@@ -108,7 +108,7 @@ class FixedHelperCoordinatorTest {
     for (int worker = 2; worker <= workers; worker++) {
       tell(new HelperMessage.Available("worker-" + worker, true));
     }
-    helpers.shardCountOfNextRound(0);
+    helpers.refreshAndCountWorkers(0);
     return helpers;
   }
 

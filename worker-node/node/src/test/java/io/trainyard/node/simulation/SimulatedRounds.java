@@ -82,7 +82,7 @@ final class SimulatedRounds {
     HelperWorkers nobody =
         new HelperWorkers() {
           @Override
-          public int shardCountOfNextRound(int current) {
+          public int refreshAndCountWorkers(int current) {
             return workers.stream()
                 .filter(change -> change.iteration() <= iteration.getAsLong() + 1)
                 .reduce((earlier, later) -> later)

@@ -198,8 +198,8 @@ public final class Conv2dLayers implements Layer {
         Math.min(ITEMS_PER_PIECE, 1 + (long) MIN_USES_PER_PARAMETER * parameterCount() / uses);
   }
 
-  private int firstParameter(int layer) {
-    return shapes.stream().limit(layer).mapToInt(Conv2dShape::parameterCount).sum();
+  private int firstParameter(int block) {
+    return shapes.stream().limit(block).mapToInt(Conv2dShape::parameterCount).sum();
   }
 
   private Conv2dShape last() {

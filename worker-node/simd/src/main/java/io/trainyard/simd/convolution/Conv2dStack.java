@@ -94,7 +94,7 @@ final class Conv2dStack {
               new Conv2dGradInput(shape),
               new float[shape.outputSize() + SLACK]));
     }
-    backwards.forEach(layer -> layer.gradWeight.clear());
+    backwards.forEach(block -> block.gradWeight.clear());
     for (int i = 0, at = 0; version != backwardVersion && i < shapes.size(); i++) {
       backwards.get(i).gradInput.load(parameters, at);
       at += shapes.get(i).parameterCount();
@@ -106,12 +106,12 @@ final class Conv2dStack {
   void backward(float[] gradOutput, Activations activations) {
     gather(gradOutput, gradOutputOrder, backwards.get(shapes.size() - 1).gradOutput);
     for (int i = shapes.size() - 1; i >= 0; i--) {
-      Backward layer = backwards.get(i);
-      layer.gradWeight.add(
-          activations.featureMaps.get(i), activations.argmax.get(i), layer.gradOutput);
+      Backward block = backwards.get(i);
+      block.gradWeight.add(
+          activations.featureMaps.get(i), activations.argmax.get(i), block.gradOutput);
       if (i > 0) {
-        layer.gradInput.backward(
-            activations.argmax.get(i), layer.gradOutput, backwards.get(i - 1).gradOutput);
+        block.gradInput.backward(
+            activations.argmax.get(i), block.gradOutput, backwards.get(i - 1).gradOutput);
       }
     }
   }

@@ -1,7 +1,7 @@
 package io.trainyard.simd.convolution;
 
 import static io.trainyard.simd.VectorWidth.FLOATS;
-import static io.trainyard.simd.VectorWidth.INDEX;
+import static io.trainyard.simd.VectorWidth.INDEX_MASK;
 import static io.trainyard.simd.VectorWidth.LANES;
 import static io.trainyard.simd.convolution.Conv2dShape.KERNEL_SIZE;
 
@@ -92,7 +92,7 @@ final class DenseConv2dGradWeight implements Conv2dGradWeight {
   private void addGradWeight(
       float[] argmax, float[] gradOutput, int filter, int channel, float[] group) {
     int outChannels = shape.outChannels();
-    int end = (pixels.length - LANES) & INDEX;
+    int end = (pixels.length - LANES) & INDEX_MASK;
     FloatVector zero = FloatVector.zero(FLOATS);
     int to = channel * KERNEL_SIZE * KERNEL_SIZE * LANES;
     FloatVector a0 = FloatVector.fromArray(FLOATS, group, to);

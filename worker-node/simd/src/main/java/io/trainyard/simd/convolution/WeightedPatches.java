@@ -1,7 +1,7 @@
 package io.trainyard.simd.convolution;
 
 import static io.trainyard.simd.VectorWidth.FLOATS;
-import static io.trainyard.simd.VectorWidth.INDEX;
+import static io.trainyard.simd.VectorWidth.INDEX_MASK;
 import static io.trainyard.simd.VectorWidth.LANES;
 
 import io.trainyard.simd.AlignedFloats;
@@ -63,22 +63,22 @@ final class WeightedPatches {
     FloatVector c2 = a0;
     for (int i = 0; i < count; i++) {
       FloatVector factor = FloatVector.broadcast(FLOATS, factors[i]);
-      int from = (starts[i] + column) & INDEX;
+      int from = (starts[i] + column) & INDEX_MASK;
       a0 = FloatVector.fromArray(FLOATS, source, from).fma(factor, a0);
       b0 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b0);
       c0 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c0);
-      from = (from + sourceStride) & INDEX;
+      from = (from + sourceStride) & INDEX_MASK;
       a1 = FloatVector.fromArray(FLOATS, source, from).fma(factor, a1);
       b1 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b1);
       c1 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c1);
-      from = (from + sourceStride) & INDEX;
+      from = (from + sourceStride) & INDEX_MASK;
       a2 = FloatVector.fromArray(FLOATS, source, from).fma(factor, a2);
       b2 = FloatVector.fromArray(FLOATS, source, from + LANES).fma(factor, b2);
       c2 = FloatVector.fromArray(FLOATS, source, from + 2 * LANES).fma(factor, c2);
     }
-    int at = to & INDEX;
-    int second = (at + destinationStride) & INDEX;
-    int third = (second + destinationStride) & INDEX;
+    int at = to & INDEX_MASK;
+    int second = (at + destinationStride) & INDEX_MASK;
+    int third = (second + destinationStride) & INDEX_MASK;
     FloatVector.fromArray(FLOATS, destination, at).add(a0).intoArray(destination, at);
     FloatVector.fromArray(FLOATS, destination, at + LANES)
         .add(b0)

@@ -26,7 +26,7 @@ import jdk.incubator.vector.FloatVector;
  * outChannels).
  */
 final class WinogradConv2d implements Conv2dAlgorithm {
-  private static final int POINTS = 4;
+  private static final int POINTS_PER_SIDE = 4;
 
   /** The matrix G, which turns the three weights of a row or a column into four. */
   private static final float[][] WEIGHT_TRANSFORM = {
@@ -42,7 +42,7 @@ final class WinogradConv2d implements Conv2dAlgorithm {
   private final int outChannels;
   private final int rowStride;
   private final int[] windowStarts;
-  private final MatMul[] matMuls = new MatMul[POINTS * POINTS];
+  private final MatMul[] matMuls = new MatMul[POINTS_PER_SIDE * POINTS_PER_SIDE];
 
   // The bracket has the shape (windows, 16 points, productStride).
   private final Matrix products = new Matrix();
@@ -70,8 +70,8 @@ final class WinogradConv2d implements Conv2dAlgorithm {
       transformed.clear(inChannels, outChannels);
       for (int pixel = 0; pixel < KERNEL_SIZE * KERNEL_SIZE; pixel++) {
         float factor =
-            WEIGHT_TRANSFORM[point / POINTS][pixel / KERNEL_SIZE]
-                * WEIGHT_TRANSFORM[point % POINTS][pixel % KERNEL_SIZE];
+            WEIGHT_TRANSFORM[point / POINTS_PER_SIDE][pixel / KERNEL_SIZE]
+                * WEIGHT_TRANSFORM[point % POINTS_PER_SIDE][pixel % KERNEL_SIZE];
         for (int channel = 0; factor != 0 && channel < inChannels; channel++) {
           float[] source = weights.row(pixel * inChannels + channel);
           Elementwise.addScaled(factor, source, transformed.row(channel), outChannels);
@@ -93,7 +93,7 @@ final class WinogradConv2d implements Conv2dAlgorithm {
     for (int window = 0; window < windows; window++) {
       float[] row = products.row(window);
       transformOutput(row, 0, 1, output[0], output[1], window * outChannels);
-      transformOutput(row, POINTS * productStride, -1, output[2], output[3], window * outChannels);
+      transformOutput(row, POINTS_PER_SIDE * productStride, -1, output[2], output[3], window * outChannels);
     }
   }
 
@@ -109,13 +109,13 @@ final class WinogradConv2d implements Conv2dAlgorithm {
   private void transformInput(
       float[] input, int channel, int point, int firstWindow, int windows, float[] packed, int to) {
     int first =
-        FIRST_PIXEL[point / POINTS] * rowStride
-            + FIRST_PIXEL[point % POINTS] * inChannels
+        FIRST_PIXEL[point / POINTS_PER_SIDE] * rowStride
+            + FIRST_PIXEL[point % POINTS_PER_SIDE] * inChannels
             + channel;
-    int otherRow = (SECOND_PIXEL[point / POINTS] - FIRST_PIXEL[point / POINTS]) * rowStride;
-    int otherColumn = (SECOND_PIXEL[point % POINTS] - FIRST_PIXEL[point % POINTS]) * inChannels;
-    FloatVector rowSign = FloatVector.broadcast(FLOATS, SIGN[point / POINTS]);
-    FloatVector columnSign = FloatVector.broadcast(FLOATS, SIGN[point % POINTS]);
+    int otherRow = (SECOND_PIXEL[point / POINTS_PER_SIDE] - FIRST_PIXEL[point / POINTS_PER_SIDE]) * rowStride;
+    int otherColumn = (SECOND_PIXEL[point % POINTS_PER_SIDE] - FIRST_PIXEL[point % POINTS_PER_SIDE]) * inChannels;
+    FloatVector rowSign = FloatVector.broadcast(FLOATS, SIGN[point / POINTS_PER_SIDE]);
+    FloatVector columnSign = FloatVector.broadcast(FLOATS, SIGN[point % POINTS_PER_SIDE]);
     for (int i = 0; i < windows; i++) {
       int at = windowStarts[firstWindow + i] + first;
       FloatVector a = FloatVector.fromArray(FLOATS, input, at + otherRow);

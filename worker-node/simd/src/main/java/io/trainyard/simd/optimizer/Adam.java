@@ -17,12 +17,12 @@ import jdk.incubator.vector.FloatVector;
  * w = decayFactor * w - stepSize * m / (sqrt(v) + epsilon)
  * </pre>
  *
- * @param shards the number of shards in a batch, of which this network trains on one. With 1, the
+ * @param shardsPerBatch the number of shards in a batch, of which this network trains on one. With 1, the
  *     formula is the usual one. A shard's gradient has so many times the variance of the batch's,
  *     which would inflate v and shorten the steps. So v estimates the square of the whole batch's
  *     gradient, with m in the place of the true gradient.
  */
-public record Adam(double beta1, double beta2, double epsilon, double shards)
+public record Adam(double beta1, double beta2, double epsilon, double shardsPerBatch)
     implements UpdateRule {
   @Override
   public double biasCorrection(long iteration) {
@@ -37,7 +37,7 @@ public record Adam(double beta1, double beta2, double epsilon, double shards)
     float beta1 = (float) this.beta1;
     float beta2 = (float) this.beta2;
     float epsilon = (float) this.epsilon;
-    float shardFraction = 1f / (float) shards;
+    float shardFraction = 1f / (float) shardsPerBatch;
     FloatVector scale = FloatVector.broadcast(FLOATS, factors.gradientScale);
     // Each iteration finishes the vector of the iteration before, so that the slow root and
     // division need not wait for the moments. The first iteration subtracts zero.

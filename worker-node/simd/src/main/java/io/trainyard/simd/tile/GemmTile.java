@@ -22,7 +22,7 @@ public final class GemmTile {
   /** The maximum number of columns of a packed left operand, and the stride of its rows. */
   public static final int DEPTH = 160;
 
-  /** Bounds a depth for the compiler, as {@link VectorWidth#INDEX} bounds an index. */
+  /** Bounds a depth for the compiler, as {@link VectorWidth#INDEX_MASK} bounds an index. */
   static final int DEPTH_MASK = 255;
 
   /** The number of columns of a narrow tile, which is the fewest that a kernel writes. */

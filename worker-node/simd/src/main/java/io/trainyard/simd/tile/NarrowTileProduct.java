@@ -1,7 +1,7 @@
 package io.trainyard.simd.tile;
 
 import static io.trainyard.simd.VectorWidth.FLOATS;
-import static io.trainyard.simd.VectorWidth.INDEX;
+import static io.trainyard.simd.VectorWidth.INDEX_MASK;
 import static io.trainyard.simd.VectorWidth.LANES;
 import static io.trainyard.simd.tile.GemmTile.DEPTH;
 import static io.trainyard.simd.tile.GemmTile.WIDTH;
@@ -17,16 +17,16 @@ final class NarrowTileProduct {
 
   static void compute(GemmTile tile, int row) {
     float[] panel = tile.packedRight;
-    int at = tile.panelStart & INDEX;
+    int at = tile.panelStart & INDEX_MASK;
     int depth = tile.depth & GemmTile.DEPTH_MASK;
     float[] left = tile.left;
-    int from = (row * DEPTH) & INDEX;
-    int column = tile.resultColumn & INDEX;
+    int from = (row * DEPTH) & INDEX_MASK;
+    int column = tile.resultColumn & INDEX_MASK;
     float[] result0 = tile.result[tile.resultRow + row];
     float[] result1 = tile.result[tile.resultRow + row + 1];
     float[] result2 = tile.result[tile.resultRow + row + 2];
     float[] result3 = tile.result[tile.resultRow + row + 3];
-    int start = tile.resultColumn & tile.accumulateMask & INDEX;
+    int start = tile.resultColumn & tile.accumulateMask & INDEX_MASK;
     int startRow = (tile.resultRow + row) & tile.accumulateMask;
     float[] sums = tile.addends[startRow];
     FloatVector a0 = FloatVector.fromArray(FLOATS, sums, start);
@@ -41,7 +41,7 @@ final class NarrowTileProduct {
     FloatVector a3 = FloatVector.fromArray(FLOATS, sums, start);
     FloatVector b3 = FloatVector.fromArray(FLOATS, sums, start + LANES);
     // The loop is unrolled twice, because its counting takes as many instructions as one step.
-    for (int i = 0; i < depth; i += 2, at = (at + 2 * WIDTH) & INDEX) {
+    for (int i = 0; i < depth; i += 2, at = (at + 2 * WIDTH) & INDEX_MASK) {
       FloatVector a = FloatVector.fromArray(FLOATS, panel, at);
       FloatVector b = FloatVector.fromArray(FLOATS, panel, at + LANES);
       FloatVector x = FloatVector.broadcast(FLOATS, left[from + i]);

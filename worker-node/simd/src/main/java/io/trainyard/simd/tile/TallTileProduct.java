@@ -1,7 +1,7 @@
 package io.trainyard.simd.tile;
 
 import static io.trainyard.simd.VectorWidth.FLOATS;
-import static io.trainyard.simd.VectorWidth.INDEX;
+import static io.trainyard.simd.VectorWidth.INDEX_MASK;
 import static io.trainyard.simd.VectorWidth.LANES;
 import static io.trainyard.simd.tile.GemmTile.DEPTH;
 import static io.trainyard.simd.tile.GemmTile.WIDTH;
@@ -17,18 +17,18 @@ final class TallTileProduct {
 
   static void compute(GemmTile tile, int row) {
     float[] panel = tile.packedRight;
-    int at = tile.panelStart & INDEX;
+    int at = tile.panelStart & INDEX_MASK;
     int depth = tile.depth & GemmTile.DEPTH_MASK;
     float[] left = tile.left;
-    int from = (row * DEPTH) & INDEX;
-    int column = tile.resultColumn & INDEX;
+    int from = (row * DEPTH) & INDEX_MASK;
+    int column = tile.resultColumn & INDEX_MASK;
     float[] result0 = tile.result[tile.resultRow + row];
     float[] result1 = tile.result[tile.resultRow + row + 1];
     float[] result2 = tile.result[tile.resultRow + row + 2];
     float[] result3 = tile.result[tile.resultRow + row + 3];
     float[] result4 = tile.result[tile.resultRow + row + 4];
     float[] result5 = tile.result[tile.resultRow + row + 5];
-    int start = tile.resultColumn & tile.accumulateMask & INDEX;
+    int start = tile.resultColumn & tile.accumulateMask & INDEX_MASK;
     int startRow = (tile.resultRow + row) & tile.accumulateMask;
     float[] sums = tile.addends[startRow];
     FloatVector a0 = FloatVector.fromArray(FLOATS, sums, start);
@@ -60,7 +60,7 @@ final class TallTileProduct {
     FloatVector b5 = FloatVector.fromArray(FLOATS, sums, start + LANES);
     FloatVector c5 = FloatVector.fromArray(FLOATS, sums, start + 2 * LANES);
     FloatVector d5 = FloatVector.fromArray(FLOATS, sums, start + 3 * LANES);
-    for (int i = 0; i < depth; i++, at = (at + WIDTH) & INDEX) {
+    for (int i = 0; i < depth; i++, at = (at + WIDTH) & INDEX_MASK) {
       FloatVector a = FloatVector.fromArray(FLOATS, panel, at);
       FloatVector b = FloatVector.fromArray(FLOATS, panel, at + LANES);
       FloatVector c = FloatVector.fromArray(FLOATS, panel, at + 2 * LANES);

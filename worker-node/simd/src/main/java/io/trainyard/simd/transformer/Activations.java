@@ -35,8 +35,8 @@ final class Activations {
   }
 
   /** Returns the matrix (tokens, width) whose key is a layer or a {@link Shared} constant. */
-  Matrix matrix(Object owner, int width) {
-    return matrices.computeIfAbsent(owner, key -> new Matrix()).reserve(tokenCount, width);
+  Matrix matrix(Object key, int width) {
+    return matrices.computeIfAbsent(key, unused -> new Matrix()).reserve(tokenCount, width);
   }
 
   /** Spreads work over the threads that reads and writes the row of each token a few times. */

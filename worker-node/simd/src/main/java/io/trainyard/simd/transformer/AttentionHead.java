@@ -24,7 +24,7 @@ record AttentionHead(
     Block query, Block key, Block value, int queryCount, int keyCount, int headSize) {
   void forward(Block output) {
     Matrix weights = attentionWeights();
-    times(value, keyCount).multiply(new Transposed(weights.whole()), queryCount, output, false);
+    packRight(value, keyCount).multiply(new Transposed(weights.whole()), queryCount, output, false);
   }
 
   /**
@@ -42,24 +42,24 @@ record AttentionHead(
   void backward(Block gradOutput) {
     Matrix weights = attentionWeights();
     // This matrix holds gradWeights until the next line turns it into gradScores.
-    Matrix gradScores = timesTransposed(value, gradOutput, Scratch.current().gradScores);
+    Matrix gradScores = productWithTransposed(value, gradOutput, Scratch.current().gradScores);
     Softmax.backward(weights, gradScores, keyCount, queryCount, scale());
 
     Block gradValue = value;
-    times(gradOutput, queryCount).multiply(weights.whole(), keyCount, gradValue, false);
+    packRight(gradOutput, queryCount).multiply(weights.whole(), keyCount, gradValue, false);
 
     // The keys are copied first, because gradKey overwrites them and gradQuery still needs them.
-    MatMul timesKey = Scratch.current().keyMatMul;
-    timesKey.pack(key, keyCount, headSize, Splitter.NONE);
+    MatMul packedKey = Scratch.current().keyMatMul;
+    packedKey.pack(key, keyCount, headSize, Splitter.NONE);
     Block gradKey = key;
-    times(query, queryCount).multiply(gradScores.whole(), keyCount, gradKey, false);
+    packRight(query, queryCount).multiply(gradScores.whole(), keyCount, gradKey, false);
 
     Block gradQuery = query;
-    timesKey.multiply(new Transposed(gradScores.whole()), queryCount, gradQuery, false);
+    packedKey.multiply(new Transposed(gradScores.whole()), queryCount, gradQuery, false);
   }
 
   private Matrix attentionWeights() {
-    Matrix scores = timesTransposed(key, query, Scratch.current().attentionWeights);
+    Matrix scores = productWithTransposed(key, query, Scratch.current().attentionWeights);
     Softmax.forward(scores, keyCount, queryCount, scale());
     return scores;
   }
@@ -69,7 +69,7 @@ record AttentionHead(
   }
 
   /** Returns {@code left rightᵀ}, of shape (keyCount, queryCount). */
-  private Matrix timesTransposed(Block left, Block right, Matrix result) {
+  private Matrix productWithTransposed(Block left, Block right, Matrix result) {
     MatMul matMul = Scratch.current().matMul;
     matMul.packTransposed(right, queryCount, headSize, Splitter.NONE);
     matMul.multiply(left, keyCount, result.reserve(keyCount, queryCount).whole(), false);
@@ -77,7 +77,7 @@ record AttentionHead(
   }
 
   /** Packs a right operand of shape (rows, headSize). It is valid until the next one is packed. */
-  private MatMul times(Block right, int rows) {
+  private MatMul packRight(Block right, int rows) {
     MatMul matMul = Scratch.current().matMul;
     matMul.pack(right, rows, headSize, Splitter.NONE);
     return matMul;

@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
  * down (RANK, inputSize)      up (RANK, outputSize)
  *
  * lowRank     = input downᵀ
- * output      = (input weightᵀ + bias + SCALE * lowRank up) * scales
+ * output      = (input weightᵀ + bias + ADAPTER_SCALE * lowRank up) * scales
  *
  * g           = gradOutput * scales
- * gradLowRank = SCALE * g upᵀ
+ * gradLowRank = ADAPTER_SCALE * g upᵀ
  * gradInput   = g weight + gradLowRank down
  * gradDown    = gradLowRankᵀ input
- * gradUp      = SCALE * lowRankᵀ g
+ * gradUp      = ADAPTER_SCALE * lowRankᵀ g
  * </pre>
  */
 public final class LoraLinear {
   public static final int RANK = 8;
-  public static final float SCALE = 2;
+  public static final float ADAPTER_SCALE = 2;
 
   /**
    * Threads get multiples of this many rows. With fewer, they would mostly wait for the weights.
@@ -37,38 +37,38 @@ public final class LoraLinear {
   final int inputSize;
   final int outputSize;
   private final int offset;
-  private final float[] scales;
+  private final float[] layerScale;
   private final LoraMatMul forwardMatMul;
   private final LoraMatMul backwardMatMul;
 
   /**
-   * @param scales a frozen factor for each output, such as DINOv2's LayerScale
+   * @param layerScale a frozen factor for each output, such as DINOv2's LayerScale
    * @param offset the index of {@code down} among the parameters; {@code up} follows it
    * @param allocator provides memory for the given number of floats
    */
   public LoraLinear(
       float[] weight,
       float[] bias,
-      float[] scales,
+      float[] layerScale,
       int offset,
       IntFunction<FloatBuffer> allocator) {
     this.outputSize = bias.length;
     this.inputSize = weight.length / outputSize;
     this.offset = offset;
-    this.scales = scales;
+    this.layerScale = layerScale;
     if (inputSize % LoraMatMul.SLICE != 0 || outputSize % LoraMatMul.SLICE != 0) {
       throw new IllegalArgumentException("no whole panels in " + inputSize + " by " + outputSize);
     }
     forwardMatMul =
         new LoraMatMul(
             inputSize,
-            (in, out) -> weight[out * inputSize + in] * scales[out],
+            (in, out) -> weight[out * inputSize + in] * layerScale[out],
             scaled(bias, 0, 1, 1),
             allocator.apply(weight.length));
     backwardMatMul =
         new LoraMatMul(
             outputSize,
-            (out, in) -> weight[out * inputSize + in] * scales[out],
+            (out, in) -> weight[out * inputSize + in] * layerScale[out],
             new float[inputSize],
             allocator.apply(weight.length));
   }
@@ -76,7 +76,7 @@ public final class LoraLinear {
   /** Reads the adapter from the flat array of all parameters. No pass may run meanwhile. */
   public void setAdapter(float[] adapters) {
     float[] down = Arrays.copyOfRange(adapters, offset, offset + RANK * inputSize);
-    float[] up = scaled(adapters, offset + down.length, RANK, SCALE);
+    float[] up = scaled(adapters, offset + down.length, RANK, ADAPTER_SCALE);
     forwardMatMul.setAdapter(down, up);
     backwardMatMul.setAdapter(up, down);
   }
@@ -86,7 +86,7 @@ public final class LoraLinear {
     float[] scaled = new float[rows * outputSize];
     for (int at = 0; at < scaled.length; at += outputSize) {
       for (int i = 0; i < outputSize; i++) {
-        scaled[at + i] = values[from + at + i] * scales[i] * factor;
+        scaled[at + i] = values[from + at + i] * layerScale[i] * factor;
       }
     }
     return scaled;
@@ -144,7 +144,7 @@ public final class LoraLinear {
   private void addGradUp(Matrix lowRank, Matrix gradOutput, Tokens tokens, float[] gradAdapters) {
     Matrix gradUp = LowRankMatMul.factorGradient(lowRank, gradOutput, tokens.rows(), outputSize);
     addRows(
-        rank -> scaled(gradUp.row(rank), 0, 1, SCALE),
+        rank -> scaled(gradUp.row(rank), 0, 1, ADAPTER_SCALE),
         outputSize,
         gradAdapters,
         offset + RANK * inputSize);

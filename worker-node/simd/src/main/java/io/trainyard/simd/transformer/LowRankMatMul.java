@@ -1,7 +1,7 @@
 package io.trainyard.simd.transformer;
 
 import static io.trainyard.simd.VectorWidth.FLOATS;
-import static io.trainyard.simd.VectorWidth.INDEX;
+import static io.trainyard.simd.VectorWidth.INDEX_MASK;
 import static io.trainyard.simd.VectorWidth.LANES;
 import static io.trainyard.simd.tile.GemmTile.DEPTH;
 import static io.trainyard.simd.transformer.LoraLinear.RANK;
@@ -24,28 +24,28 @@ final class LowRankMatMul {
    * Computes one slice's part of {@code result = x downᵀ}, of shape (rows, RANK). The first slice
    * replaces the result, and the others add to it.
    *
-   * @param slice the packed columns of x from column {@code input} on
+   * @param slice the packed columns of x from column {@code firstColumn} on
    * @param down holds downᵀ (inputSize, RANK). Lanes beyond RANK only reach the result's padding.
    */
-  static void project(float[] slice, AlignedFloats down, int input, float[][] result) {
-    for (int row = 0; input == 0 && row < result.length; row++) {
+  static void project(float[] slice, AlignedFloats down, int firstColumn, float[][] result) {
+    for (int row = 0; firstColumn == 0 && row < result.length; row++) {
       Arrays.fill(result[row], 0);
     }
     for (int row = 0; row < result.length; row += 4) {
       for (int lane = 0; lane < RANK; lane += LANES) {
-        projectFourRows(slice, down.array, down.origin + input * RANK + lane, result, row, lane);
+        projectFourRows(slice, down.array, down.origin + firstColumn * RANK + lane, result, row, lane);
       }
     }
   }
 
   private static void projectFourRows(
       float[] slice, float[] down, int start, float[][] result, int row, int lane) {
-    int from = (row * DEPTH) & INDEX;
+    int from = (row * DEPTH) & INDEX_MASK;
     FloatVector sum0 = FloatVector.fromArray(FLOATS, result[row], lane);
     FloatVector sum1 = FloatVector.fromArray(FLOATS, result[row + 1], lane);
     FloatVector sum2 = FloatVector.fromArray(FLOATS, result[row + 2], lane);
     FloatVector sum3 = FloatVector.fromArray(FLOATS, result[row + 3], lane);
-    for (int i = 0, at = start & INDEX; i < LoraMatMul.SLICE; i++, at = (at + RANK) & INDEX) {
+    for (int i = 0, at = start & INDEX_MASK; i < LoraMatMul.SLICE; i++, at = (at + RANK) & INDEX_MASK) {
       FloatVector weights = FloatVector.fromArray(FLOATS, down, at);
       sum0 = FloatVector.broadcast(FLOATS, slice[from + i]).fma(weights, sum0);
       sum1 = FloatVector.broadcast(FLOATS, slice[from + i + DEPTH]).fma(weights, sum1);

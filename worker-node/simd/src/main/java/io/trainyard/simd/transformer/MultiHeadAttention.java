@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * context   = concat over the heads of attention(query(input), key(input), value(input))
- * residual += output(context)
+ * residual += outputProjection(context)
  * </pre>
  *
  * <p>A token attends to all tokens of its own sequence. Only the output tokens have queries.
  */
 record MultiHeadAttention(
-    int headCount, LoraLinear query, LoraLinear key, LoraLinear value, LoraLinear output)
+    int headCount, LoraLinear query, LoraLinear key, LoraLinear value, LoraLinear outputProjection)
     implements Sublayer {
   MultiHeadAttention {
     if (query.outputSize % (headCount * GemmTile.NARROW) != 0) {
@@ -36,9 +36,9 @@ record MultiHeadAttention(
     query.forward(activations, outputTokens, input);
     key.forward(activations, allTokens, input);
     value.forward(activations, allTokens, input);
-    Matrix context = activations.matrix(this, output.inputSize);
+    Matrix context = activations.matrix(this, outputProjection.inputSize);
     forEachHead(activations, allTokens, outputTokens, context, AttentionHead::forward);
-    output.forwardAdding(residual, activations, outputTokens, context);
+    outputProjection.forwardAdding(residual, activations, outputTokens, context);
   }
 
   @Override
@@ -50,10 +50,10 @@ record MultiHeadAttention(
       Matrix gradOutput,
       @Nullable Matrix gradInput,
       float[] gradAdapters) {
-    Matrix context = activations.matrix(this, output.inputSize);
-    Matrix gradContext = activations.matrix(Activations.Shared.GRAD_CONTEXT, output.inputSize);
-    output.backward(activations, outputTokens, gradOutput, gradContext, false);
-    output.addAdapterGradient(activations, outputTokens, context, gradOutput, gradAdapters);
+    Matrix context = activations.matrix(this, outputProjection.inputSize);
+    Matrix gradContext = activations.matrix(Activations.Shared.GRAD_CONTEXT, outputProjection.inputSize);
+    outputProjection.backward(activations, outputTokens, gradOutput, gradContext, false);
+    outputProjection.addAdapterGradient(activations, outputTokens, context, gradOutput, gradAdapters);
     forEachHead(activations, allTokens, outputTokens, gradContext, AttentionHead::backward);
     // The heads have overwritten the outputs of the three projections with their gradients.
     for (LoraLinear projection : List.of(query, key, value)) {

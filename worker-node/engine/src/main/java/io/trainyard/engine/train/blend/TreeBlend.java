@@ -139,7 +139,7 @@ public record TreeBlend(
     return BlendWeights.of(
         heldOutItems.stream().filter(item -> single || item.ofNetwork().fold() != fold).toList(),
         target(),
-        ClassWeights.isBalanced(job.layout(), job.hyperparameters()));
+        ClassWeights.isBalancingRequested(job.layout(), job.hyperparameters()));
   }
 
   private BlendedTrees weightedTrees(int fold, BlendWeights foldWeights) {

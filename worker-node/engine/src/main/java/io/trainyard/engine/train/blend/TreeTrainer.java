@@ -51,7 +51,7 @@ public final class TreeTrainer {
             layout.itemShape().size(),
             layout.target(),
             folds,
-            ClassWeights.isBalanced(layout, training.hyperparameters()));
+            ClassWeights.isBalancingRequested(layout, training.hyperparameters()));
   }
 
   /** Returns all jobs, with the longer ones first. */

@@ -10,7 +10,7 @@ import java.util.List;
  * depends on which worker got which shard.
  */
 public interface AdaptiveHelperWorkers extends HelperWorkers {
-  /** Chooses the length and the shards of a round. It follows {@link #shardCountOfNextRound}. */
+  /** Chooses the length and the shards of a round. It follows {@link #refreshAndCountWorkers}. */
   Sharding planRound(NextRound next, TrainableNetwork network);
 
   /** Reports the duration of a whole batch on which the owner has trained without helpers. */

@@ -119,12 +119,12 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   private double trainStep(ShardStep step, ItemStream items) throws IOException {
     Batch shard = loadBatch(items, step.items());
     network.setLearningRate(step.learningRate());
-    return timer.time(TrainingPhase.TRAIN, () -> network.trainStep(shard, step.stepsPerBatch()));
+    return timer.time(TrainingPhase.TRAIN, () -> network.trainStep(shard, step.shardsPerBatch()));
   }
 
   /** Sets the class weights before the first step. Returns false if the training was stopped. */
   private boolean ensureClassWeights(BooleanSupplier stopped) throws IOException {
-    if (!classWeightsSet && ClassWeights.isBalanced(network.layout(), network.hyperparameters())) {
+    if (!classWeightsSet && ClassWeights.isBalancingRequested(network.layout(), network.hyperparameters())) {
       Optional<float[]> weights =
           ClassWeights.balanced(training, network.layout().target().outputSize(), stopped);
       weights.ifPresent(network::setClassWeights);

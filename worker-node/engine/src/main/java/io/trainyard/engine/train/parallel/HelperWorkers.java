@@ -15,7 +15,7 @@ public interface HelperWorkers {
   HelperWorkers NONE =
       new HelperWorkers() {
         @Override
-        public int shardCountOfNextRound(int previousCount) {
+        public int refreshAndCountWorkers(int previousCount) {
           return 1;
         }
 
@@ -37,7 +37,7 @@ public interface HelperWorkers {
    * @param previousCount the number of shards in the last round, even if that was in an earlier
    *     attempt; 0 before the first round
    */
-  int shardCountOfNextRound(int previousCount);
+  int refreshAndCountWorkers(int previousCount);
 
   /**
    * Sends shards 1 to n to helpers. From now on, results of earlier rounds are dropped.

@@ -10,7 +10,7 @@ import java.util.List;
  * @param toIteration the iteration after the last one that it stands for
  * @param firstItem the position of its first item in the shuffled epoch
  * @param items the number of its items; 0 if a batch has fewer items than there are shards
- * @param stepsPerBatch how many steps of this size make up a whole batch
+ * @param shardsPerBatch how many steps of this size make up a whole batch
  */
 record ShardStep(
     int fromIteration,
@@ -18,7 +18,7 @@ record ShardStep(
     long firstItem,
     int items,
     double learningRate,
-    double stepsPerBatch) {
+    double shardsPerBatch) {
 
   /** Returns the steps of a shard, in order. */
   static List<ShardStep> of(Round round, int shard, int batchSize, long epochItems) {
@@ -54,7 +54,7 @@ record ShardStep(
     long start = round.shardStart(roundItems, shard);
     long items = round.shardStart(roundItems, shard + 1) - start;
     int stepCount = (int) Math.max((items + batchSize - 1) / batchSize, (iterations + 1) / 2);
-    double stepsPerBatch = (double) batchSize * stepCount / items;
+    double shardsPerBatch = (double) batchSize * stepCount / items;
     List<ShardStep> steps = new ArrayList<>();
     for (int i = 0; i < stepCount; i++) {
       int from = iterations * i / stepCount;
@@ -63,7 +63,7 @@ record ShardStep(
       int size = (int) (items * (i + 1) / stepCount - itemsBefore);
       double learningRate = round.learningRates().get(from) * iterations / stepCount;
       steps.add(
-          new ShardStep(from, to, first + start + itemsBefore, size, learningRate, stepsPerBatch));
+          new ShardStep(from, to, first + start + itemsBefore, size, learningRate, shardsPerBatch));
     }
     return steps;
   }

@@ -21,7 +21,7 @@ public final class WorkerCountHistory {
    * @param iterationsDone the iterations so far, over all epochs and attempts
    */
   public int chooseForNextRound(long iterationsDone) {
-    int workerCount = helpers.shardCountOfNextRound(iterationsDone == 0 ? 0 : current());
+    int workerCount = helpers.refreshAndCountWorkers(iterationsDone == 0 ? 0 : current());
     record(iterationsDone, workerCount);
     return workerCount;
   }

@@ -30,7 +30,7 @@ class ShardStepTest {
             step -> {
               assertThat(step.items()).isEqualTo(items);
               assertThat(step.learningRate()).isCloseTo(rate, within(0.001));
-              assertThat(step.stepsPerBatch()).isEqualTo(parts);
+              assertThat(step.shardsPerBatch()).isEqualTo(parts);
             });
   }
 
