@@ -42,7 +42,7 @@ final class TailPass {
       room -= sequence.length;
     }
     groups.forEach(group -> pooled.addAll(pass.forward(group)));
-    return pooled.stream().map(pooledVector -> scaled(pooledVector, pooledVector, 0)).toList();
+    return pooled.stream().map(this::rmsNormalize).toList();
   }
 
   /** Adds to gradAdapters, for the gradient of each embedding of the last {@link #forward}. */
@@ -55,32 +55,36 @@ final class TailPass {
       int first = end - groups.get(i).size();
       pass.backward(
           IntStream.range(first, end)
-              .mapToObj(at -> normalizeBackward(pooled.get(at), gradEmbeddings.get(at)))
+              .mapToObj(at -> rmsNormalizeBackward(pooled.get(at), gradEmbeddings.get(at)))
               .toList(),
           gradAdapters);
       end = first;
     }
   }
 
+  private float[] rmsNormalize(float[] pooledVector) {
+    return subtractAndDivideByRms(pooledVector, pooledVector, 0);
+  }
+
   /**
    * Returns the gradient of a pooled vector. Its length does not affect the embedding, so the
    * gradient has no component along it.
    */
-  private float[] normalizeBackward(float[] pooledVector, float[] gradEmbedding) {
-    return scaled(
+  private float[] rmsNormalizeBackward(float[] pooledVector, float[] gradEmbedding) {
+    return subtractAndDivideByRms(
         gradEmbedding,
         pooledVector,
         dot(gradEmbedding, pooledVector) / dot(pooledVector, pooledVector));
   }
 
   /** Returns {@code (vector - multiple * pooledVector) / rootMeanSquare(pooledVector)}. */
-  private float[] scaled(float[] vector, float[] pooledVector, double multiple) {
+  private float[] subtractAndDivideByRms(float[] vector, float[] pooledVector, double multiple) {
     double factor = Math.sqrt(width / dot(pooledVector, pooledVector));
-    float[] scaled = new float[width];
+    float[] result = new float[width];
     for (int i = 0; i < width; i++) {
-      scaled[i] = (float) ((vector[i] - multiple * pooledVector[i]) * factor);
+      result[i] = (float) ((vector[i] - multiple * pooledVector[i]) * factor);
     }
-    return scaled;
+    return result;
   }
 
   private double dot(float[] x, float[] y) {

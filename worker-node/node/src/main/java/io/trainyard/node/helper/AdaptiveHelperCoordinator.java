@@ -46,6 +46,9 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelperWorkers, A
    */
   private static final int INITIAL_MAX_ITERATIONS = 20;
 
+  /** The owner trains extra batches only if its shard took longer than this many whole batches. */
+  private static final int MIN_SHARD_STEPS_FOR_EXTRA_BATCH = 6;
+
   private static final long STOP_CHECK_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 
   private final TrainingJob job;
@@ -115,7 +118,8 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelperWorkers, A
     Plan typical = typicalPlan(measured.stream().map(RecruitedHelper::timing));
     for (RecruitedHelper helper : measured) {
       ledger.setBandwidth(helper.worker(), helper.bandwidthMegabits());
-      if (!helper.reviewUsefulness(typical.uses(helper.worker()), nanoTime.getAsLong())) {
+      helper.updateUsefulness(typical.uses(helper.worker()), nanoTime.getAsLong());
+      if (helper.isUseless()) {
         roster.release(helper.worker(), whyUseless(helper.worker(), measured, typical));
       }
     }
@@ -239,7 +243,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelperWorkers, A
   @Override
   public boolean hasTimeForExtraBatch() {
     roster.readMessagesIfCheap();
-    return 6 * ownerSpeed.stepNanos() < Objects.requireNonNull(ownerShard).nanos()
+    return MIN_SHARD_STEPS_FOR_EXTRA_BATCH * ownerSpeed.stepNanos() < Objects.requireNonNull(ownerShard).nanos()
         && plannedWorkers.stream().anyMatch(timing -> nanosUntilTimeout(timing.worker()) > 0);
   }
 

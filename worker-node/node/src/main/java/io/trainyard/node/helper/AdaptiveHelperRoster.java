@@ -24,6 +24,16 @@ final class AdaptiveHelperRoster {
    */
   private static final long LOST_TRIAL_NANOS = Duration.ofSeconds(10).toNanos();
 
+  /** The interval between two reads of messages is this many times the duration of a read. */
+  private static final double INTERVAL_FACTOR = 200;
+
+  private static final double INTERVAL_FACTOR_IF_RESULT_EXPECTED = 25;
+
+  /** For the interval, a read counts as taking at least a millisecond. */
+  private static final long MIN_READ_NANOS = 1_000_000;
+
+  private static final double MAX_INTERVAL_NANOS = 2e9;
+
   private final HelpersConnection connection;
   private final int maxHelpers;
   private final int shuffleWindow;
@@ -71,9 +81,10 @@ final class AdaptiveHelperRoster {
    */
   void readMessagesIfDue() {
     boolean resultExpected = helpers.values().stream().anyMatch(RecruitedHelper::expectsResultSoon);
-    double interval = (resultExpected ? 25.0 : 200.0) * Math.max(1_000_000, fastestReadNanos);
+    double factor = resultExpected ? INTERVAL_FACTOR_IF_RESULT_EXPECTED : INTERVAL_FACTOR;
+    double interval = factor * Math.max(MIN_READ_NANOS, fastestReadNanos);
     if (fastestReadNanos == Long.MAX_VALUE
-        || nanoTime.getAsLong() - lastReadAt >= Math.min(interval, 2e9)) {
+        || nanoTime.getAsLong() - lastReadAt >= Math.min(interval, MAX_INTERVAL_NANOS)) {
       readMessages();
       all().stream()
           .filter(helper -> helper.hasTrialTimedOut(lastReadAt))

@@ -39,6 +39,9 @@ final class RecruitedHelper {
   /** The weight of a new measurement in the moving average of the link's delay. */
   private static final double LINK_SMOOTHING = 0.3;
 
+  /** Where the bounds allow it, a round's delay is taken to be this fraction of the estimate. */
+  private static final double LINK_OPTIMISM = 0.9;
+
   /** Each round multiplies the savings of all earlier rounds by this factor. */
   private static final double SAVING_DECAY = 0.8;
 
@@ -130,7 +133,7 @@ final class RecruitedHelper {
     } else {
       // The estimate keeps falling until the owner has to wait, which reveals the exact arrival
       // time.
-      double sample = Math.max(minLinkNanos, Math.min(maxLinkNanos, 0.9 * linkNanos));
+      double sample = Math.max(minLinkNanos, Math.min(maxLinkNanos, LINK_OPTIMISM * linkNanos));
       linkNanos += LINK_SMOOTHING * (sample - linkNanos);
       double relativeSize = done.round().fraction(done.shard()) / done.round().fraction(0);
       result = new HelperResult(message.metrics(), new QuantizedDelta(delta), relativeSize);
@@ -218,15 +221,16 @@ final class RecruitedHelper {
     recentSavingNanos = SAVING_DECAY * recentSavingNanos + nanos;
   }
 
-  /**
-   * Returns false if the helper should be released: for the whole probation time, the planner has
-   * had no use for it, or its rounds have lost time.
-   */
-  boolean reviewUsefulness(boolean inPlan, long now) {
+  /** Starts the probation anew if the planner uses the helper and its rounds lose no time. */
+  void updateUsefulness(boolean inPlan, long now) {
     if (inPlan && recentSavingNanos >= 0) {
       lastUsefulAt = now;
     }
-    return lastResultAt - lastUsefulAt < PROBATION_NANOS;
+  }
+
+  /** Returns whether the helper has not been useful for the whole probation time. */
+  boolean isUseless() {
+    return lastResultAt - lastUsefulAt >= PROBATION_NANOS;
   }
 
   void freeReplica() {

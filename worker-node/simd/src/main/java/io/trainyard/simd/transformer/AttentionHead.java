@@ -1,5 +1,6 @@
 package io.trainyard.simd.transformer;
 
+import io.trainyard.simd.tile.LeftOperand;
 import io.trainyard.simd.MatMul;
 import io.trainyard.simd.Matrix;
 import io.trainyard.simd.Matrix.Block;
@@ -24,7 +25,7 @@ record AttentionHead(
     Block query, Block key, Block value, int queryCount, int keyCount, int headSize) {
   void forward(Block output) {
     Matrix weights = attentionWeights();
-    packRight(value, keyCount).multiply(new Transposed(weights.whole()), queryCount, output, false);
+    multiply(new Transposed(weights.whole()), queryCount, value, keyCount, output);
   }
 
   /**
@@ -42,24 +43,24 @@ record AttentionHead(
   void backward(Block gradOutput) {
     Matrix weights = attentionWeights();
     // This matrix holds gradWeights until the next line turns it into gradScores.
-    Matrix gradScores = productWithTransposed(value, gradOutput, Scratch.current().gradScores);
+    Matrix gradScores = multiplyTransposed(value, gradOutput, Scratch.current().gradScores);
     Softmax.backward(weights, gradScores, keyCount, queryCount, scale());
 
     Block gradValue = value;
-    packRight(gradOutput, queryCount).multiply(weights.whole(), keyCount, gradValue, false);
+    multiply(weights.whole(), keyCount, gradOutput, queryCount, gradValue);
 
     // The keys are copied first, because gradKey overwrites them and gradQuery still needs them.
-    MatMul packedKey = Scratch.current().keyMatMul;
-    packedKey.pack(key, keyCount, headSize, Splitter.NONE);
+    MatMul keyAsRightOperand = Scratch.current().keyMatMul;
+    keyAsRightOperand.pack(key, keyCount, headSize, Splitter.NONE);
     Block gradKey = key;
-    packRight(query, queryCount).multiply(gradScores.whole(), keyCount, gradKey, false);
+    multiply(gradScores.whole(), keyCount, query, queryCount, gradKey);
 
     Block gradQuery = query;
-    packedKey.multiply(new Transposed(gradScores.whole()), queryCount, gradQuery, false);
+    keyAsRightOperand.multiply(new Transposed(gradScores.whole()), queryCount, gradQuery, false);
   }
 
   private Matrix attentionWeights() {
-    Matrix scores = productWithTransposed(key, query, Scratch.current().attentionWeights);
+    Matrix scores = multiplyTransposed(key, query, Scratch.current().attentionWeights);
     Softmax.forward(scores, keyCount, queryCount, scale());
     return scores;
   }
@@ -69,17 +70,17 @@ record AttentionHead(
   }
 
   /** Returns {@code left rightᵀ}, of shape (keyCount, queryCount). */
-  private Matrix productWithTransposed(Block left, Block right, Matrix result) {
+  private Matrix multiplyTransposed(Block left, Block right, Matrix result) {
     MatMul matMul = Scratch.current().matMul;
     matMul.packTransposed(right, queryCount, headSize, Splitter.NONE);
     matMul.multiply(left, keyCount, result.reserve(keyCount, queryCount).whole(), false);
     return result;
   }
 
-  /** Packs a right operand of shape (rows, headSize). It is valid until the next one is packed. */
-  private MatMul packRight(Block right, int rows) {
+  /** Computes {@code result = left right}, of shapes (rows, depth) and (depth, headSize). */
+  private void multiply(LeftOperand left, int rows, Block right, int depth, Block result) {
     MatMul matMul = Scratch.current().matMul;
-    matMul.pack(right, rows, headSize, Splitter.NONE);
-    return matMul;
+    matMul.pack(right, depth, headSize, Splitter.NONE);
+    matMul.multiply(left, rows, result, false);
   }
 }
