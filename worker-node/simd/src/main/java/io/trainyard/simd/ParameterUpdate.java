@@ -26,8 +26,8 @@ public final class ParameterUpdate implements GradientReceiver {
   private final boolean inHeap;
   private final boolean hasSecondMoment;
   private final Group[] groups;
-  private final StepFactors[] weightFactors;
-  private final StepFactors[] biasFactors;
+  private final StepFactors[] factorsWithDecay;
+  private final StepFactors[] factorsWithoutDecay;
 
   public ParameterUpdate(
       FloatBuffer parameters, FloatBuffer optimizerState, OptimizerStep step, int batchSize) {
@@ -37,8 +37,8 @@ public final class ParameterUpdate implements GradientReceiver {
     this.inHeap = isWholeArray(parameters) && isWholeArray(optimizerState);
     this.hasSecondMoment = rule instanceof Adam;
     this.groups = step.groups().toArray(Group[]::new);
-    this.weightFactors = StepFactors.forEachGroup(step, batchSize, true);
-    this.biasFactors = StepFactors.forEachGroup(step, batchSize, false);
+    this.factorsWithDecay = StepFactors.forEachGroup(step, batchSize, true);
+    this.factorsWithoutDecay = StepFactors.forEachGroup(step, batchSize, false);
   }
 
   /** The start of the values, or of one moment, of consecutive parameters. */
@@ -70,7 +70,7 @@ public final class ParameterUpdate implements GradientReceiver {
     while (groups[group].end() <= offset) {
       group++;
     }
-    StepFactors factors = decays ? weightFactors[group] : biasFactors[group];
+    StepFactors factors = decays ? factorsWithDecay[group] : factorsWithoutDecay[group];
     // Adam's state has, group after group, a group's first moments and then its second moments.
     int firstMoment = hasSecondMoment ? groups[group].first() + offset : offset;
     int secondMoment = groups[group].end() + offset;
