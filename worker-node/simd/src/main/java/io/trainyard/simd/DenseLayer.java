@@ -21,7 +21,7 @@ import java.util.Arrays;
  * gradWeight = gᵀ input
  * </pre>
  *
- * <p>Only a block of the weight is in the heap at a time, so the layer may be of any size. Threads
+ * <p>The parameters may be outside the heap. The layer copies only a block of the weight at a time, so it may be of any size. Threads
  * compute different elements of a product and never share a sum, so their number changes no bit.
  */
 public final class DenseLayer implements Layer {

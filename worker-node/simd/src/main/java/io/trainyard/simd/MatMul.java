@@ -14,10 +14,10 @@ import jdk.incubator.vector.FloatVector;
  * Matrix multiplication (GEMM): {@code result = left right}, or {@code result += left right}.
  *
  * <pre>
- * left (rows, height)   right (height, width)   result (rows, width)
+ * left (rows, depth)   right (depth, width)   result (rows, width)
  * </pre>
  *
- * <p>Call {@link #pack} or {@link #packTransposed} with the right operand, and then {@link
+ * <p>BLAS calls rows, width and depth M, N and K. Call {@link #pack} or {@link #packTransposed} with the right operand, and then {@link
  * #multiply} with any number of left operands, also from several threads. Packing copies the
  * operand into <em>panels</em> of shape (panelDepth, {@link GemmTile#WIDTH}), which stay in the
  * processor's cache.

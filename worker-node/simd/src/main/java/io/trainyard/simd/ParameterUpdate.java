@@ -76,7 +76,7 @@ public final class ParameterUpdate implements GradientReceiver {
     int secondMoment = groups[group].end() + offset;
     int inPlace = inHeap ? length - length % LANES : 0;
     if (inPlace > 0) {
-      // These arrays come from outside, and nodes do not check the bounds of vectors.
+      // These arrays come from outside, and in production the JVM does not check vector bounds.
       Objects.checkFromIndexSize(from, inPlace, gradient.length);
       Objects.checkFromIndexSize(offset, inPlace, parameters.limit());
       Objects.checkFromIndexSize(

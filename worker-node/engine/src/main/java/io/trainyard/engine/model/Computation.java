@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 sealed interface Computation permits SimdComputation, Dl4jComputation, LoraComputation {
   /**
-   * Returns the parameters and the optimizer's state in DL4J's order, which the next step may undo.
+   * Returns the parameters and the optimizer's state in DL4J's order. A training step may reorder them in place, so call this again after each step.
    */
   ParameterStore parameterStore();
 
@@ -32,7 +32,7 @@ sealed interface Computation permits SimdComputation, Dl4jComputation, LoraCompu
    * @param classWeights the weight of each class in the loss; null if all count the same
    * @param seed the seed of dropout and importance sampling
    * @param shardsPerBatch see {@link Network#trainStep(Batch, double)}
-   * @param batchWeight the factor of the batch's mean gradient
+   * @param batchWeight multiplies the batch's mean gradient; it is 1 except for a tiny batch
    */
   @SuppressWarnings("ArrayRecordComponent")
   record StepSettings(

@@ -84,6 +84,7 @@ final class LoraComputation implements Computation {
             head.getIterationCount(),
             weightDecay,
             List.of(new OptimizerStep.Group(0, gradient.length, 1)));
+    // The head's biases decay too, as in the PyTorch reference infra/benchmarks/fine_tuning.py.
     new ParameterUpdate(
             store.parameters().buffer(), store.optimizerState().buffer(), step, batch.items())
         .accept(0, gradient, 0, gradient.length, /* decays= */ true);

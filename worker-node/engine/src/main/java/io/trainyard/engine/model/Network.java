@@ -147,15 +147,17 @@ public final class Network implements TrainableNetwork {
     return dl4j.getIterationCount();
   }
 
-  /** Creates an empty batch for this network. */
+  /** Creates an empty batch for this network.
+   *
+   * @param capacity the most items that it can hold
+   */
   public Batch newBatch(int capacity) {
     return new Batch(
         capacity, computation instanceof LoraComputation ? new int[1] : layout.featureOrder());
   }
 
   /**
-   * Trains on one batch: forward pass, loss, backward pass and optimizer update. The batch's
-   * capacity must be the run's batch size.
+   * Trains on one batch: forward pass, loss, backward pass and optimizer update. The batch's capacity must be the size of a full batch, because a batch that fills only a tiny part of it gets less weight.
    *
    * @return the mean loss before the update, with class weights
    */
@@ -166,7 +168,7 @@ public final class Network implements TrainableNetwork {
   /**
    * Trains on one worker's shard of a batch, with an update as large as that for the whole batch.
    *
-   * @param shardsPerBatch how many shards of this size make the whole batch; it need not be whole
+   * @param shardsPerBatch how many shards of this size make the whole batch; it may be fractional
    */
   public double trainStep(Batch batch, double shardsPerBatch) {
     // The seed depends only on the run's seed and the iteration, so a resume has the same dropout.

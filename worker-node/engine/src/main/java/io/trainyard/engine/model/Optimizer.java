@@ -88,7 +88,7 @@ enum Optimizer {
   }
 
   /**
-   * Returns DL4J's form of the weight decay, which biases do not get. AdamW subtracts {@code
+   * Returns DL4J's form of the weight decay. Biases do not get it, except in {@link LoraComputation}. AdamW subtracts {@code
    * learningRate * weightDecay * weight} after Adam's step; the others add {@code weightDecay *
    * weight} to the gradient.
    */

@@ -25,10 +25,10 @@ final class SimdComputation implements Computation {
   private final ParameterStore store;
   private final ParameterGroups groups;
 
-  /** The layers hold only working memory, which the many idle models of a master must give back. */
+  /** The layers hold only working memory and can be built again. The reference is soft, so that the garbage collector can free that memory when a master keeps many idle models for predictions. */
   private SoftReference<SimdNetwork> layers = new SoftReference<>(null);
 
-  /** The layers that have trained, for as long as they may keep the parameters in another order. */
+  /** The layers of the last training step, which may have reordered the parameters. This strong reference keeps them until {@link #parameterStore} has restored DL4J's order. */
   private @Nullable SimdNetwork trainedLayers;
 
   private @Nullable FloatBuffer gradient;
@@ -83,8 +83,9 @@ final class SimdComputation implements Computation {
     BatchLoss loss = new BatchLoss(target, batch, settings.classWeights());
     // This comes first, because it may move the parameters into the heap.
     TrainingBuffers buffers = trainingBuffers();
-    trainedLayers = layers();
-    trainedLayers.trainStep(
+    SimdNetwork simdNetwork = layers();
+    trainedLayers = simdNetwork;
+    simdNetwork.trainStep(
         batch.features(),
         batch.items(),
         settings.seed(),

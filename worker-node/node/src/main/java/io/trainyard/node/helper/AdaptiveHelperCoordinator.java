@@ -138,7 +138,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelperWorkers, A
   }
 
   /**
-   * Plans a round at the start of an epoch, so that a short last round does not count against a
+   * Plans a round as if a whole epoch were left, so that a short last round does not count against a
    * helper.
    */
   private Plan typicalPlan(Stream<WorkerTiming> helpers) {

@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The helpers of {@link FixedHelperCoordinator}, as known from their messages. A helper is never released:
- * after a late result it gets no shard until its backoff is over. Times are monotonic nanoseconds.
+ * The helpers of {@link FixedHelperCoordinator}, as known from their messages. After a late result, a helper gets no shard until its backoff is over. Unlike a released adaptive helper, it stays in the roster and need not be recruited again. Times are monotonic nanoseconds.
  * Not thread-safe.
  */
 final class FixedHelperRoster {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does what the owner asks of a helper that has loaded the dataset: it trains shards, predicts
+ * Runs on a helper that has loaded the dataset, and does what the owner asks: it trains shards, predicts
  * items, and sends the results back. Only the training thread uses it.
  */
 final class HelperShardExecutor {
@@ -127,8 +127,8 @@ final class HelperShardExecutor {
     NetworkState live = training.network().liveState();
     live.parameters().clear();
     live.optimizerState().clear();
-    // Adam's bias correction makes up for empty moments only at low iteration counts. The count is
-    // 1, because 0 would mean a new network.
+    // The moments are zero again, so the iteration count restarts for Adam's bias correction. It
+    // restarts at 1, because at 0 Network.needsInitFromData would overwrite the owner's parameters.
     training.network().restore(new NetworkState(live.parameters(), live.optimizerState(), 1, 0));
     if (replica == null) {
       replica = FloatArray.allocate(live.parameters().length());

@@ -131,8 +131,9 @@ final class RecruitedHelper {
       stepTime = new StepTimeAverage();
       linkNanos = minLinkNanos + (maxLinkNanos - minLinkNanos) / 4;
     } else {
-      // The estimate keeps falling until the owner has to wait, which reveals the exact arrival
-      // time.
+      // A result that came while the owner computed gives only bounds of the delay. The sample is
+      // then a little below the estimate, so the helper's shard grows from round to round. Once the
+      // owner has to wait for a result, the bounds are equal and the sample is exact.
       double sample = Math.max(minLinkNanos, Math.min(maxLinkNanos, LINK_OPTIMISM * linkNanos));
       linkNanos += LINK_SMOOTHING * (sample - linkNanos);
       double relativeSize = done.round().fraction(done.shard()) / done.round().fraction(0);

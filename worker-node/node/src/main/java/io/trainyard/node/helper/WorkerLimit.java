@@ -17,9 +17,7 @@ public record WorkerLimit(int max, boolean fixed) {
   private static final int MIN_ITERATIONS_PER_EPOCH = 20;
 
   /**
-   * A table with fewer parameters × items × epochs takes only seconds, and is trained without
-   * helpers. Its loss is still falling at the end, and would fall more slowly with several workers,
-   * whose networks drift apart within a round.
+   * A run on a table gets helpers only if parameters × items × epochs reaches this number. A smaller run takes only seconds, and helpers would make its model worse: it ends while its loss is still falling, and local SGD lowers the loss a little more slowly per iteration.
    */
   private static final double MIN_WORK_OF_TABLE = 1e11;
 

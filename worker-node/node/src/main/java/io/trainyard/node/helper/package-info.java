@@ -21,7 +21,7 @@
  *
  * <p><b>Releasing.</b> {@link AdaptiveHelperCoordinator} releases a helper whose result is late or
  * implausible ({@link HelperResult}), or which does not speed up the run. The roster then ignores
- * its offers until the {@link HelperReleaseBackoff} is over, and recruits it again like a new one.
+ * its offers until the {@link HelperReleaseBackoff} is over, and recruits it again like a new one. The return can take longer than the backoff: a session without a dataset ends after 30 s, and {@link CurrentHelperSession} starts the next one no sooner than a minute after the start of the last.
  *
  * <p><b>Jobs.</b> Encoding, folds and trees are independent {@link SharedJobs}. {@link JobOwner}
  * posts them on a {@link JobBoard}, from which the owner and each {@link JobHelper} claim them. The

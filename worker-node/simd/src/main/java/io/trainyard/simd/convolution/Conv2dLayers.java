@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
  * The blocks with which a CNN starts. Each is a 3x3 convolution without padding, followed by 2x2
- * max pooling and ReLU. They must come first in the network, because they return no gradInput.
+ * max pooling and ReLU. They must come first in the network, because they compute no gradInput.
  *
  * <p>The input and the output have the shape (batch, channels, height, width). The parameters of
  * each block are the bias (outChannels), followed by the weight (outChannels, inChannels, 3, 3).
@@ -87,14 +87,15 @@ public final class Conv2dLayers implements Layer {
   @Override
   public long heapFloats(int batchSize) {
     long results = shapes.stream().mapToLong(shape -> 2L * shape.outputSize()).sum();
-    // The extra item stands for the gradients and the indexes of the transpositions.
+    // A stack's gradient buffers and index arrays take about as much as one more item.
     return (batchSize + 1) * (shapes.get(0).inputSize() + results + outputSize())
         + (long) COPIES_OF_PARAMETERS * parameterCount();
   }
 
   @Override
   public long extraHeapFloats(int batchSize) {
-    // A stack's backward pass keeps two copies of each input, and 20 pixels for each window.
+    // In the backward pass, a stack needs about two copies of each block's input, and up to 20
+    // floats for each pooling window, such as its 4x4 pixels in DenseConv2dGradWeight.
     long copies =
         shapes.stream()
             .mapToLong(shape -> 2L * shape.inputSize() + 20L * shape.windowCount())
@@ -142,6 +143,7 @@ public final class Conv2dLayers implements Layer {
             LANES,
             4L + pieces,
             (from, to) -> sumAndEmit(pieces, from, to, receiver));
+    // No layer comes before this one, so the result is only a placeholder for gradInput.
     return gradOutput;
   }
 

@@ -55,7 +55,7 @@ final class Conv2dMaxPoolRelu {
   }
 
   /**
-   * Computes the output. All arrays need one vector of padding.
+   * Computes the output. Each array needs spare room for one SIMD vector at its end.
    *
    * @param argmax receives for each output which patch of its window had the maximum, 0 to 3, or
    *     {@link #NO_ARGMAX}

@@ -33,7 +33,8 @@ final class WinogradConv2d implements Conv2dAlgorithm {
     {1, 0, 0}, {0.5f, 0.5f, 0.5f}, {0.5f, -0.5f, 0.5f}, {0, 0, 1}
   };
 
-  // These describe Bᵀ: point i of a row or a column is FIRST_PIXEL[i] + SIGN[i] * SECOND_PIXEL[i].
+  // These describe Bᵀ. For the four pixels d of a row or a column, point i is
+  // d[FIRST_PIXEL[i]] + SIGN[i] * d[SECOND_PIXEL[i]].
   private static final int[] FIRST_PIXEL = {0, 1, 2, 1};
   private static final int[] SECOND_PIXEL = {2, 2, 1, 3};
   private static final float[] SIGN = {-1, 1, -1, -1};

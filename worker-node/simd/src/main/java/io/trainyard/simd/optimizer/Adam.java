@@ -13,11 +13,15 @@ import jdk.incubator.vector.FloatVector;
  * <pre>
  * g = gradientScale * gradient + l2 * w
  * m = beta1 * m + (1 - beta1) * g
- * v = beta2 * v + (1 - beta2) * (g² / shards + m² * (1 - 1 / shards))
+ * v = beta2 * v + (1 - beta2) * (g² / shardsPerBatch + m² * (1 - 1 / shardsPerBatch))
  * w = decayFactor * w - stepSize * m / (sqrt(v) + epsilon)
+ *
+ * stepSize = learningRate * sqrt(1 - beta2^t) / (1 - beta1^t), in step t = 1, 2, ...
  * </pre>
  *
- * @param shardsPerBatch the number of shards in a batch, of which this network trains on one. With 1, the
+ * <p>As in DL4J, the bias correction is part of the step size, so epsilon is added to the root of the uncorrected v. PyTorch adds it after the correction.
+ *
+ * @param shardsPerBatch the size of a whole batch, divided by that of the shard on which this network trains. With 1, the
  *     formula is the usual one. A shard's gradient has so many times the variance of the batch's,
  *     which would inflate v and shorten the steps. So v estimates the square of the whole batch's
  *     gradient, with m in the place of the true gradient.

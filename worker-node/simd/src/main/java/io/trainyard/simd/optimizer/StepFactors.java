@@ -3,7 +3,7 @@ package io.trainyard.simd.optimizer;
 import io.trainyard.simd.optimizer.OptimizerStep.Group;
 
 /**
- * The constants of one optimizer step, either for the weights or for the biases of a {@link Group}.
+ * The constants of one optimizer step, for those parameters of a {@link Group} that get weight decay, or for those that do not (usually the biases).
  * The kernels read these fields directly, because the accessors of a record would be calls.
  */
 public final class StepFactors {
@@ -13,16 +13,16 @@ public final class StepFactors {
    */
   static final float MIN_MAGNITUDE = 1e-16f;
 
-  /** Turns the sum of the batch's gradients into their weighted mean. */
+  /** This is {@code batchWeight / batchSize}, which turns a sum of gradients into a weighted mean. */
   final float gradientScale;
 
   /** The group's learning rate, multiplied by the bias correction. */
   final float stepSize;
 
-  /** The coefficient of L2 regularization, or 0 for biases. */
+  /** The coefficient of L2 regularization, or 0 without weight decay. */
   final float l2;
 
-  /** Multiplies each parameter for decoupled weight decay (AdamW). It is 1 for biases. */
+  /** Multiplies each parameter for decoupled weight decay (AdamW). It is 1 without weight decay. */
   final float decayFactor;
 
   private StepFactors(

@@ -34,7 +34,7 @@ record AttentionHead(
    *
    * <pre>
    * gradWeights = value gradOutputᵀ
-   * gradScores  = softmaxBackward(weights, gradWeights)
+   * gradScores  = softmaxBackward(weights, gradWeights) / sqrt(headSize)
    * gradValue   = weights gradOutput
    * gradKey     = gradScores query
    * gradQuery   = gradScoresᵀ key

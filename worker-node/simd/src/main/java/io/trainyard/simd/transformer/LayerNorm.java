@@ -23,7 +23,7 @@ import jdk.incubator.vector.FloatVector;
  */
 public final class LayerNorm {
   /**
-   * A sum has this many partial sums with vectors of any width, so its bits are always the same.
+   * A row is summed in this many interleaved partial sums, whether a SIMD vector has 4, 8 or 16 lanes. So the order of the additions, and with it the result, is the same on all processors.
    */
   private static final int PARTS = 16;
 
@@ -33,7 +33,7 @@ public final class LayerNorm {
   private final float[] ones;
   private final float epsilon;
 
-  /** The key of the saved matrix (tokens, width + 1), whose rows are normalized and then rstd. */
+  /** The key of a matrix (tokens, width + 1) in the {@link Activations}. Each row has the normalized values of a token, followed by its rstd. */
   private final Object normalizedKey = new Object();
 
   public LayerNorm(float[] weight, float[] bias, float epsilon) {

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * down (RANK, inputSize)      up (RANK, outputSize)
  *
  * lowRank     = input downᵀ
- * output      = (input weightᵀ + bias + ADAPTER_SCALE * lowRank up) * scales
+ * output      = (input weightᵀ + bias + ADAPTER_SCALE * lowRank up) * layerScale
  *
- * g           = gradOutput * scales
+ * g           = gradOutput * layerScale
  * gradLowRank = ADAPTER_SCALE * g upᵀ
  * gradInput   = g weight + gradLowRank down
  * gradDown    = gradLowRankᵀ input
@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LoraLinear {
   public static final int RANK = 8;
+
+  /** The factor of the adapter's output, which is the paper's alpha / r. */
   public static final float ADAPTER_SCALE = 2;
 
   /**
@@ -42,7 +44,7 @@ public final class LoraLinear {
   private final LoraMatMul backwardMatMul;
 
   /**
-   * @param layerScale a frozen factor for each output, such as DINOv2's LayerScale
+   * @param layerScale a frozen factor for each output, which is DINOv2's LayerScale or else 1
    * @param offset the index of {@code down} among the parameters; {@code up} follows it
    * @param allocator provides memory for the given number of floats
    */
@@ -81,7 +83,7 @@ public final class LoraLinear {
     backwardMatMul.setAdapter(up, down);
   }
 
-  /** Returns a copy of a matrix (rows, outputSize), multiplied with the scales and a factor. */
+  /** Returns a copy of a matrix (rows, outputSize), multiplied with layerScale and a factor. */
   private float[] scaled(float[] values, int from, int rows, float factor) {
     float[] scaled = new float[rows * outputSize];
     for (int at = 0; at < scaled.length; at += outputSize) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * residual += outputProjection(context)
  * </pre>
  *
- * <p>A token attends to all tokens of its own sequence. Only the output tokens have queries.
+ * <p>A token attends to all tokens of its own sequence. Queries are computed only for the tokens whose output is needed. Those are all tokens, except in a ViT's last block, where they are the class tokens.
  */
 record MultiHeadAttention(
     int headCount, LoraLinear query, LoraLinear key, LoraLinear value, LoraLinear outputProjection)

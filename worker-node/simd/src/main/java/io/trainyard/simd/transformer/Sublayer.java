@@ -11,7 +11,7 @@ sealed interface Sublayer permits MultiHeadAttention, FeedForward {
   /**
    * Adds the sublayer's output to the residual stream.
    *
-   * @param allTokens the tokens to which attention looks
+   * @param allTokens the tokens that provide the keys and values of attention
    * @param outputTokens the tokens whose output is needed
    * @param input the normalized residual stream
    */

@@ -45,7 +45,7 @@ public final class Transformer {
     }
   }
 
-  /** Refuses shapes that do not fit, because nodes do not check the bounds of vectors. */
+  /** Refuses shapes that do not fit, because in production the JVM does not check vector bounds. */
   private void checkWidths(List<LoraLinear> block) {
     int hiddenSize = block.get(4).outputSize;
     for (int i = 0; i < block.size(); i++) {

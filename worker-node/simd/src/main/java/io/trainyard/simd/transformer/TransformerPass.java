@@ -76,6 +76,7 @@ public final class TransformerPass {
     }
     Tokens allTokens = Tokens.of(active.stream().map(sequenceRows::get).toList());
     Tokens pooled = liveTokens(sublayerCount, allTokens);
+    // The backward pass does not read the residual stream, so its gradient reuses that matrix.
     Matrix gradResidual = zeros(Activations.Shared.RESIDUAL, allTokens);
     for (int i = 0; i < active.size(); i++) {
       for (int row : pooled.sequences().get(i)) {

@@ -10,7 +10,7 @@ import java.util.List;
  * @param toIteration the iteration after the last one that it stands for
  * @param firstItem the position of its first item in the shuffled epoch
  * @param items the number of its items; 0 if a batch has fewer items than there are shards
- * @param shardsPerBatch how many steps of this size make up a whole batch
+ * @param shardsPerBatch the size of a whole batch, divided by the planned size of this step
  */
 record ShardStep(
     int fromIteration,

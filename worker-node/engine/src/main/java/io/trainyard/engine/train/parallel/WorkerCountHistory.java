@@ -16,7 +16,7 @@ public final class WorkerCountHistory {
   }
 
   /**
-   * Asks the helpers how many workers train the next round, and records that number.
+   * Calls {@link HelperWorkers#refreshAndCountWorkers} for the next round, and records its result.
    *
    * @param iterationsDone the iterations so far, over all epochs and attempts
    */

@@ -1,7 +1,7 @@
 package io.trainyard.node.helper.ledger;
 
 /**
- * Why the owner of a run stops giving shards to a helper for a while. The names of the constants
+ * Why the owner of a run releases an adaptive helper, which means that it drops the helper from its roster for a while. The names of the constants
  * are stored in the run's result.
  */
 public enum HelperReleaseReason {
@@ -9,7 +9,7 @@ public enum HelperReleaseReason {
   SLOW_LINK,
   /** The run is no faster with the helper, and a faster link would not change that. */
   NO_GAIN,
-  /** Its result did not arrive in time. */
+  /** Its result did not arrive in time, or the owner could not read it because Redis failed. */
   LATE,
   /** A piece of its result is missing. */
   INCOMPLETE,
