@@ -21,8 +21,9 @@ import java.util.Arrays;
  * gradWeight = gᵀ input
  * </pre>
  *
- * <p>The parameters may be outside the heap. The layer copies only a block of the weight at a time, so it may be of any size. Threads
- * compute different elements of a product and never share a sum, so their number changes no bit.
+ * <p>The parameters may be outside the heap. The layer copies only a block of the weight at a time,
+ * so it may be of any size. Threads compute different elements of a product and never share a sum,
+ * so their number changes no bit.
  */
 public final class DenseLayer implements Layer {
   // A block of the weight has this size. It consists of whole tiles and fits into the L2 cache.

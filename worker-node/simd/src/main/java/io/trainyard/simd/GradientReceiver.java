@@ -12,7 +12,8 @@ public interface GradientReceiver {
    *
    * @param offset the index of the first of these parameters in the network
    * @param from the index of its gradient in the array
-   * @param decays whether weight decay applies to these parameters. A {@link Layer} passes false for its biases, whereas fine-tuning passes true for all parameters.
+   * @param decays whether weight decay applies to these parameters. A {@link Layer} passes false
+   *     for its biases, whereas fine-tuning passes true for all parameters.
    */
   void accept(int offset, float[] gradient, int from, int length, boolean decays);
 }

@@ -37,7 +37,8 @@ public interface Layer {
    * @param gradOutput the gradient of the output, which the layer may overwrite
    * @param pass may have only some items of the forward pass; gradOutput and the result have a row
    *     for each of them
-   * @return the gradient of the input. If no earlier layer has parameters, nothing needs it, and a layer may return a placeholder.
+   * @return the gradient of the input. If no earlier layer has parameters, nothing needs it, and a
+   *     layer may return a placeholder.
    */
   Matrix backward(Matrix gradOutput, Pass pass, GradientReceiver receiver);
 

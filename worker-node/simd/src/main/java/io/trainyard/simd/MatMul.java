@@ -17,10 +17,10 @@ import jdk.incubator.vector.FloatVector;
  * left (rows, depth)   right (depth, width)   result (rows, width)
  * </pre>
  *
- * <p>BLAS calls rows, width and depth M, N and K. Call {@link #pack} or {@link #packTransposed} with the right operand, and then {@link
- * #multiply} with any number of left operands, also from several threads. Packing copies the
- * operand into <em>panels</em> of shape (panelDepth, {@link GemmTile#WIDTH}), which stay in the
- * processor's cache.
+ * <p>BLAS calls rows, width and depth M, N and K. Call {@link #pack} or {@link #packTransposed}
+ * with the right operand, and then {@link #multiply} with any number of left operands, also from
+ * several threads. Packing copies the operand into <em>panels</em> of shape (panelDepth, {@link
+ * GemmTile#WIDTH}), which stay in the processor's cache.
  *
  * <p>OpenBLAS is no faster. It also needs native copies of its operands, and packs the weights
  * again for each step of an LSTM.

@@ -6,7 +6,10 @@ import java.util.List;
 
 /** Tells whether this JVM can run the classes of this package at full speed. Thread-safe. */
 public final class SimdAvailability {
-  /** Other vector widths are refused, because they are not tested, and in production the JVM does not check vector bounds. */
+  /**
+   * Other vector widths are refused, because they are not tested, and in production the JVM does
+   * not check vector bounds.
+   */
   private static final boolean AVAILABLE =
       hasVectorApi() && compilesVectors() && List.of(4, 8, 16).contains(VectorWidth.LANES);
 

@@ -33,7 +33,9 @@ public record Transposed(Matrix.Block block) implements LeftOperand {
     float[] row2 = source.row(Math.min(last, row + 2));
     float[] row3 = source.row(Math.min(last, row + 3));
     int from = source.column();
-    for (int i = from, at = to & INDEX_MASK; i < from + length; i++, at = (at + stride) & INDEX_MASK) {
+    for (int i = from, at = to & INDEX_MASK;
+        i < from + length;
+        i++, at = (at + stride) & INDEX_MASK) {
       array[at] = row0[i];
       array[at + 1] = row1[i];
       array[at + 2] = row2[i];

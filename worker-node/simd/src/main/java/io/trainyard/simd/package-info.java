@@ -38,13 +38,14 @@
  *
  * <p>Java 17 keeps vectors in registers only within one small compiled method; otherwise it
  * allocates each on the heap, and the code is 30 times slower. So the innermost methods name each
- * vector in a variable, pass none to another method, and change none in two nested loops. In production, flags (see {@code NodeJvmTuning}) tell the JVM to compile these methods early, to wait for that, and to inline none of them, so
- * avoid calls in innermost loops.
+ * vector in a variable, pass none to another method, and change none in two nested loops. In
+ * production, flags (see {@code NodeJvmTuning}) tell the JVM to compile these methods early, to
+ * wait for that, and to inline none of them, so avoid calls in innermost loops.
  *
- * <p>Those flags also switch off the bounds checks of vectors, so a wrong index would damage the heap. An
- * index of a vector must follow from the sizes of the layers alone, or pass through a checked
- * array. Unit tests keep the checks, and {@code RandomShapesTest} or {@code TransformerPassTest}
- * must cover every kind of layer.
+ * <p>Those flags also switch off the bounds checks of vectors, so a wrong index would damage the
+ * heap. An index of a vector must follow from the sizes of the layers alone, or pass through a
+ * checked array. Unit tests keep the checks, and {@code RandomShapesTest} or {@code
+ * TransformerPassTest} must cover every kind of layer.
  */
 @NullMarked
 package io.trainyard.simd;

@@ -17,7 +17,9 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** In production, the JVM does not check vector bounds. This one does, for each width in the build. */
+/**
+ * In production, the JVM does not check vector bounds. This one does, for each width in the build.
+ */
 class RandomShapesTest {
   private static final int NETWORKS = Integer.getInteger("test.networks", 12);
   private final SplittableRandom random = new SplittableRandom(1);

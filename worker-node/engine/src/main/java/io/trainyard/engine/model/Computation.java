@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 sealed interface Computation permits SimdComputation, Dl4jComputation, LoraComputation {
   /**
-   * Returns the parameters and the optimizer's state in DL4J's order. A training step may reorder them in place, so call this again after each step.
+   * Returns the parameters and the optimizer's state in DL4J's order. A training step may reorder
+   * them in place, so call this again after each step.
    */
   ParameterStore parameterStore();
 

@@ -147,7 +147,8 @@ public final class Network implements TrainableNetwork {
     return dl4j.getIterationCount();
   }
 
-  /** Creates an empty batch for this network.
+  /**
+   * Creates an empty batch for this network.
    *
    * @param capacity the most items that it can hold
    */
@@ -157,7 +158,9 @@ public final class Network implements TrainableNetwork {
   }
 
   /**
-   * Trains on one batch: forward pass, loss, backward pass and optimizer update. The batch's capacity must be the size of a full batch, because a batch that fills only a tiny part of it gets less weight.
+   * Trains on one batch: forward pass, loss, backward pass and optimizer update. The batch's
+   * capacity must be the size of a full batch, because a batch that fills only a tiny part of it
+   * gets less weight.
    *
    * @return the mean loss before the update, with class weights
    */
@@ -177,7 +180,11 @@ public final class Network implements TrainableNetwork {
         computation.trainStep(
             batch,
             new Computation.StepSettings(
-                learningRate, classWeights, seed, shardsPerBatch, batchWeight(batch, shardsPerBatch)));
+                learningRate,
+                classWeights,
+                seed,
+                shardsPerBatch,
+                batchWeight(batch, shardsPerBatch)));
     if (result.score() != null) {
       trainingScore = result.score();
     }

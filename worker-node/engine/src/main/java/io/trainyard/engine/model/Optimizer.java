@@ -88,9 +88,9 @@ enum Optimizer {
   }
 
   /**
-   * Returns DL4J's form of the weight decay. Biases do not get it, except in {@link LoraComputation}. AdamW subtracts {@code
-   * learningRate * weightDecay * weight} after Adam's step; the others add {@code weightDecay *
-   * weight} to the gradient.
+   * Returns DL4J's form of the weight decay. Biases do not get it, except in {@link
+   * LoraComputation}. AdamW subtracts {@code learningRate * weightDecay * weight} after Adam's
+   * step; the others add {@code weightDecay * weight} to the gradient.
    */
   List<Regularization> regularization(double weightDecay) {
     if (weightDecay == 0) {

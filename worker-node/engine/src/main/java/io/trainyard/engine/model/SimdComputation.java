@@ -25,10 +25,16 @@ final class SimdComputation implements Computation {
   private final ParameterStore store;
   private final ParameterGroups groups;
 
-  /** The layers hold only working memory and can be built again. The reference is soft, so that the garbage collector can free that memory when a master keeps many idle models for predictions. */
+  /**
+   * The layers hold only working memory and can be built again. The reference is soft, so that the
+   * garbage collector can free that memory when a master keeps many idle models for predictions.
+   */
   private SoftReference<SimdNetwork> layers = new SoftReference<>(null);
 
-  /** The layers of the last training step, which may have reordered the parameters. This strong reference keeps them until {@link #parameterStore} has restored DL4J's order. */
+  /**
+   * The layers of the last training step, which may have reordered the parameters. This strong
+   * reference keeps them until {@link #parameterStore} has restored DL4J's order.
+   */
   private @Nullable SimdNetwork trainedLayers;
 
   private @Nullable FloatBuffer gradient;

@@ -17,7 +17,8 @@ public final class ClassWeights {
 
   private ClassWeights() {}
 
-  public static boolean isBalancingRequested(NetworkLayout layout, Hyperparameters hyperparameters) {
+  public static boolean isBalancingRequested(
+      NetworkLayout layout, Hyperparameters hyperparameters) {
     return layout.target().classCount() > 0
         && hyperparameters
             .get(HyperparameterCatalog.CLASS_WEIGHTS, layout.model())

@@ -47,7 +47,10 @@ record LearningRateSchedule(String name, double warmupEpochs, long iterationsPer
     };
   }
 
-  /** Returns {@code (1 + cos(pi * fraction)) / 2}, where the fraction is that of the iterations after the warm-up which are done. It is below 1. */
+  /**
+   * Returns {@code (1 + cos(pi * fraction)) / 2}, where the fraction is that of the iterations
+   * after the warm-up which are done. It is below 1.
+   */
   private static double cosine(double fraction) {
     // The squared form is equal, but is not rounded to 0 at the end of a long run.
     double root = StrictMath.cos(Math.PI / 2 * fraction);

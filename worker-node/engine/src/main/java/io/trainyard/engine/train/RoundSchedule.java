@@ -65,7 +65,8 @@ final class RoundSchedule {
 
   /**
    * Returns the batches after the next round, on which the owner may train while it waits for
-   * helpers. They are limited to half a round, because the helpers' results would otherwise be stale.
+   * helpers. They are limited to half a round, because the helpers' results would otherwise be
+   * stale.
    */
   Iterator<Round> following(Round next) {
     return LongStream.range(

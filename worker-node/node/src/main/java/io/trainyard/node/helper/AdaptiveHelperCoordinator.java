@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The owner's side of training without {@code --workers}: each helper gets a shard that fits its
- * measured speed, for as long as it shortens the run. {@link FixedHelperCoordinator} is the counterpart for a
- * fixed number of workers.
+ * measured speed, for as long as it shortens the run. {@link FixedHelperCoordinator} is the
+ * counterpart for a fixed number of workers.
  *
  * <p>This class decides to release a helper in two places: {@link #awaitResult} for a late or
  * implausible result, and {@link #releaseUselessHelpers} for a helper that saves no time. Only the
@@ -138,8 +138,8 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelperWorkers, A
   }
 
   /**
-   * Plans a round as if a whole epoch were left, so that a short last round does not count against a
-   * helper.
+   * Plans a round as if a whole epoch were left, so that a short last round does not count against
+   * a helper.
    */
   private Plan typicalPlan(Stream<WorkerTiming> helpers) {
     return ownerSpeed
@@ -243,7 +243,8 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelperWorkers, A
   @Override
   public boolean hasTimeForExtraBatch() {
     roster.readMessagesIfCheap();
-    return MIN_SHARD_STEPS_FOR_EXTRA_BATCH * ownerSpeed.stepNanos() < Objects.requireNonNull(ownerShard).nanos()
+    return MIN_SHARD_STEPS_FOR_EXTRA_BATCH * ownerSpeed.stepNanos()
+            < Objects.requireNonNull(ownerShard).nanos()
         && plannedWorkers.stream().anyMatch(timing -> nanosUntilTimeout(timing.worker()) > 0);
   }
 

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * The helpers of {@link AdaptiveHelperCoordinator}. It reads their messages, recruits them in {@link
- * #handleOffer}, and drops them in {@link #release}. A helper that leaves, restarts or does not
- * return a trial is removed without a backoff. Not thread-safe.
+ * The helpers of {@link AdaptiveHelperCoordinator}. It reads their messages, recruits them in
+ * {@link #handleOffer}, and drops them in {@link #release}. A helper that leaves, restarts or does
+ * not return a trial is removed without a backoff. Not thread-safe.
  */
 final class AdaptiveHelperRoster {
   /**

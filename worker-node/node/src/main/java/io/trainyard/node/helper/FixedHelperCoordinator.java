@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The owner's side of training with {@code --workers N}: every round has N equal shards, and whole
  * networks are exchanged without quantization. The owner trains any shard that no helper delivers,
- * with a bit-identical result. {@link AdaptiveHelperCoordinator} is the counterpart without that option. Only
- * the training thread uses it.
+ * with a bit-identical result. {@link AdaptiveHelperCoordinator} is the counterpart without that
+ * option. Only the training thread uses it.
  */
 public final class FixedHelperCoordinator implements HelperWorkers, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FixedHelperCoordinator.class);

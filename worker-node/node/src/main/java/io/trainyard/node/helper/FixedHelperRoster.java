@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The helpers of {@link FixedHelperCoordinator}, as known from their messages. After a late result, a helper gets no shard until its backoff is over. Unlike a released adaptive helper, it stays in the roster and need not be recruited again. Times are monotonic nanoseconds.
- * Not thread-safe.
+ * The helpers of {@link FixedHelperCoordinator}, as known from their messages. After a late result,
+ * a helper gets no shard until its backoff is over. Unlike a released adaptive helper, it stays in
+ * the roster and need not be recruited again. Times are monotonic nanoseconds. Not thread-safe.
  */
 final class FixedHelperRoster {
   /** A helper that has sent nothing for this long counts as lost. */

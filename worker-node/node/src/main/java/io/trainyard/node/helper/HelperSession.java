@@ -155,7 +155,8 @@ public final class HelperSession implements Runnable {
     HelperMessage message = envelope.message();
     if (message instanceof HelperMessage.TrainFixedShard request && shardExecutor != null) {
       shardExecutor.trainFixedShard(request, this::noteWorkAndCheckStop);
-    } else if (message instanceof HelperMessage.TrainAdaptiveShard request && shardExecutor != null) {
+    } else if (message instanceof HelperMessage.TrainAdaptiveShard request
+        && shardExecutor != null) {
       shardExecutor.trainAdaptiveShard(
           request, new QuantizedDelta(envelope.payload()), this::noteWorkAndCheckStop);
     } else if (message instanceof HelperMessage.Predict request && shardExecutor != null) {

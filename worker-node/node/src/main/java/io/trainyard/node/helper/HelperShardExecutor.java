@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs on a helper that has loaded the dataset, and does what the owner asks: it trains shards, predicts
- * items, and sends the results back. Only the training thread uses it.
+ * Runs on a helper that has loaded the dataset, and does what the owner asks: it trains shards,
+ * predicts items, and sends the results back. Only the training thread uses it.
  */
 final class HelperShardExecutor {
   private final HelperTraining training;

@@ -17,7 +17,9 @@ public record WorkerLimit(int max, boolean fixed) {
   private static final int MIN_ITERATIONS_PER_EPOCH = 20;
 
   /**
-   * A run on a table gets helpers only if parameters × items × epochs reaches this number. A smaller run takes only seconds, and helpers would make its model worse: it ends while its loss is still falling, and local SGD lowers the loss a little more slowly per iteration.
+   * A run on a table gets helpers only if parameters × items × epochs reaches this number. A
+   * smaller run takes only seconds, and helpers would make its model worse: it ends while its loss
+   * is still falling, and local SGD lowers the loss a little more slowly per iteration.
    */
   private static final double MIN_WORK_OF_TABLE = 1e11;
 

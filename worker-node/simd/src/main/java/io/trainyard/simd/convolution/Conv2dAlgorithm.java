@@ -31,8 +31,10 @@ sealed interface Conv2dAlgorithm permits DirectConv2d, WinogradConv2d {
   /**
    * Computes up to {@link #WINDOWS_AT_ONCE} windows of an item.
    *
-   * @param input has the shape (height, width, inChannels), followed by spare room for one SIMD vector
-   * @param output receives the shape (4 patches, windows, outChannels). A window may write two SIMD vectors beyond its last channel, which the next window overwrites.
+   * @param input has the shape (height, width, inChannels), followed by spare room for one SIMD
+   *     vector
+   * @param output receives the shape (4 patches, windows, outChannels). A window may write two SIMD
+   *     vectors beyond its last channel, which the next window overwrites.
    */
   void compute(float[] input, int firstWindow, int windows, float[][] output);
 }

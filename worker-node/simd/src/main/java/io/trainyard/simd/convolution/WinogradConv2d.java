@@ -94,7 +94,8 @@ final class WinogradConv2d implements Conv2dAlgorithm {
     for (int window = 0; window < windows; window++) {
       float[] row = products.row(window);
       transformOutput(row, 0, 1, output[0], output[1], window * outChannels);
-      transformOutput(row, POINTS_PER_SIDE * productStride, -1, output[2], output[3], window * outChannels);
+      transformOutput(
+          row, POINTS_PER_SIDE * productStride, -1, output[2], output[3], window * outChannels);
     }
   }
 
@@ -113,8 +114,10 @@ final class WinogradConv2d implements Conv2dAlgorithm {
         FIRST_PIXEL[point / POINTS_PER_SIDE] * rowStride
             + FIRST_PIXEL[point % POINTS_PER_SIDE] * inChannels
             + channel;
-    int otherRow = (SECOND_PIXEL[point / POINTS_PER_SIDE] - FIRST_PIXEL[point / POINTS_PER_SIDE]) * rowStride;
-    int otherColumn = (SECOND_PIXEL[point % POINTS_PER_SIDE] - FIRST_PIXEL[point % POINTS_PER_SIDE]) * inChannels;
+    int otherRow =
+        (SECOND_PIXEL[point / POINTS_PER_SIDE] - FIRST_PIXEL[point / POINTS_PER_SIDE]) * rowStride;
+    int otherColumn =
+        (SECOND_PIXEL[point % POINTS_PER_SIDE] - FIRST_PIXEL[point % POINTS_PER_SIDE]) * inChannels;
     FloatVector rowSign = FloatVector.broadcast(FLOATS, SIGN[point / POINTS_PER_SIDE]);
     FloatVector columnSign = FloatVector.broadcast(FLOATS, SIGN[point % POINTS_PER_SIDE]);
     for (int i = 0; i < windows; i++) {

@@ -19,12 +19,13 @@ import jdk.incubator.vector.FloatVector;
  * stepSize = learningRate * sqrt(1 - beta2^t) / (1 - beta1^t), in step t = 1, 2, ...
  * </pre>
  *
- * <p>As in DL4J, the bias correction is part of the step size, so epsilon is added to the root of the uncorrected v. PyTorch adds it after the correction.
+ * <p>As in DL4J, the bias correction is part of the step size, so epsilon is added to the root of
+ * the uncorrected v. PyTorch adds it after the correction.
  *
- * @param shardsPerBatch the size of a whole batch, divided by that of the shard on which this network trains. With 1, the
- *     formula is the usual one. A shard's gradient has so many times the variance of the batch's,
- *     which would inflate v and shorten the steps. So v estimates the square of the whole batch's
- *     gradient, with m in the place of the true gradient.
+ * @param shardsPerBatch the size of a whole batch, divided by that of the shard on which this
+ *     network trains. With 1, the formula is the usual one. A shard's gradient has so many times
+ *     the variance of the batch's, which would inflate v and shorten the steps. So v estimates the
+ *     square of the whole batch's gradient, with m in the place of the true gradient.
  */
 public record Adam(double beta1, double beta2, double epsilon, double shardsPerBatch)
     implements UpdateRule {

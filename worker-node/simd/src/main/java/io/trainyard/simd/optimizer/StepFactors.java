@@ -3,8 +3,9 @@ package io.trainyard.simd.optimizer;
 import io.trainyard.simd.optimizer.OptimizerStep.Group;
 
 /**
- * The constants of one optimizer step, for those parameters of a {@link Group} that get weight decay, or for those that do not (usually the biases).
- * The kernels read these fields directly, because the accessors of a record would be calls.
+ * The constants of one optimizer step, for those parameters of a {@link Group} that get weight
+ * decay, or for those that do not (usually the biases). The kernels read these fields directly,
+ * because the accessors of a record would be calls.
  */
 public final class StepFactors {
   /**
@@ -13,7 +14,9 @@ public final class StepFactors {
    */
   static final float MIN_MAGNITUDE = 1e-16f;
 
-  /** This is {@code batchWeight / batchSize}, which turns a sum of gradients into a weighted mean. */
+  /**
+   * This is {@code batchWeight / batchSize}, which turns a sum of gradients into a weighted mean.
+   */
   final float gradientScale;
 
   /** The group's learning rate, multiplied by the bias correction. */

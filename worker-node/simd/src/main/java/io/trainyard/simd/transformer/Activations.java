@@ -39,7 +39,10 @@ final class Activations {
     return matrices.computeIfAbsent(key, unused -> new Matrix()).reserve(tokenCount, width);
   }
 
-  /** Calls the work with each token's row index, on several threads if that pays. It assumes light work, which costs about as much as copying the row eight times. */
+  /**
+   * Calls the work with each token's row index, on several threads if that pays. It assumes light
+   * work, which costs about as much as copying the row eight times.
+   */
   void forEachRow(Tokens tokens, int width, IntConsumer work) {
     int[] rows = tokens.rows();
     splitter.forEachRow(rows.length, 8L * width, i -> work.accept(rows[i]));

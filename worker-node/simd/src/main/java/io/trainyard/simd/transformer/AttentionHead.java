@@ -1,11 +1,11 @@
 package io.trainyard.simd.transformer;
 
-import io.trainyard.simd.tile.LeftOperand;
 import io.trainyard.simd.MatMul;
 import io.trainyard.simd.Matrix;
 import io.trainyard.simd.Matrix.Block;
 import io.trainyard.simd.Splitter;
 import io.trainyard.simd.Transposed;
+import io.trainyard.simd.tile.LeftOperand;
 
 /**
  * Scaled dot-product attention, for one head and one sequence.

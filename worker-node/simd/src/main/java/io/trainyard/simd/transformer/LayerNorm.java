@@ -23,7 +23,8 @@ import jdk.incubator.vector.FloatVector;
  */
 public final class LayerNorm {
   /**
-   * A row is summed in this many interleaved partial sums, whether a SIMD vector has 4, 8 or 16 lanes. So the order of the additions, and with it the result, is the same on all processors.
+   * A row is summed in this many interleaved partial sums, whether a SIMD vector has 4, 8 or 16
+   * lanes. So the order of the additions, and with it the result, is the same on all processors.
    */
   private static final int PARTS = 16;
 
@@ -33,7 +34,10 @@ public final class LayerNorm {
   private final float[] ones;
   private final float epsilon;
 
-  /** The key of a matrix (tokens, width + 1) in the {@link Activations}. Each row has the normalized values of a token, followed by its rstd. */
+  /**
+   * The key of a matrix (tokens, width + 1) in the {@link Activations}. Each row has the normalized
+   * values of a token, followed by its rstd.
+   */
   private final Object normalizedKey = new Object();
 
   public LayerNorm(float[] weight, float[] bias, float epsilon) {

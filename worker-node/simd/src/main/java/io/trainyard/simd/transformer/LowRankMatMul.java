@@ -33,7 +33,8 @@ final class LowRankMatMul {
     }
     for (int row = 0; row < result.length; row += 4) {
       for (int lane = 0; lane < RANK; lane += LANES) {
-        projectFourRows(slice, down.array, down.origin + firstColumn * RANK + lane, result, row, lane);
+        projectFourRows(
+            slice, down.array, down.origin + firstColumn * RANK + lane, result, row, lane);
       }
     }
   }
@@ -45,7 +46,9 @@ final class LowRankMatMul {
     FloatVector sum1 = FloatVector.fromArray(FLOATS, result[row + 1], lane);
     FloatVector sum2 = FloatVector.fromArray(FLOATS, result[row + 2], lane);
     FloatVector sum3 = FloatVector.fromArray(FLOATS, result[row + 3], lane);
-    for (int i = 0, at = start & INDEX_MASK; i < LoraMatMul.SLICE; i++, at = (at + RANK) & INDEX_MASK) {
+    for (int i = 0, at = start & INDEX_MASK;
+        i < LoraMatMul.SLICE;
+        i++, at = (at + RANK) & INDEX_MASK) {
       FloatVector weights = FloatVector.fromArray(FLOATS, down, at);
       sum0 = FloatVector.broadcast(FLOATS, slice[from + i]).fma(weights, sum0);
       sum1 = FloatVector.broadcast(FLOATS, slice[from + i + DEPTH]).fma(weights, sum1);

@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  * residual += outputProjection(context)
  * </pre>
  *
- * <p>A token attends to all tokens of its own sequence. Queries are computed only for the tokens whose output is needed. Those are all tokens, except in a ViT's last block, where they are the class tokens.
+ * <p>A token attends to all tokens of its own sequence. Queries are computed only for the tokens
+ * whose output is needed. Those are all tokens, except in a ViT's last block, where they are the
+ * class tokens.
  */
 record MultiHeadAttention(
     int headCount, LoraLinear query, LoraLinear key, LoraLinear value, LoraLinear outputProjection)
@@ -51,9 +53,11 @@ record MultiHeadAttention(
       @Nullable Matrix gradInput,
       float[] gradAdapters) {
     Matrix context = activations.matrix(this, outputProjection.inputSize);
-    Matrix gradContext = activations.matrix(Activations.Shared.GRAD_CONTEXT, outputProjection.inputSize);
+    Matrix gradContext =
+        activations.matrix(Activations.Shared.GRAD_CONTEXT, outputProjection.inputSize);
     outputProjection.backward(activations, outputTokens, gradOutput, gradContext, false);
-    outputProjection.addAdapterGradient(activations, outputTokens, context, gradOutput, gradAdapters);
+    outputProjection.addAdapterGradient(
+        activations, outputTokens, context, gradOutput, gradAdapters);
     forEachHead(activations, allTokens, outputTokens, gradContext, AttentionHead::backward);
     // The heads have overwritten the outputs of the three projections with their gradients.
     for (LoraLinear projection : List.of(query, key, value)) {

@@ -8,9 +8,12 @@ import io.trainyard.engine.model.NetworkState;
  *
  * <p>The momentum still holds most of the last ten gradients, so without it the helpers' items
  * would count less than the owner's. Large networks leave it out: they lack the memory, and their
- * rounds are longer. Adam's second moment is similar in all shards and need not be averaged. Adaptive helpers keep their whole optimizer state, so only their parameters are averaged.
+ * rounds are longer. Adam's second moment is similar in all shards and need not be averaged.
+ * Adaptive helpers keep their whole optimizer state, so only their parameters are averaged.
  *
- * <p>The momentum is taken to be the first half of Adam's state, which is exact for one parameter group. With several, as in the networks for tables, that half has both moments of the first groups, and neither moment of the last ones.
+ * <p>The momentum is taken to be the first half of Adam's state, which is exact for one parameter
+ * group. With several, as in the networks for tables, that half has both moments of the first
+ * groups, and neither moment of the last ones.
  */
 public record AveragedState(NetworkState state) {
   public int length() {

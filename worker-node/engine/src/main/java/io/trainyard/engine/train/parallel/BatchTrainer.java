@@ -124,7 +124,8 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
 
   /** Sets the class weights before the first step. Returns false if the training was stopped. */
   private boolean ensureClassWeights(BooleanSupplier stopped) throws IOException {
-    if (!classWeightsSet && ClassWeights.isBalancingRequested(network.layout(), network.hyperparameters())) {
+    if (!classWeightsSet
+        && ClassWeights.isBalancingRequested(network.layout(), network.hyperparameters())) {
       Optional<float[]> weights =
           ClassWeights.balanced(training, network.layout().target().outputSize(), stopped);
       weights.ifPresent(network::setClassWeights);

@@ -32,7 +32,10 @@ public interface HelperWorkers {
       };
 
   /**
-   * Prepares the next round: it reads the helpers' messages if that is due, and may recruit or release helpers. Returns the number of the run's workers, including the owner. With fixed helpers, that is the round's number of shards; otherwise {@link AdaptiveHelperWorkers#planRound} decides that.
+   * Prepares the next round: it reads the helpers' messages if that is due, and may recruit or
+   * release helpers. Returns the number of the run's workers, including the owner. With fixed
+   * helpers, that is the round's number of shards; otherwise {@link
+   * AdaptiveHelperWorkers#planRound} decides that.
    *
    * @param previousCount the number of workers in the last round, even if that was in an earlier
    *     attempt; 0 before the first round

@@ -46,7 +46,8 @@ final class LocalSgdRound {
   /**
    * What the owner trains with.
    *
-   * @param start a copy of the network's state before the round. With adaptive helpers it has no optimizer state, so restoring it leaves the current one.
+   * @param start a copy of the network's state before the round. With adaptive helpers it has no
+   *     optimizer state, so restoring it leaves the current one.
    */
   record Owner(
       TrainableNetwork network,

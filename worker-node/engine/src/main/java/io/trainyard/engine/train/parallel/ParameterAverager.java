@@ -9,7 +9,8 @@ import io.trainyard.engine.model.NetworkState;
  * Computes the weighted average of the {@link AveragedState} of a round's shards. Each shard is
  * added to one running sum as it arrives, so that no further copy is needed. Not thread-safe.
  *
- * <p>This takes the place of the allreduce of data-parallel training. It averages parameters once in a round instead of gradients in every step, and only on the owner.
+ * <p>This takes the place of the allreduce of data-parallel training. It averages parameters once
+ * in a round instead of gradients in every step, and only on the owner.
  */
 final class ParameterAverager implements HelperWorkers.ParameterSink {
   private final FloatArray sum;

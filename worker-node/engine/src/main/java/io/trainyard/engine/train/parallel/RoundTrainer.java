@@ -59,7 +59,8 @@ public final class RoundTrainer implements AutoCloseable {
    *
    * @param following single batches on which the owner may train while it waits for helpers
    * @param stopped asked before each step except the first
-   * @return the metrics of each batch; empty if stopped. The parameters are then as before the round, and so is the optimizer's state unless the helpers are adaptive.
+   * @return the metrics of each batch; empty if stopped. The parameters are then as before the
+   *     round, and so is the optimizer's state unless the helpers are adaptive.
    */
   public Optional<List<BatchMetrics>> train(
       Round round, Iterator<Round> following, BooleanSupplier stopped) throws IOException {

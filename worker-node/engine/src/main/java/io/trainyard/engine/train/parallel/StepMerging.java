@@ -9,7 +9,9 @@ import io.trainyard.engine.train.TrainingJob;
 
 /**
  * Decides whether workers train their shards in fewer, larger steps at a higher learning rate.
- * About half of an MLP's step time does not depend on the number of items, so a worker that took its part of every batch would save little time. With merged steps, it takes consecutive items instead ({@link ShardStep}). The limits are those within which the accuracy was measured; see
+ * About half of an MLP's step time does not depend on the number of items, so a worker that took
+ * its part of every batch would save little time. With merged steps, it takes consecutive items
+ * instead ({@link ShardStep}). The limits are those within which the accuracy was measured; see
  * docs/decisions/0043-adaptive-shares.md.
  */
 public final class StepMerging {

@@ -1,8 +1,8 @@
 package io.trainyard.node.helper.ledger;
 
 /**
- * Why the owner of a run releases an adaptive helper, which means that it drops the helper from its roster for a while. The names of the constants
- * are stored in the run's result.
+ * Why the owner of a run releases an adaptive helper, which means that it drops the helper from its
+ * roster for a while. The names of the constants are stored in the run's result.
  */
 public enum HelperReleaseReason {
   /** The helper would shorten the run if its link were faster. */

@@ -22,8 +22,9 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the training loop of an attempt with the right kind of helpers: none, {@link FixedHelperCoordinator},
- * {@link AdaptiveHelperCoordinator}, or helpers for folds. It blocks until the training ends.
+ * Runs the training loop of an attempt with the right kind of helpers: none, {@link
+ * FixedHelperCoordinator}, {@link AdaptiveHelperCoordinator}, or helpers for folds. It blocks until
+ * the training ends.
  */
 record AttemptTrainer(
     AttemptSpec attemptSpec,
