@@ -12,7 +12,7 @@ final class DefaultThreads {
 
   private DefaultThreads() {}
 
-  /** Both figures of the JVM honour the limits of a container. */
+  /** Uses the cores and the memory that the JVM reports, which honour a container's limits. */
   static int ofThisProcess() {
     return of(
         Runtime.getRuntime().availableProcessors(),

@@ -89,7 +89,7 @@ public final class Main {
    */
   private static int printNativeLibrariesReport() {
     try {
-      // Before ND4J, as in a worker that has not trained yet.
+      // The encoders' libraries load before ND4J, as in a worker that has not trained yet.
       Map<String, Object> report = new LinkedHashMap<>();
       EncoderUnavailableException.tryLibraries()
           .ifPresent(failure -> report.put("encoders", failure));
@@ -120,7 +120,7 @@ public final class Main {
       LOG.error("The node cannot start: {}", e.getMessage());
       return FAILED;
     } catch (RuntimeException e) {
-      // Uncaught, it would leave a process that its other threads keep alive.
+      // An uncaught exception would leave a process that its other threads keep alive.
       LOG.error("The node cannot start: {}", e.getMessage(), e);
       return FAILED;
     }
@@ -142,7 +142,7 @@ public final class Main {
     return new ComputeThreads(limit);
   }
 
-  /** Bounded, because a resource that does not close must not delay the restart of the process. */
+  /** Waits a limited time, so that a resource that hangs does not delay the restart. */
   private static void closeAll(NodeResources nodeResources) {
     Thread closing = NamedThreads.daemon("closing", nodeResources::close);
     closing.start();

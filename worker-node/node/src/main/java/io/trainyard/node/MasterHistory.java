@@ -43,7 +43,7 @@ record MasterHistory(
         run, Integer.toString(points), action -> samples.read(run.id(), points).forEach(action));
   }
 
-  /** The reader starts only afterwards, so that nothing is missing before the end. */
+  /** Fixes the start of live data before the history is read, so that no metric is missed. */
   private MetricSource metricSource(Run run, String selection, Consumer<Consumer<Metric>> reader) {
     complete.awaitLastRecords(run);
     return new MetricSource(

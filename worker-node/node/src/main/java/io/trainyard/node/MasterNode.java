@@ -205,7 +205,7 @@ final class MasterNode {
     return new MasterCore(masterId, dependencies);
   }
 
-  /** A queued run waits for the answer, and need not wait for the next regular tick as well. */
+  /** Ticks right after the look-up, so that a queued run need not wait for the regular tick. */
   private void lookUpAndTick(Runnable lookUp) {
     ingestThreads.execute(
         () -> {

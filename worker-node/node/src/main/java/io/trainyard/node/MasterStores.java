@@ -251,7 +251,7 @@ final class MasterStores {
         id, catalog::manifest, blob -> Checksums.toArray(shared.cache().read(blob).raw()));
   }
 
-  /** Includes paused runs. A queued run may still know its dataset by name only. */
+  /** Lists the unfinished runs and searches. A queued run may know only the dataset's name. */
   private List<String> usersOf(String datasetId) {
     DatasetView dataset = catalog.find(datasetId);
     RunRegistry registry = shared.journal().registry();

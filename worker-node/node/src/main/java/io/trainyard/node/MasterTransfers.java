@@ -44,7 +44,7 @@ import java.util.function.Consumer;
 /** Connects exports and imports to a master's stores. Thread-safe. */
 final class MasterTransfers
     implements ClusterImportExport, Exporter.ExportSource, ImportDestination {
-  /** The same limit as in the REST answers. */
+  /** The REST API has the same limit. */
   private static final int MAX_LOG_LINES = 10_000;
 
   /** The history is usually less than a second behind, unless Cassandra was unavailable. */

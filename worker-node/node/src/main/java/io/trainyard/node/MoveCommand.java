@@ -72,7 +72,7 @@ record MoveCommand(NodeConfig config, PrintStream out) implements MoveListener {
     }
   }
 
-  /** Follows from the copy's own journal and datasets, and not from the list that was copied. */
+  /** Reads the copy's own journal and datasets, and not the list of blobs that was copied. */
   private static Set<String> referencedBlobs(Stores stores) {
     Set<String> ids = new HashSet<>(WeightsBlobs.referenced());
     try (LogJournal journal = new LogJournal(stores.log())) {

@@ -91,7 +91,7 @@ record NodeInfrastructure(
     return stores.blobs();
   }
 
-  /** The folder in which the nodes of this computer keep the files of encoders. */
+  /** Returns the folder in which the nodes of this computer keep the files of encoders. */
   static Path weightsCache(NodeConfig config) {
     return config.home().resolve("cache/weights");
   }

@@ -21,13 +21,12 @@ final class NodeResources implements AutoCloseable {
 
   private record Part(String name, AutoCloseable resource) {}
 
-  /** Registers a resource; the last one registered is closed first. */
   synchronized <T extends AutoCloseable> T closeLater(String name, T resource) {
     parts.push(new Part(name, resource));
     return resource;
   }
 
-  /** Daemon threads, which are interrupted when the node closes. */
+  /** Creates daemon threads, which are interrupted when the node closes. */
   ExecutorService threads(String name, int count) {
     ExecutorService threads =
         Executors.newFixedThreadPool(count, task -> NamedThreads.daemon(name, task));
@@ -35,7 +34,7 @@ final class NodeResources implements AutoCloseable {
     return threads;
   }
 
-  /** One such thread, which can also run tasks later. */
+  /** Creates one daemon thread that can also run tasks later. */
   ScheduledExecutorService scheduler(String name) {
     ScheduledExecutorService thread =
         Executors.newSingleThreadScheduledExecutor(task -> NamedThreads.daemon(name, task));

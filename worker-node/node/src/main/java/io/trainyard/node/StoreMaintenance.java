@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 final class StoreMaintenance implements AutoCloseable {
   private static final Duration REPAIR_INTERVAL = Duration.ofSeconds(2);
 
-  /** After the start of the node, and before the end of one that lives only for a short visit. */
+  /** This avoids the start of the node, but is early enough for a node that runs only briefly. */
   private static final Duration EARLY_DELAY = Duration.ofSeconds(20);
 
   /** After this delay, all replicas of a cluster that has just started are up. */

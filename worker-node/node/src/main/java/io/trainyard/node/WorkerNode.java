@@ -42,7 +42,7 @@ final class WorkerNode {
   /** Returns once the worker accepts runs. */
   static void start(NodeConfig config, String version, NodeResources nodeResources) {
     NativeRuntime runtime = new NativeRuntime(System.getenv());
-    // A run waits for a worker that starts on demand.
+    // A worker that starts on demand skips the warm-up, because a run waits for it.
     CompletableFuture<NativeReport> warm =
         CompletableFuture.supplyAsync(
             config.demandFile().isPresent() ? runtime::report : runtime::warmUp);
@@ -111,7 +111,7 @@ final class WorkerNode {
     worker.start();
     worker.open();
     if (config.demandFile().isPresent()) {
-      // Last, because the start uses all cores and storing the first dataset does not.
+      // This comes last, because the start uses all cores and storing a first dataset does not.
       NamedThreads.daemon("warm-up", NativeRuntime::warmUpLayers).start();
     }
   }
@@ -170,7 +170,7 @@ final class WorkerNode {
     throw last;
   }
 
-  /** Java's newer client would delay the start: it loads TLS and all certificates first. */
+  /** Avoids Java's HttpClient, which delays the start by loading TLS and all certificates. */
   private static int statusOf(URI page) throws IOException {
     HttpURLConnection connection = (HttpURLConnection) page.toURL().openConnection();
     connection.setConnectTimeout(PING_MILLIS);

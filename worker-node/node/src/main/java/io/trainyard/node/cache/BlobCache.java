@@ -93,7 +93,7 @@ public final class BlobCache {
     }
   }
 
-  /** The chunks among these that Redis has; empty if Redis does not answer. */
+  /** Returns the chunks among these that Redis has; empty if Redis does not answer. */
   public Optional<Set<String>> findCached(Collection<String> ids) {
     return cache.findCached(ids);
   }

@@ -12,14 +12,18 @@ import io.trainyard.contract.score.Sums;
 /** Chooses expected values for amounts whose typical values would add up to far too little. */
 record AnswerChoice(TrainingData data) {
   /**
-   * Deviations of a label's logarithms. Below, sums lack a third at most, and mostly a few percent.
+   * A label is skewed if its logarithms have at least this standard deviation. Below it, sums of
+   * typical values lack a third at most, and mostly a few percent.
    */
   private static final double SKEWED = 0.9;
 
   /** Values over this many orders of magnitude are compared by their ratios, and not added up. */
   private static final double VAST = 2;
 
-  /** The mean distance from the median in deviations; 0.8 for normally distributed values. */
+  /**
+   * A label is mostly zero if its mean distance from the median is below this many standard
+   * deviations. Normally distributed values have 0.8.
+   */
   private static final double MOSTLY_ZERO = 0.5;
 
   Recommendation addTo(Recommendation chosen, GivenSettings given) {
@@ -40,7 +44,7 @@ record AnswerChoice(TrainingData data) {
   private static boolean isAmount(NumberLabel label) {
     NumberLabel.Targets targets = label.targets();
     if (targets.lowest() < 0) {
-      // Such as claims with refunds, of which most are 0.
+      // An example is insurance claims with refunds, of which most are 0.
       return label.median() == 0 && label.levels().spread() < MOSTLY_ZERO * targets.deviation();
     }
     boolean skewed = targets.logOffset() != null && targets.deviation() >= SKEWED;

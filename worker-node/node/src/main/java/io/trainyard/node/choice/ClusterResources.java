@@ -11,6 +11,6 @@ public interface ClusterResources {
 
   boolean isStored(Encoder encoder);
 
-  /** Why it clearly has no way to get them, as a sentence; empty if it has them or may get them. */
+  /** Returns why the encoder's weights clearly cannot be fetched, or empty if they may be. */
   Optional<String> whyUnavailable(Encoder encoder);
 }

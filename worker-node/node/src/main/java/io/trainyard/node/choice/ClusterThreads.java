@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The threads that a run can get, each figure at least 1. Only for expected times: a model must not
- * depend on them.
+ * The threads that a run can get, each figure at least 1. They serve only to estimate times: a
+ * model must not depend on them.
  *
  * @param all the threads of all computers
  * @param free the threads that a run would get if it started now

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /** Chooses the encoder and the defaults of a run that fine-tunes, and checks its settings. */
 record FineTuningChoice(TrainingData data, ClusterResources cluster) {
-  /** The positions of more would take too much of a worker's heap. */
+  /** The positions of more items would take too much of a worker's heap. */
   private static final int MAX_ITEMS = 1_000_000;
 
   private static final List<HyperparameterDefinition<?>> EXCLUDED =
@@ -56,7 +56,7 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
     return spec.withChoice(chosen.because(cost(spec.hyperparameters())).choice());
   }
 
-  /** The usual encoder, or else one that takes such items. */
+  /** Returns the usual encoder, or else one that takes such items. */
   private Optional<Encoder> best() {
     return Stream.concat(
             data.kind().advice(data.view(), data.manifest(), cluster::workers).encoders().stream(),

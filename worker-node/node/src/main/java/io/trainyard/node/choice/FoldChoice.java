@@ -55,7 +55,7 @@ public record FoldChoice(TrainingData data) {
             CodedReason.of(ReasonCode.TRAINS_FOLDS, folds));
   }
 
-  /** The folds that suit a dataset and a quick network; 1 for none. */
+  /** Returns the number of folds that suits a dataset and a quick network; 1 means none. */
   public static long usual(DatasetManifest manifest, NetworkLayout layout) {
     long folds = Math.min(USUAL_FOLDS, Math.min(manifest.maxFolds(), FoldTrainer.maxFolds(layout)));
     return isLarge(manifest) || manifest.items() * layout.itemShape().size() > MAX_NUMBERS

@@ -41,7 +41,7 @@ public record GivenSettings(Map<String, Object> values, boolean ofTrials) {
     return new GivenSettings(all, true);
   }
 
-  /** The given encoder, or the first of those that a search tries. */
+  /** Returns the given encoder, or the first of those that a search tries. */
   Optional<Encoder> encoder() {
     return Stream.of(encoderText().split(","))
         .flatMap(key -> Encoder.find(key.strip()).stream())
@@ -76,7 +76,7 @@ public record GivenSettings(Map<String, Object> values, boolean ofTrials) {
     return values.containsKey(HyperparameterCatalog.RECIPE.key());
   }
 
-  /** The key of a setting that only a network from scratch can follow. */
+  /** Returns the key of a setting that only a network from scratch can follow. */
   Optional<String> againstEncoder() {
     if (wantsNoEncoder()) {
       return Optional.of(HyperparameterCatalog.ENCODER.key());

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Chooses the model type, the encoder and the defaults for one dataset, and says why. */
 record ModelChooser(TrainingData data, ClusterResources cluster) {
-  /** Below this side, an encoder is clearly less accurate than it could be. */
+  /** An encoder is clearly less accurate on pictures whose longer side has fewer pixels. */
   private static final int ENOUGH_PIXELS = 128;
 
   Recommendation choose(GivenSettings given) {
@@ -90,7 +90,7 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
     return given.againstEncoder().map(key -> fromScratch(ReasonCode.CHOSE_FOR_SETTING, key));
   }
 
-  /** A download of the substitute would fail like that of the best, so it has to be stored. */
+  /** Takes the substitute only if it is stored, because its download would fail, too. */
   private Recommendation ifObtainable(Encoder best, CodedReason why, Encoder substitute) {
     Optional<String> obstacle = cluster.whyUnavailable(best);
     if (obstacle.isEmpty()) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Completes what a user has asked for with what suits the dataset. Safe for use by any thread. */
 public record RunSettings(ClusterResources cluster) {
-  /** The defaults of each model type, and what a request without one would get. */
+  /** Returns the defaults of each model type, and what a request without one would get. */
   public DatasetDefaultsView defaults(TrainingData data) {
     Recommendation chosen = new ModelChooser(data, cluster).choose(GivenSettings.NONE);
     Recommendation best =
@@ -29,7 +29,7 @@ public record RunSettings(ClusterResources cluster) {
   }
 
   /**
-   * The settings of a run. Those of the request win.
+   * Returns the settings of a run. Those of the request win.
    *
    * @param model null to choose it
    * @param data null for MNIST if it is not stored yet

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 
 /** Decides how a search on a dataset competes with its default run. */
 public record SearchFinalChoice(RunSettings settings, TrainingData data) {
-  /** Empty if the default needs an encoder that is not stored, and that nobody has asked for. */
+  /** Returns empty if the default run needs an encoder that is neither stored nor requested. */
   public Optional<SearchFinal> of(SearchRequest request, SearchSpec search) {
     ClusterResources cluster = settings.cluster();
     ModelAdvice advice = data.kind().advice(data.view(), data.manifest(), cluster::workers);
@@ -30,7 +30,7 @@ public record SearchFinalChoice(RunSettings settings, TrainingData data) {
     }
     TaskRequest plain = plain(advice, request);
     RunSpec usual = data.noteIn(settings.complete(null, plain, GivenSettings.of(plain), data));
-    // What trials go without, so that a search tries more of them.
+    // Trials leave out folds and trees, so that a search tries more settings.
     GivenSettings ofTrials = GivenSettings.ofTrials(plain, Map.of());
     RunSpec trial = settings.complete(null, plain, ofTrials, data);
     Set<String> additions = new TreeSet<>(usual.hyperparameters().additional().keySet());

@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /** A stored dataset, as far as the settings of its runs depend on it. */
 public record TrainingData(DatasetView view, DatasetManifest manifest) {
-  /** The default hyperparameters of a model type that trains without an encoder. */
+  /** Returns the default hyperparameters of a model type that trains without an encoder. */
   Hyperparameters defaults(ModelType model) {
     if (model != ModelType.MLP || !kind().offers(Encoder.Input.TEXTS, shape())) {
       return Hyperparameters.defaultsOf(model, view);
@@ -30,7 +30,6 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
     return defaults(Encoder.MINILM).without(HyperparameterCatalog.ENCODER);
   }
 
-  /** Returns the defaults for a user who may have asked for a recipe. */
   Hyperparameters defaults(ModelType model, GivenSettings given) {
     return model == ModelType.MLP && given.wantsTabularRecipe()
         ? TabularRecipe.defaultsFor(view)
@@ -64,7 +63,7 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
     return kind().offers(encoder.input(), shape());
   }
 
-  /** Returns whether it was a table, so that scripts may give its runs the settings of one. */
+  /** Returns whether the pictures came from a table, so that scripts may pass its settings. */
   boolean hasPicturesOfTable() {
     return Optional.ofNullable(manifest.preparation())
         .filter(Preparation::hasPicturesOfTable)
@@ -84,7 +83,7 @@ public record TrainingData(DatasetView view, DatasetManifest manifest) {
     return noteIn(spec, false);
   }
 
-  /** The same for the common settings of a search, whose trials may have other folds. */
+  /** Does the same for the common settings of a search, whose trials may have other folds. */
   public RunSpec noteIn(RunSpec spec, boolean variesFolds) {
     Preparation preparation = manifest.preparation();
     boolean derived =

@@ -21,19 +21,19 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
   /** The operations that one thread computes in a second. */
   private static final double OPERATIONS = 50e9;
 
-  /** A multiplication and an addition, once forwards and twice backwards. */
+  /** A weight costs a multiplication and an addition, once forward and twice backward. */
   private static final int OPERATIONS_PER_USE = 6;
 
-  /** The optimizer waits for memory, which takes as long as so many operations for each weight. */
+  /** The optimizer waits for memory as long as this many operations take, for each weight. */
   private static final int OPERATIONS_PER_UPDATE = 100;
 
-  /** An assumption: the part of a step that the threads cannot share. */
+  /** The assumed fraction of a step that cannot run in parallel. */
   private static final double SERIAL_SHARE = 0.15;
 
-  /** Loading the data, and testing, assessing and storing the model. */
+  /** The time to load the data, and to test, assess and store the model. */
   private static final int OTHER_SECONDS = 10;
 
-  /** Rows times columns times classes for which one thread grows all trees in a second. */
+  /** The cells (rows * columns * classes) for which one thread grows all trees in a second. */
   private static final double TREE_CELLS = 1e5;
 
   private static final double MAX_TREE_SECONDS = 60;
@@ -115,7 +115,7 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
     return Math.max(ofOneNetwork, Math.min(threads.all(), folds));
   }
 
-  /** With folds, all networks but one train on each item. */
+  /** Counts the items of one epoch. With folds, all networks but one train on each item. */
   private double items(Hyperparameters settings) {
     DatasetView view = data.view();
     return settings.folds() > 1

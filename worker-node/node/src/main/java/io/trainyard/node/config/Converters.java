@@ -147,7 +147,6 @@ final class Converters {
     return uri;
   }
 
-  /** Takes the name of a constant, in upper or lower case. */
   static <E extends Enum<E>> Converter<E> ofEnum(Class<E> type) {
     List<E> constants = List.of(type.getEnumConstants());
     String allowed =

@@ -20,7 +20,6 @@ public record HostPort(String host, int port) {
     return new HostPort(host, port.matches("\\d{1,5}") ? Integer.parseInt(port) : 0);
   }
 
-  /** Joins addresses with commas, as Kafka clients need them. */
   public static String join(List<HostPort> addresses) {
     return addresses.stream().map(HostPort::toString).collect(Collectors.joining(","));
   }

@@ -83,22 +83,18 @@ public final class NodeFlags {
     return Optional.ofNullable(config);
   }
 
-  /** Returns whether the process only unpacks and tests the native libraries. */
   public boolean warmUp() {
     return warmUp;
   }
 
-  /** Returns whether the process only loads the native libraries and prints their state. */
   public boolean checkNativeLibraries() {
     return checkNativeLibraries;
   }
 
-  /** The direction, if the process only copies the data. */
   public Optional<String> move() {
     return Optional.ofNullable(move);
   }
 
-  /** The folder, if the process only checks its database. */
   public Optional<Path> checkDatabase() {
     return Optional.ofNullable(checkDatabase);
   }
@@ -107,7 +103,7 @@ public final class NodeFlags {
     return restore;
   }
 
-  /** The settings by their full names, including {@code --role}. */
+  /** Returns the settings by their full names, including {@code --role}. */
   public Map<String, String> settings() {
     Map<String, String> settings = new LinkedHashMap<>(set);
     if (role != null) {

@@ -4,8 +4,8 @@ package io.trainyard.node.config;
 public enum RedisOwner {
   ANY,
   /**
-   * Only one of the node's own user or root on the same computer. Another user could have taken the
-   * port to receive the password.
+   * Only a Redis of the node's own user or of root on this computer is accepted. Another user could
+   * have taken the port to receive the password.
    */
   SELF
 }

@@ -40,7 +40,7 @@ record ChunkCopyCounter(BlobStore blobs, BlobCache cache) {
     }
   }
 
-  /** Number of nodes that are known to have an intact copy. */
+  /** Returns the number of nodes that are known to have an intact copy. */
   private int copies(BlobRecord row) {
     if (row.isDamaged()) {
       return 0;

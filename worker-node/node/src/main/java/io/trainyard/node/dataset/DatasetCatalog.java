@@ -36,7 +36,7 @@ public record DatasetCatalog(DatasetTable table, BlobStore blobs) implements Blo
   private static final Logger log = LoggerFactory.getLogger(DatasetCatalog.class);
   private static final int MIN_PREFIX_LENGTH = 4;
 
-  /** All datasets, the newest first. */
+  /** Returns all datasets, the newest first. */
   public List<DatasetView> list() {
     return table.all().stream()
         .map(DatasetRow::view)
@@ -58,13 +58,13 @@ public record DatasetCatalog(DatasetTable table, BlobStore blobs) implements Blo
     return found.orElseThrow(() -> notFound(ref));
   }
 
-  /** All versions of a dataset, the newest first. */
+  /** Returns all versions of a dataset, the newest first. */
   public List<DatasetView> versions(DatasetView view) {
     List<DatasetView> found = VersionChains.of(table.all()).named(view.name());
     return found.isEmpty() ? List.of(view) : found;
   }
 
-  /** Changes to any version are applied to the newest, which is the first. */
+  /** Adds the allowed changes of the newest version, because all changes are applied to it. */
   List<DatasetView> withAllowedChanges(List<DatasetView> versions) {
     DatasetView newest = versions.get(0);
     try {
@@ -96,7 +96,7 @@ public record DatasetCatalog(DatasetTable table, BlobStore blobs) implements Blo
     return new VersionChains(views).find(ref).or(() -> byPrefix(views, ref));
   }
 
-  /** Ids of all datasets and their chunks; throws if some may be missing. */
+  /** Returns the ids of all datasets and their chunks; throws if some may be missing. */
   public Set<String> referencedBlobs() {
     Set<String> ids = new HashSet<>();
     table.allWithQuorum().forEach(row -> ids.addAll(blobsOf(row.view().id())));

@@ -14,7 +14,7 @@ public final class DatasetName {
 
   private DatasetName() {}
 
-  /** The name without surrounding blanks; throws INVALID_REQUEST if it is invalid. */
+  /** Returns the name without surrounding blanks; throws INVALID_REQUEST if it is invalid. */
   public static String validate(String name) {
     String trimmed = name.strip();
     if (trimmed.isEmpty() || trimmed.codePointCount(0, trimmed.length()) > MAX_LENGTH) {
@@ -26,7 +26,7 @@ public final class DatasetName {
     return trimmed;
   }
 
-  /** The name with the beginning of the id, to distinguish datasets of the same name. */
+  /** Returns the name with the beginning of the id, to distinguish datasets of the same name. */
   static String withIdPrefix(String name, String id) {
     String mark = " " + id.substring(0, 8);
     int[] points = name.codePoints().limit(MAX_LENGTH - mark.length()).toArray();

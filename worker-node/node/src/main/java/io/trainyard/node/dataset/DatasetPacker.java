@@ -107,7 +107,7 @@ public final class DatasetPacker {
     return new PackedDataset(manifest(input, packer.splits(records), groups, origins), records);
   }
 
-  /** What {@link #store} would give, but without chunks and origins. Stores nothing. */
+  /** Returns what {@link #store} would give, but without chunks and origins. Stores nothing. */
   static PackedDataset plan(NewDatasetItems input) {
     StoredOrder order = new StoredOrder(input);
     List<DatasetSplit> splits =

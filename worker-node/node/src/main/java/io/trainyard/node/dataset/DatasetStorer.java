@@ -74,13 +74,11 @@ final class DatasetStorer {
       return progress;
     }
 
-    /** Packs items into chunks and stores them. */
     PublishedDataset storeItems(NewDatasetItems input) throws IOException {
       return publisher.publish(
           name, input.details(), packer.store(input, storedChunks, this), digest);
     }
 
-    /** Stores chunks that are packed already. */
     PublishedDataset storeChunks(ImportableDataset dataset) throws IOException {
       return publisher.publish(
           name, dataset.details(), packer.copyChunks(dataset, storedChunks, this), digest);

@@ -66,7 +66,7 @@ public record ImportableDataset(
         chunks);
   }
 
-  /** The same without a description; the items of each class are counted anew. */
+  /** Verifies a dataset without a description. The items of each class are counted anew. */
   public static ImportableDataset verify(
       String expectedId, String name, DatasetDetails given, byte[] manifest, ChunkReader chunks)
       throws IOException {

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * One number for each item of a dataset, from 0 and below a limit, in blobs. Only the last blob is
- * not full. Reading throws CorruptChunkException if a blob is not like that.
+ * A list with an int from 0 to below {@code limit} for each item of a dataset, stored in blobs of
+ * which all but the last are full. Reading a blob that does not fit throws CorruptChunkException.
  */
 public record IntPages(
     List<String> blobs, long items, long limit, Function<String, byte[]> reader) {

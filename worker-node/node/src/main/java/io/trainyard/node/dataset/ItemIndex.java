@@ -78,7 +78,7 @@ public final class ItemIndex {
     }
   }
 
-  /** -1 if the dataset has no such place, which an imported model can name. */
+  /** Returns -1 if the dataset has no such place, which an imported model can name. */
   public int position(Place place) {
     return Stream.of(Split.values())
         .filter(split -> split.name().equalsIgnoreCase(place.split()))
@@ -103,7 +103,7 @@ public final class ItemIndex {
     return items.label(position);
   }
 
-  /** An answer as users see it, from the indices of its class or tags, or its number. */
+  /** Formats a prediction, which is given as the indices of its class or tags, or a number. */
   public String text(List<Double> answer, List<Double> label) {
     return LabelType.of(items.manifest()).answerText(answer, label);
   }

@@ -52,7 +52,7 @@ record ItemLookup(DatasetManifest manifest, Split split, Function<String, byte[]
     return positions.stream().map(samples::get).toList();
   }
 
-  /** A large picture with its file, or a row with its cells. */
+  /** Adds the item's file, line and cells to its sample. */
   private ItemSample withOrigin(
       Chunk chunk, int index, @Nullable ItemOrigin origin, int pictureSide) throws IOException {
     ItemSample plain = ItemSampler.sample(chunk, index, manifest, pictureSide);

@@ -143,7 +143,7 @@ public final class ItemMetadata {
           items.positionOf(id) == position && (items.slotAt(position) < 0) == (id < first),
           "its items have wrong ids");
     }
-    // Reading checks these lists.
+    // Reading these lists also verifies them.
     var unused = List.of(items.confirmedAt(0), items.basisStrata(), items.basisGroups());
   }
 

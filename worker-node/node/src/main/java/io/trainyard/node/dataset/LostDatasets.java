@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 public record LostDatasets(DatasetCatalog catalog) {
   private static final Logger LOG = LoggerFactory.getLogger(LostDatasets.class);
 
-  /** Throws if some may be missing. */
+  /** Returns the chunks of these manifests. Throws if the result could be incomplete. */
   public Set<String> chunks() {
     List<BlobRecord> blobs = catalog.blobs().allWithRestored();
     Set<String> listed =
@@ -33,7 +33,7 @@ public record LostDatasets(DatasetCatalog catalog) {
         .collect(Collectors.toSet());
   }
 
-  /** Empty for other blobs, such as the held-out answers of a model, which have the same kind. */
+  /** Returns empty for other blobs, such as held-out predictions, which have the same kind. */
   public Optional<DatasetManifest> manifestIn(BlobRecord blob) {
     if (blob.kind() != BlobKind.MANIFEST || blob.attributes().containsKey(BlobRecord.RUN)) {
       return Optional.empty();

@@ -58,7 +58,7 @@ public final class ParallelChunkWriter implements AutoCloseable {
     }
   }
 
-  /** Ids of the chunks that are stored so far, even if others failed. */
+  /** Returns the ids of the chunks that are stored so far, even if others failed. */
   public List<String> storedIds() {
     return chunks.stream()
         .filter(chunk -> chunk.isDone() && !chunk.isCompletedExceptionally())

@@ -42,7 +42,7 @@ public final class SplitPacker {
   }
 
   /**
-   * The splits in the order in which they were added.
+   * Returns the splits in the order in which they were added.
    *
    * @param chunks the records of all chunks, in order
    */

@@ -98,7 +98,7 @@ public final class StoredItems {
     return Objects.requireNonNull(labels[position]);
   }
 
-  /** The bytes of an item's numbers and texts. */
+  /** Returns the bytes of an item's numbers and texts. */
   public ByteBuffer content(int position) {
     int bytes = codec.fullChunkBytes() / codec.itemsPerChunk();
     return ByteBuffer.wrap(

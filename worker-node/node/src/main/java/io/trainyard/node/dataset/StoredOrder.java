@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 
 /** The order in which the items of a new dataset are stored, with the classes interleaved. */
 record StoredOrder(NewDatasetItems input) {
-  /** Where the items of a split come from: a given set, or the training items. */
+  /** Returns where a split's items come from: a set that the user gave, or the training items. */
   IndexedItems source(Split split) {
     return given(split).orElse(input.training());
   }
 
-  /** The items of a split in their {@link #source}. */
+  /** Returns the indices that the items of a split have in their {@link #source}. */
   LongStream indices(Split split) {
     return given(split)
         .map(
@@ -25,7 +25,7 @@ record StoredOrder(NewDatasetItems input) {
         .orElseGet(() -> input.arrangement().splits().indices(split));
   }
 
-  /** The numbers that the groups and origins have for the items of these splits. */
+  /** Returns the numbers that the groups and origins have for the items of these splits. */
   IntStream numbers(Split... splits) {
     // With flatMap, an iterator would hold a whole split in memory.
     return Stream.of(splits).map(this::numbersOf).reduce(IntStream.empty(), IntStream::concat);

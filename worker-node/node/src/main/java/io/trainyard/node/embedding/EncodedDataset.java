@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A dataset as an encoder sees it: the jobs that encode it, and their results. For one thread. */
 public final class EncodedDataset implements SharedJobs {
-  /** A quarter of the posted jobs, so that other workers find free ones. */
+  /** This is a quarter of the posted jobs, so that other workers find free ones. */
   private static final int MAX_JOBS_AT_ONCE = 64;
 
   private final StoredEmbeddings stored;
@@ -60,8 +60,8 @@ public final class EncodedDataset implements SharedJobs {
   }
 
   /**
-   * The jobs without an intact result, each with the number of items that need the encoder. Stores
-   * the results that earlier versions of the dataset have all the items for.
+   * Returns the jobs without an intact result, each with the number of items that need the encoder.
+   * Stores the results that earlier versions of the dataset have all the items for.
    *
    * @param step called after every few jobs; throws to stop
    */
@@ -83,7 +83,7 @@ public final class EncodedDataset implements SharedJobs {
     return missing;
   }
 
-  /** Returns how many items are new; without any, the job is done. */
+  /** Returns how many items still need the encoder. If none does, it stores the job's result. */
   private int inherit(EncodingJob job, Runnable step) {
     Map<Integer, ByteBuffer> known = inherited.of(job);
     if (known.size() == job.items()) {
@@ -92,7 +92,7 @@ public final class EncodedDataset implements SharedJobs {
     return job.items() - known.size();
   }
 
-  /** The embeddings of a split, for a training; all jobs must be done. */
+  /** Returns the embeddings of a split, for a training; all jobs must be done. */
   public ChunkSource chunks(Split split) {
     return new EncodedChunks(stored, splits.getOrDefault(split, List.of()), retry);
   }
@@ -124,7 +124,7 @@ public final class EncodedDataset implements SharedJobs {
     raw.warmCache(names.stream().map(this::named).toList());
   }
 
-  /** One for each thread: they take as long as one job on one core, and leave others the rest. */
+  /** Takes one job per thread, which lasts as long as one job and leaves others the rest. */
   @Override
   public int parallelism() {
     return Math.min(MAX_JOBS_AT_ONCE, ComputeThreads.shared().allowed());

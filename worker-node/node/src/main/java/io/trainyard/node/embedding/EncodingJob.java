@@ -16,7 +16,7 @@ import java.util.List;
  * @param position the index of the first item in its split
  */
 public record EncodingJob(Split split, int chunk, long position, EmbeddingKey key) {
-  /** The jobs of a split, in the order of its items. */
+  /** Returns the jobs of a split, in the order of its items. */
   public static List<EncodingJob> of(DatasetManifest manifest, Split split, Embedding embedding) {
     SplitChunks chunks = SplitChunks.of(manifest, split);
     List<String> ids = chunks.split().chunks();

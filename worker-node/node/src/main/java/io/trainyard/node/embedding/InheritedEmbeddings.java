@@ -35,7 +35,7 @@ final class InheritedEmbeddings {
     this.retry = retry;
   }
 
-  /** The embeddings that are known, by the index of their item in the job. */
+  /** Returns the embeddings that are known, by the index of their item in the job. */
   Map<Integer, ByteBuffer> of(EncodingJob job) {
     if (earlier == null) {
       earlier = own.newestFirst().skip(1).limit(MAX_VERSIONS).map(this::index).toList();

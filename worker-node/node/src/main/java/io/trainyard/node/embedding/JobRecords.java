@@ -12,10 +12,10 @@ import java.util.stream.IntStream;
 
 /** The result of a job, which several threads fill with a few items each. */
 final class JobRecords {
-  /** A stop waits for two portions, the caller's and another: less than a second. */
+  /** A stop waits for two portions, which at this size take less than a second. */
   private static final double GIGAFLOPS_OF_PORTION = 20;
 
-  /** Bounds the memory of a thread: as floats, pictures take four times as much. */
+  /** This bounds the memory of a thread. As floats, pictures take four times as much. */
   private static final int BYTES_OF_PORTION = 1_000_000;
 
   private final EncodingJob job;
@@ -56,7 +56,7 @@ final class JobRecords {
     return job;
   }
 
-  /** A label and the embedding of each item, after all portions are encoded. */
+  /** Returns each item's label and embedding, which are complete once all portions are encoded. */
   byte[] records() {
     return records;
   }

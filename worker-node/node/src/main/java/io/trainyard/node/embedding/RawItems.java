@@ -33,7 +33,7 @@ final class RawItems {
   }
 
   /**
-   * The chunk of each job; valid until the next call. Reads several at a time.
+   * Returns the chunk of each job; valid until the next call. Reads several at a time.
    *
    * @param step called meanwhile; throws to stop
    */

@@ -50,12 +50,11 @@ public final class StoredEmbeddings {
     return new StoredEmbeddings(table, other, embedding);
   }
 
-  /** The jobs of a split, in the order of its items. */
   public List<EncodingJob> jobs(Split split) {
     return EncodingJob.of(manifest, split, embedding);
   }
 
-  /** The result of a job; empty if it is missing or damaged. */
+  /** Returns the result of a job; empty if it is missing or damaged. */
   public Optional<Result> read(EncodingJob job) {
     return readTogether(List.of(job)).findFirst().orElseThrow();
   }

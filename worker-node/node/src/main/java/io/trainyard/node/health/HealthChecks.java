@@ -74,7 +74,7 @@ public final class HealthChecks {
         });
   }
 
-  /** The plain English of an outage says only what it means; the check says what it has seen. */
+  /** Returns the effect of an outage, to which the check adds what it has observed. */
   private static String impact(ReasonCode outage) {
     return CodedReason.of(outage).sentence();
   }

@@ -97,7 +97,7 @@ public final class CompleteHistories {
     }
   }
 
-  /** Whether no metric of a run can arrive any more. A worker may send the last ones again. */
+  /** Returns whether no more metrics can arrive. A worker may send the last ones again. */
   private static boolean isFinal(Run run, Instant now) {
     return run.hasEnded() && run.since().plus(TelemetrySender.DELIVERY_TIMEOUT).isBefore(now);
   }

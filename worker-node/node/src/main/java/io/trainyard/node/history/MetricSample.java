@@ -112,7 +112,7 @@ final class MetricSample {
     }
   }
 
-  /** All epochs and at most {@code max} points, in order; {@code max} is at least 6. */
+  /** Returns all epochs and at most {@code max} points, in order; {@code max} is at least 6. */
   List<Metric> metrics(int max) {
     MetricSample smaller = new MetricSample(max);
     smaller.segmentSize = segmentSize;

@@ -33,7 +33,7 @@ public record SampledMetrics(
   private static final int UPDATE_INTERVAL = 5_000;
 
   /**
-   * All epochs of a run and at most {@code max} points of its curves, in order.
+   * Returns all epochs of a run and at most {@code max} points of its curves, in order.
    *
    * @param max within the limits of {@link Runs}
    */

@@ -71,7 +71,7 @@ public final class TelemetryArchiver implements AutoCloseable {
       HistoryLogLineFilter lineFilter,
       Predicate<String> removed,
       MeterRegistry meters) {
-    // With the pending ones, as many records as fit into the time limit of a write.
+    // With the pending records, a poll gives as many as fit into the time limit of a write.
     this.reader = log.groupReader("history", RecordLog.HISTORY_GROUP, HistorySink.MAX_BATCH / 2);
     this.sink = sink;
     this.removed = removed;
@@ -100,8 +100,8 @@ public final class TelemetryArchiver implements AutoCloseable {
   }
 
   /**
-   * The offset before which the history contains every record of a run; empty until the first
-   * records were read.
+   * Returns the offset before which the history contains every record of a run; empty until the
+   * first records were read.
    */
   public OptionalLong storedBefore(Topics topic, String runId) {
     Long offset = storedOffsets.get(Partition.ofKey(topic, runId));

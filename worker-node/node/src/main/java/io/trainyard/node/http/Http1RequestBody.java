@@ -9,7 +9,7 @@ public final class Http1RequestBody {
 
   private Http1RequestBody() {}
 
-  /** The declared length of the body: -1 without one, {@code Long.MAX_VALUE} if invalid. */
+  /** Returns the declared length of the body: -1 without one, {@code Long.MAX_VALUE} if invalid. */
   public static long contentLength(HttpServerRequest request) {
     String declared = request.getHeader("Content-Length");
     if (declared == null) {

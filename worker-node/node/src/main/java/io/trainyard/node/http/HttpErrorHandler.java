@@ -47,7 +47,7 @@ public record HttpErrorHandler(ServedRoutes servedRoutes) {
     respond(context, problem);
   }
 
-  /** The failure, or the first of its causes, that has this type. */
+  /** Returns the failure, or the first of its causes, that has this type. */
   static <T extends Throwable> @Nullable T causeOf(@Nullable Throwable failure, Class<T> type) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (type.isInstance(cause)) {
@@ -98,8 +98,8 @@ public record HttpErrorHandler(ServedRoutes servedRoutes) {
   }
 
   /**
-   * The problem that a client receives for a failure. Unexpected failures are logged, and the
-   * client receives only the id of the log entry.
+   * Returns the problem that a client receives for a failure. Unexpected failures are logged, and
+   * the client receives only the id of the log entry.
    */
   static Problem toProblem(Throwable failure, int status) {
     Throwable cause = unwrapped(failure);

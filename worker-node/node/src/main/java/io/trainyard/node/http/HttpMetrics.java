@@ -46,7 +46,7 @@ public record HttpMetrics(MeterRegistry registry) {
     }
   }
 
-  /** A window that closes leaves the master running if other programs use it. */
+  /** Counts by client, because a closing window leaves the master running if others use it. */
   private void countPrediction(@Nullable String userAgent) {
     String client = UserAgents.DESKTOP.equals(userAgent) ? "desktop" : "other";
     registry.counter(MetricNames.HTTP_PREDICTIONS, "client", client).increment();

@@ -58,7 +58,7 @@ public record RequestBodyReader(HttpLimits limits) {
     return mediaType(request).startsWith("multipart/form-data");
   }
 
-  /** The body's media type in lower case without parameters, or an empty text. */
+  /** Returns the body's media type in lower case without parameters, or an empty text. */
   static String mediaType(HttpServerRequest request) {
     String type = request.getHeader("Content-Type");
     return type == null ? "" : type.toLowerCase(Locale.ROOT).split(";", 2)[0].strip();

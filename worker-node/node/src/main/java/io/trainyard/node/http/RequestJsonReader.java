@@ -114,7 +114,7 @@ public final class RequestJsonReader {
         "The body is not a single valid JSON object" + locationOf(e) + "." + hint(e), null, e);
   }
 
-  /** The allowed values of a field of the request or of an object in it. */
+  /** Returns the allowed values of a field of the request or of an object in it. */
   private static String allowed(List<String> path, Class<?> type) {
     Class<?> object = type;
     for (String name : path.subList(0, path.size() - 1)) {
@@ -174,7 +174,7 @@ public final class RequestJsonReader {
     }
   }
 
-  /** The names of the objects that contain the wrong value, and of its own field. */
+  /** Returns the names of the objects that contain the wrong value, and of its own field. */
   private static List<String> path(JsonMappingException e) {
     return e.getPath().stream()
         .map(JsonMappingException.Reference::getFieldName)
@@ -182,7 +182,7 @@ public final class RequestJsonReader {
         .toList();
   }
 
-  /** Python writes gaps as NaN, which JSON does not have. Empty after other errors. */
+  /** Returns a hint if the JSON has NaN, as Python writes for gaps, and otherwise an empty text. */
   public static String hint(IOException e) {
     JsonParseException parsing = causeOf(e, JsonParseException.class);
     return parsing != null && parsing.getOriginalMessage().startsWith("Non-standard token")

@@ -59,7 +59,7 @@ public record ResponseOptions(boolean pretty, boolean gzip, boolean csv, List<St
         .anyMatch(known -> known.equals(ANY_TAG) || withoutWeak(known).equals(withoutWeak(tag)));
   }
 
-  /** A tag for all forms of the same content, such as compressed and indented. */
+  /** Creates a weak ETag, which holds for the compressed and the indented content, too. */
   public static String weakTag(byte[] content) {
     return WEAK + "\"" + UUID.nameUUIDFromBytes(content) + "\"";
   }

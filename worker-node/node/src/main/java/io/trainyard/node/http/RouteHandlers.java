@@ -64,7 +64,7 @@ public final class RouteHandlers {
   }
 
   /**
-   * The same for a route whose body may be a file instead of JSON.
+   * Handles a route whose body may be a file instead of JSON.
    *
    * @param mediaTypes accepted media types of files, in lower case
    */

@@ -59,17 +59,17 @@ public record RouteRequest(
     return value;
   }
 
-  /** A query parameter; empty if it is missing or blank. */
+  /** Returns a query parameter; empty if it is missing or blank. */
   public Optional<String> queryParameter(String name) {
     return queryParameters(name).stream().findFirst();
   }
 
-  /** The values of a query parameter that may be repeated, without blank ones. */
+  /** Returns the values of a query parameter that may be repeated, without blank ones. */
   public List<String> queryParameters(String name) {
     return query.getOrDefault(name, List.of()).stream().filter(value -> !value.isBlank()).toList();
   }
 
-  /** A query parameter that must be a whole number within limits. */
+  /** Returns a query parameter that must be a whole number within limits. */
   public int intParameter(String name, int defaultValue, int min, int max) {
     // An unescaped plus sign in an address means a space.
     String text = queryParameter(name).orElse(Integer.toString(defaultValue)).strip();
@@ -82,7 +82,7 @@ public record RouteRequest(
     throw outOfBounds(name, text, "a whole number from " + min + " to " + max, null);
   }
 
-  /** A query parameter that must be true or false; false if it is missing. */
+  /** Returns a query parameter that must be true or false; false if it is missing. */
   public boolean booleanParameter(String name) {
     String text = queryParameter(name).orElse("false");
     if (!text.equals("true") && !text.equals("false")) {
@@ -91,7 +91,7 @@ public record RouteRequest(
     return text.equals("true");
   }
 
-  /** How a request for predictions wants its rows to be read. */
+  /** Reads the query parameters that say how the rows of a prediction are parsed. */
   public Predictor.RowOptions rowOptions() {
     DateOrder given = booleanParameter("dayFirst") ? DateOrder.DAY_FIRST : DateOrder.MONTH_FIRST;
     return new Predictor.RowOptions(
@@ -104,7 +104,7 @@ public record RouteRequest(
     return enumParameters(name, type).stream().findFirst();
   }
 
-  /** The values of such a query parameter that may be repeated. */
+  /** Reads a repeatable query parameter whose values must be names of enum constants. */
   public <E extends Enum<E>> List<E> enumParameters(String name, Class<E> type) {
     return queryParameters(name).stream().map(text -> parseConstant(name, text, type)).toList();
   }
@@ -114,7 +114,6 @@ public record RouteRequest(
     return bytes.length == 0 ? defaultValue : RequestJsonReader.read(bytes, type);
   }
 
-  /** Reads the JSON body strictly. */
   public <T> T json(Class<T> type) {
     return RequestJsonReader.read(bytes, type);
   }

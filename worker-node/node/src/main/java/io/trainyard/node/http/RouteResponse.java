@@ -44,7 +44,7 @@ public record RouteResponse(int status, @Nullable Object body, Map<String, Strin
 
   public record Text(String mediaType, String content) {}
 
-  /** A file that a browser saves under this name, which must need no escaping. */
+  /** Returns a file that a browser saves under this name, which must need no escaping. */
   public static RouteResponse attachment(String name, Text file) {
     return new RouteResponse(
         OK, file, Map.of("Content-Disposition", "attachment; filename=\"" + name + "\""));

@@ -29,12 +29,11 @@ public record ServedRoutes(Role role) {
         .toList();
   }
 
-  /** The HTTP methods of a route: HEAD works wherever GET does. */
+  /** Returns the HTTP methods of a route: HEAD works wherever GET does. */
   static List<String> methodsOf(Route route) {
     return route.method().equals("GET") ? List.of("GET", "HEAD") : List.of(route.method());
   }
 
-  /** The route's path in the syntax of the Vert.x router. */
   static String routerPattern(Route route) {
     return route.path().replaceAll("\\{([^}]*)}", ":$1");
   }

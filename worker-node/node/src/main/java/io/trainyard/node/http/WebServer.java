@@ -99,7 +99,6 @@ public final class WebServer implements AutoCloseable {
     return server.actualPort();
   }
 
-  /** The server's address on this machine. */
   public URI address() {
     return URI.create("http://" + host + ":" + port());
   }

@@ -33,7 +33,7 @@ public record JournalRunStates(Journal journal) {
     return journal.registry().find(runId).map(JournalRunStates::summary);
   }
 
-  /** Which metrics and log lines of the run count; all of them if the run is unknown. */
+  /** Returns which metrics and log lines of the run count; all of them if the run is unknown. */
   public Counting counting(String runId) {
     return journal.registry().find(runId).map(Run::counting).orElse(Counting.EVERYTHING);
   }
@@ -66,7 +66,7 @@ public record JournalRunStates(Journal journal) {
     }
   }
 
-  /** The journal offset from which on all state changes are reported. */
+  /** Returns the journal offset from which on all state changes are reported. */
   long firstReported() {
     return Math.max(0, journal.replayEnd() - RecentStateChanges.MAX_EVENTS);
   }

@@ -48,13 +48,13 @@ final class LiveEventBroadcaster {
     subscribers.removeIf(stream -> stream.shows(event) && !stream.offer(event));
   }
 
-  /** Earlier state changes were not published. */
+  /** Notes that the state changes before this position were not published. */
   synchronized void forgetChangesBefore(long next) {
     recentFrom[StreamSources.JOURNAL] = Math.max(recentFrom[StreamSources.JOURNAL], next);
     reached[StreamSources.JOURNAL] = Math.max(reached[StreamSources.JOURNAL], next);
   }
 
-  /** A record without an event was read. */
+  /** Advances past a record that gave no event. */
   synchronized void skip(int source, long next) {
     reached[source] = Math.max(reached[source], next);
   }
@@ -87,7 +87,7 @@ final class LiveEventBroadcaster {
     subscribers.remove(stream);
   }
 
-  /** The position of the tail reader; empty before it has started. */
+  /** Returns the position of the tail reader; empty before it has started. */
   synchronized Optional<StreamCursor> reached() {
     return positioned ? Optional.of(StreamCursor.of(reached)) : Optional.empty();
   }

@@ -50,8 +50,8 @@ final class LiveEventJson {
   }
 
   /**
-   * The stream events of a state change: the state, then the result if there is one. As these can
-   * be two events, journal offsets count double in a cursor.
+   * Returns the stream events of a state change: the state, then the result if there is one. As
+   * these can be two events, journal offsets count double in a cursor.
    */
   static List<LiveEvent> of(RunStateChange change) {
     long after = 2 * change.offset() + 2;

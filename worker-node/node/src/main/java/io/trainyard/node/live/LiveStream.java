@@ -127,8 +127,8 @@ public final class LiveStream implements EventStreams, AutoCloseable {
   }
 
   /**
-   * The id with which a new stream of a run starts at these offsets instead of at the beginning of
-   * the run. Empty until this stream has found the end of the log.
+   * Returns the id with which a new stream of a run starts at these offsets instead of at the
+   * beginning of the run. Empty until this stream has found the end of the log.
    */
   public Optional<String> eventIdAt(String runId, long metricsOffset, long logsOffset) {
     StreamScope scope = StreamScope.of(runId);

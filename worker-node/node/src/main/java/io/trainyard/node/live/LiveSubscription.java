@@ -72,7 +72,7 @@ final class LiveSubscription implements Subscription {
     return scope.shows(event);
   }
 
-  /** A copy of the position after the last queued event. */
+  /** Returns a copy of the position after the last queued event. */
   synchronized StreamCursor cursor() {
     return cursor.copy();
   }
@@ -105,7 +105,7 @@ final class LiveSubscription implements Subscription {
     scheduleDelivery();
   }
 
-  /** The broadcaster sends all events after this position. */
+  /** Switches to the broadcaster, which sends all events after this position. */
   synchronized boolean goLive(StreamCursor reached) {
     if (phase != Phase.BEHIND) {
       return false;
@@ -193,7 +193,7 @@ final class LiveSubscription implements Subscription {
       for (int i = 0; i < EVENTS_PER_TURN; i++) {
         ServerSentEvent next;
         boolean finished;
-        // In one step, or the last events could be queued in between and be dropped by the end.
+        // Both are read under one lock, or the end could drop events that are queued in between.
         synchronized (this) {
           next = nextEvent();
           finished = phase == Phase.FINISHED;
@@ -220,7 +220,7 @@ final class LiveSubscription implements Subscription {
     }
   }
 
-  /** The next event. Without one, this delivery ends and the next step is scheduled. */
+  /** Returns the next event. Without one, this delivery ends and the next step is scheduled. */
   private synchronized @Nullable ServerSentEvent nextEvent() {
     ServerSentEvent next = phase == Phase.CLOSED ? null : queue.peek();
     if (next != null) {

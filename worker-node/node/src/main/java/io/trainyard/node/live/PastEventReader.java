@@ -30,7 +30,7 @@ final class PastEventReader implements AutoCloseable {
     this.reader = log.reader("live-past", Reading.CATCH_UP);
   }
 
-  /** The first and the end offsets that the log has for these sources. */
+  /** Returns the first and the end offsets that the log has for these sources. */
   AvailableRange bounds(List<Integer> sources) {
     List<Partition> requested = sources.stream().map(StreamSources::partition).toList();
     // Kafka's consumer warns about offsets of partitions that are not assigned to it.

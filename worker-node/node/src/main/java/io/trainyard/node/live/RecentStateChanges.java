@@ -28,17 +28,17 @@ final class RecentStateChanges {
     }
   }
 
-  /** A run has ended with a change that is not kept. */
+  /** Notes that a run has ended with a change that is not kept. */
   synchronized void addOldEnd(String runId) {
     ended.add(runId);
   }
 
-  /** Earlier changes were never added. */
+  /** Notes that the changes before this position were never added. */
   synchronized void forgetBefore(long position) {
     completeFrom = Math.max(completeFrom, position);
   }
 
-  /** The journal position from which on all changes are kept. */
+  /** Returns the journal position from which on all changes are kept. */
   synchronized long completeFrom() {
     return completeFrom;
   }

@@ -26,7 +26,6 @@ record StreamScope(@Nullable String runId, List<Integer> sources) {
             StreamSources.logs(Partition.ofKey(Topics.LOGS, runId).number())));
   }
 
-  /** The sources without the journal. */
   List<Integer> telemetrySources() {
     return sources.subList(1, sources.size());
   }

@@ -85,7 +85,6 @@ public final class BackgroundDatasetLookup implements DatasetReadiness {
     return new Answer.Pending(new StateExplanation(sentence, CodedReason.of(code, ref)));
   }
 
-  /** The ingest of a dataset, also if somebody else started it. */
   private Optional<Storing> storing(String ref) {
     return datasets.storing().stream().filter(storing -> storing.name().equals(ref)).findFirst();
   }

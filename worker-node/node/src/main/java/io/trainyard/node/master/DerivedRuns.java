@@ -71,7 +71,7 @@ record DerivedRuns(Datasets datasets) {
     return diverged ? SaferLearningRate.of(submitted, last) : last;
   }
 
-  /** Changed settings, from the beginning. The parent may be in any state. */
+  /** Prepares a new training with changed settings. The parent may be in any state. */
   NewRun cloneRun(Run parent, CloneRequest changes) {
     ModelType model = changes.modelOr(parent.spec().model());
     TaskRequest request = changes.over(requestOf(parent, model, settingsToChange(parent, changes)));
@@ -129,7 +129,7 @@ record DerivedRuns(Datasets datasets) {
         settings.additionalFor(model));
   }
 
-  /** A search trains its trials on single workers and with a low priority; a user's run not. */
+  /** A trial has one worker and a low priority, which a run derived from it does not inherit. */
   private static boolean isTrial(Run parent) {
     return parent.submission().trial() != null;
   }

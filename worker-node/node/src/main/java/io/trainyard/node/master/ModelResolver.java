@@ -108,7 +108,7 @@ public record ModelResolver(RunRegistry registry) {
     return matches.stream().findFirst();
   }
 
-  /** The id of the run's model; empty if it has none. */
+  /** Returns the id of the run's model; empty if it has none. */
   public static String modelId(Run run) {
     return run.modelId().orElse("");
   }

@@ -7,7 +7,6 @@ import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 
-/** The errors of requests that concern a run. */
 final class RunErrors {
   private RunErrors() {}
 

@@ -20,7 +20,7 @@ final class RunSearch {
   private RunSearch() {}
 
   /**
-   * All matching runs, regardless of the page size.
+   * Returns all matching runs, regardless of the page size.
    *
    * @param runs must be sorted by newest submission first, the most frequent order
    */

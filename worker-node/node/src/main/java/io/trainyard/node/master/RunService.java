@@ -205,7 +205,7 @@ public record RunService(
   @Override
   public void remove(String runId) {
     if (journal.registry().removed().contains(runId)) {
-      // A repeated call, because the history could not be removed the first time.
+      // The call is repeated if the history could not be removed the first time.
       history.remove(runId);
       return;
     }

@@ -181,8 +181,8 @@ public final class SearchService implements Searches {
   }
 
   /**
-   * Removes the trials first, so that a repeated call goes on after a failure: also with the
-   * history of runs that are removed already.
+   * Removes the trials first, so that a call that is repeated after a failure completes the work,
+   * including the history of runs that are already removed.
    */
   @Override
   public void remove(String reference) {

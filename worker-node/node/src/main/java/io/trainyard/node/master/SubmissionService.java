@@ -82,9 +82,7 @@ public final class SubmissionService {
     var unused = fitToDataset(model, request);
   }
 
-  /**
-   * The hash of this identifies the request, so it must not depend on the dataset or the choice.
-   */
+  /** Returns what is hashed to identify a request. It must not depend on the dataset or choice. */
   private static Object content(@Nullable ModelType model, TaskRequest request) {
     if (model == null) {
       return List.of(ModelType.AUTO, request);
@@ -94,7 +92,6 @@ public final class SubmissionService {
     return priority == null || priority == 0 ? spec : List.of(spec, priority);
   }
 
-  /** Submits a run with the settings of another one. {@link #submit} explains the key. */
   Run retry(String parentId, @Nullable String idempotencyKey) {
     Lineage parent = new Lineage(parentId, Kind.RETRY);
     return derive(parent, "", idempotencyKey, run -> derivedRuns.retry(run, journal.registry()));
@@ -105,7 +102,6 @@ public final class SubmissionService {
     return derive(parent, request, idempotencyKey, run -> derivedRuns.continueRun(run, request));
   }
 
-  /** Submits a run with the settings of another one, apart from the changes. */
   Run cloneRun(String parentId, CloneRequest changes, @Nullable String idempotencyKey) {
     Lineage parent = new Lineage(parentId, Kind.CLONE);
     return derive(parent, changes, idempotencyKey, run -> derivedRuns.cloneRun(run, changes));

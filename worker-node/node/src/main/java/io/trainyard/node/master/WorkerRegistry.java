@@ -68,7 +68,7 @@ public final class WorkerRegistry {
         (id, last) -> last.heartbeat().owner().incarnation() <= incarnation ? null : last);
   }
 
-  /** A supervisor reports the end of a process, seconds before its heartbeats are missed. */
+  /** Records the end of a process, which a supervisor reports before heartbeats are missed. */
   public void onExit(String workerId, long incarnation) {
     exitedIncarnations.merge(workerId, incarnation, Math::max);
   }
@@ -83,7 +83,7 @@ public final class WorkerRegistry {
         : old;
   }
 
-  /** The last heartbeats of the workers that have sent one in the last hour. */
+  /** Returns the last heartbeats of the workers that have sent one in the last hour. */
   public List<ReceivedHeartbeat> all() {
     newest.values().removeIf(last -> age(last) >= LISTING_TIMEOUT.toNanos());
     return List.copyOf(newest.values());
@@ -106,13 +106,13 @@ public final class WorkerRegistry {
     return (int) newest.values().stream().filter(this::isUp).count();
   }
 
-  /** The number of partitions of the tasks topic. An administrator may have added some. */
+  /** Returns the number of partitions of the tasks topic. An administrator may have added some. */
   public int taskPartitions() {
     int read = up().stream().mapToInt(worker -> worker.partitions().size()).sum();
     return Math.max(Topics.TASKS.partitions(), read);
   }
 
-  /** The newest incarnation that has sent a heartbeat. */
+  /** Returns the newest incarnation that has sent a heartbeat. */
   public OptionalLong incarnation(String workerId) {
     ReceivedHeartbeat last = newest.get(workerId);
     return last == null
@@ -120,7 +120,7 @@ public final class WorkerRegistry {
         : OptionalLong.of(last.heartbeat().owner().incarnation());
   }
 
-  /** The runs that workers without a run of their own help to train, by worker id. */
+  /** Returns the runs that workers without a run of their own help to train, by worker id. */
   Map<String, String> helpedRuns() {
     Map<String, String> helped = new HashMap<>();
     up().stream()

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 public record AuditJournalReader(RecordLog log, LongSupplier nanos) {
   private static final Duration POLL = Duration.ofMillis(200);
 
-  /** How long to wait for the next record. */
   private static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(30);
 
   public interface Listener {

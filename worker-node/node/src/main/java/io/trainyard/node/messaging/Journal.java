@@ -40,7 +40,7 @@ public interface Journal {
     }
   }
 
-  /** The current state of all runs on this node. Never blocks. */
+  /** Returns the current state of all runs on this node. Never blocks. */
   RunRegistry registry();
 
   /** Completes when this node has applied all events up to this offset. */

@@ -23,7 +23,7 @@ final class JournalOffsetWaiters {
       new TreeMap<>();
   private RunRegistry newest = RunRegistry.EMPTY;
 
-  /** The event at exactly this offset. */
+  /** Returns the event at exactly this offset. */
   synchronized CompletableFuture<Journal.AppliedEvent> whenEventApplied(long offset) {
     Journal.AppliedEvent known = recent[indexOf(offset)];
     if (known != null && known.offset() == offset) {
@@ -36,7 +36,7 @@ final class JournalOffsetWaiters {
     return byExactOffset.computeIfAbsent(offset, o -> new CompletableFuture<>()).copy();
   }
 
-  /** The first known state at or after this offset. */
+  /** Returns the first known state at or after this offset. */
   synchronized CompletableFuture<RunRegistry> whenApplied(long offset) {
     return newest.offset() >= offset
         ? CompletableFuture.completedFuture(newest)

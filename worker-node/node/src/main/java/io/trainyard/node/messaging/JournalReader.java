@@ -63,12 +63,12 @@ final class JournalReader implements AutoCloseable {
     return firstOffset;
   }
 
-  /** The offset from which on no state change of a run is missing here. */
+  /** Returns the offset from which on no state change of a run is missing here. */
   long completeFrom() {
     return Math.max(firstOffset, completeFrom);
   }
 
-  /** The end of the journal when this reader began to read it; 0 before that. */
+  /** Returns the end of the journal when this reader began to read it; 0 before that. */
   long replayEnd() {
     return replayEnd;
   }

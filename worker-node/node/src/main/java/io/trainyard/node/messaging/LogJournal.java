@@ -68,12 +68,12 @@ public final class LogJournal implements Journal, AutoCloseable {
             });
   }
 
-  /** The offset from which on this node knows all state changes of runs. */
+  /** Returns the offset from which on this node knows all state changes of runs. */
   public long completeFrom() {
     return reader.completeFrom();
   }
 
-  /** The offset of the first event that this node has read or will read. */
+  /** Returns the offset of the first event that this node has read or will read. */
   public long firstOffset() {
     return reader.firstOffset();
   }

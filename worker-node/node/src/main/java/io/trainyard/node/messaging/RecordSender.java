@@ -42,7 +42,7 @@ public final class RecordSender implements AutoCloseable {
     }
   }
 
-  /** The last records, such as a worker's farewell, reach the writer first. */
+  /** Lets the last records, such as a worker's final heartbeat, reach the writer first. */
   @Override
   public void close() {
     var unused = ExecutorShutdown.await(thread, CLOSE_TIMEOUT.dividedBy(4));

@@ -98,7 +98,7 @@ public final class TelemetrySender implements AutoCloseable {
   }
 
   /**
-   * The earliest possible position of the run's next metric. Blocks up to 4 s.
+   * Returns the earliest possible position of the run's next metric. Blocks up to 4 s.
    *
    * @throws TrainyardException KAFKA_UNAVAILABLE
    */
@@ -106,7 +106,6 @@ public final class TelemetrySender implements AutoCloseable {
     return endPosition(Partition.ofKey(Topics.METRICS, runId));
   }
 
-  /** Returns the position of the run's next log line. */
   public StreamPosition logsPosition(String runId) {
     return endPosition(Partition.ofKey(Topics.LOGS, runId));
   }

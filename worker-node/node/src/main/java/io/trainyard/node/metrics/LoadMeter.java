@@ -35,7 +35,7 @@ public final class LoadMeter {
     var unused = system.getCpuLoad();
   }
 
-  /** The folder names the disk, and need not exist yet. */
+  /** Measures the disk that holds the folder, which need not exist yet. */
   public static LoadMeter start(
       ScheduledExecutorService thread, Path folder, LongSupplier processMemory) {
     LoadMeter meter = new LoadMeter(folder, processMemory);
@@ -45,7 +45,7 @@ public final class LoadMeter {
     return meter;
   }
 
-  /** Null in the first seconds, and while it cannot be measured. */
+  /** Returns null in the first seconds, and while the load cannot be measured. */
   public Computer.@Nullable Load latest() {
     return latest;
   }

@@ -19,7 +19,6 @@ public final class MetricNames {
   /** Gaps and restarts that event streams reported, by {@link #EVENT}: gap or reset. */
   public static final String LIVE_DECLARED = "trainyard.live.declared";
 
-  /** Records not yet written to the run history. */
   public static final String HISTORY_LAG = "trainyard.history.lag";
 
   public static final String HISTORY_WRITTEN = "trainyard.history.written";
@@ -119,7 +118,7 @@ public final class MetricNames {
   /** Images that this worker trains on per second. */
   public static final String RUN_SPEED = "trainyard.run.images.per.second";
 
-  /** What a computer has done for this worker's runs, in the time that this worker would need. */
+  /** The work that a computer has done for this worker's runs, in seconds of this worker. */
   public static final String SHARED_WORK = "trainyard.shared.work.seconds";
 
   /** By how much a computer has shortened this worker's runs. */

@@ -57,7 +57,7 @@ public final class Monitor implements Monitoring {
       rules.apply(now);
       load.add(now);
     } catch (RuntimeException e) {
-      // It would cancel all later looks.
+      // An uncaught exception would cancel all later observations.
       LOG.warn("the cluster could not be observed", e);
     }
   }

@@ -32,7 +32,7 @@ public record Observation(
     double requestMillis) {
   private static final Set<String> STORES = Set.of("kafka", "cassandra", "redis", "storage");
 
-  /** The checks of the services that hold data. */
+  /** Returns the checks of the services that hold data. */
   List<Health.Dependency> stores() {
     return health.dependencies().stream().filter(check -> STORES.contains(check.name())).toList();
   }

@@ -73,7 +73,7 @@ final class FileRecovery {
     }
   }
 
-  /** A version takes the name of the one before it. */
+  /** Sorts by version, because each version takes the name of the one before it. */
   private List<BlobRecord> manifestsByVersion(List<BlobRecord> blobs) {
     Map<BlobRecord, Integer> versions = new LinkedHashMap<>();
     for (BlobRecord blob : blobs) {
@@ -114,7 +114,7 @@ final class FileRecovery {
             .withCopy(blob.id(), file -> RecoveredModel.read(blob, file))
             .orElseThrow(() -> missing(blob.id()));
     String runId = model.freeRunId(journal.registry());
-    // So that deleting this run frees the space.
+    // The blob names its run, so that deleting the run frees the space.
     stores.blobs().annotate(blob.id(), BlobRecord.RUN, runId);
     Journal.AppliedEvent applied =
         journal.appendAndWait(

@@ -47,7 +47,7 @@ record RecoveredModel(
     return Checksums.sha256OfText(text).substring(0, 16);
   }
 
-  /** An import, because released workers know that event. */
+  /** Describes the run as an import, because released workers know that event. */
   Imported event(Origin origin) {
     return new Imported(
         origin.runId(),

@@ -27,9 +27,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Finds what nothing names, and recovers or deletes it. Thread-safe. */
+/** Finds stored data that nothing references, and recovers or deletes it. Thread-safe. */
 public final class RecoveryService implements Recovery {
-  /** A blob may wait so long for the event or the manifest that names it. */
+  /** A blob may wait this long for the event or the manifest that references it. */
   private static final Duration UNTIL_NAMED = Duration.ofHours(1);
 
   private final Stores stores;
@@ -130,7 +130,7 @@ public final class RecoveryService implements Recovery {
     return Collections.max(List.of(startedAt, clock.instant().minus(UNTIL_NAMED)));
   }
 
-  /** A restored record has no attributes, and the time of its file, which may be any. */
+  /** A restored record has no attributes, and its time is that of its file, which says nothing. */
   private boolean isSettled(BlobRecord blob) {
     return !blob.storedAt().isAfter(settled())
         || (blob.kind() != BlobKind.CHUNK && blob.attributes().isEmpty());

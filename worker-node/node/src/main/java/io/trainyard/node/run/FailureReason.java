@@ -40,7 +40,7 @@ public final class FailureReason {
         LOST.contains(lastCode) ? CodedReason.of(ReasonCode.WORKERS_LOST, attempts) : last);
   }
 
-  /** The reason for other languages; null if only the sentence explains it. */
+  /** Returns the reason for other languages; null if only the sentence explains it. */
   static @Nullable CodedReason coded(RunError error) {
     if (error.codedReason() != null) {
       return error.codedReason();

@@ -86,7 +86,7 @@ final class ImportRules {
         .withPredict(view.predictsTags() == null ? view.predict() : LabelKind.TAGS);
   }
 
-  /** The checkpoint to continue from, if the bundle contained it. */
+  /** Returns the checkpoint to continue from, if the bundle contained it. */
   private static KeptCheckpoints checkpoints(@Nullable Checkpoint last, @Nullable String blob) {
     return last == null || !last.blobId().equals(blob)
         ? KeptCheckpoints.NONE

@@ -23,12 +23,12 @@ public record KeptCheckpoints(
 
   public static final KeptCheckpoints NONE = new KeptCheckpoints(TreePVector.empty(), 0, 0);
 
-  /** The checkpoint that the next attempt continues from, if it is intact. */
+  /** Returns the checkpoint that the next attempt continues from, if it is intact. */
   public Optional<Checkpoint> newest() {
     return kept.isEmpty() ? Optional.empty() : Optional.of(kept.get(kept.size() - 1));
   }
 
-  /** The first checkpoint with the best validation score. */
+  /** Returns the first checkpoint with the best validation score. */
   public Optional<Checkpoint> best() {
     return kept.stream()
         .filter(checkpoint -> checkpoint.validationScore() != null)

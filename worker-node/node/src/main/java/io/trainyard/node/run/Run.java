@@ -93,14 +93,13 @@ public record Run(
         : phase() instanceof RunPhase.Paused paused && paused.why() != null;
   }
 
-  /** The worker of its current or last attempt; null while it is queued or paused. */
+  /** Returns the worker of its current or last attempt; null while it is queued or paused. */
   public @Nullable String worker() {
     return phase() instanceof RunPhase.Queued || phase() instanceof RunPhase.Paused
         ? null
         : lastAttempt().map(Attempt::worker).orElse(null);
   }
 
-  /** Returns null unless it has succeeded. */
   public @Nullable RunResult result() {
     return phase() instanceof RunPhase.Succeeded succeeded ? succeeded.result() : null;
   }
@@ -119,7 +118,7 @@ public record Run(
     return with(annotations.with(JournalEvent.Annotated.ofThreshold(id(), Threshold.EVEN)));
   }
 
-  /** The oldest format whose workers and imports know its hyperparameters; 0 if all do. */
+  /** Returns the oldest format whose workers and imports know its hyperparameters; 0 if all do. */
   public int formatOfSettings() {
     Set<String> keys = spec().hyperparameters().additional().keySet();
     return keys.contains(HyperparameterCatalog.ANSWER.key())
@@ -129,17 +128,14 @@ public record Run(
         : 0;
   }
 
-  /** Returns null unless it has failed. */
   public @Nullable RunError error() {
     return phase() instanceof RunPhase.Failed failed ? failed.error() : null;
   }
 
-  /** Returns whether it has trained a model that still exists. */
   public boolean hasModel() {
     return modelId().isPresent();
   }
 
-  /** Returns whether it has trained this model and it still exists. */
   public boolean hasModel(String id) {
     return modelId().filter(id::equals).isPresent();
   }
@@ -150,17 +146,17 @@ public record Run(
         : Optional.empty();
   }
 
-  /** The blob with the held-out answers of its model, which go when the model goes. */
+  /** Returns the blob with the held-out answers of its model, which go when the model goes. */
   public Optional<String> answersId() {
     return Optional.ofNullable(result()).filter(result -> hasModel()).map(RunResult::answersId);
   }
 
-  /** Its position in the queue, also if it is not queued at the moment. */
+  /** Returns its position in the queue, also if it is not queued at the moment. */
   public QueuePosition queuePosition() {
     return new QueuePosition(priority, submittedOffset());
   }
 
-  /** The number of the current or last attempt; 0 before the first. */
+  /** Returns the number of the current or last attempt; 0 before the first. */
   public int attemptNumber() {
     return attempts.size();
   }

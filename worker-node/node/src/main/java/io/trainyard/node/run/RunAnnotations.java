@@ -24,7 +24,7 @@ public record RunAnnotations(
     tags = List.copyOf(tags);
   }
 
-  /** The result of the run with the estimate for the threshold. */
+  /** Returns the result of the run with the estimate for the threshold. */
   public RunResult applyTo(RunResult stored) {
     RunResult trained = stored.withEstimate();
     return threshold == null || estimate == null ? trained : trained.withThreshold(estimate);

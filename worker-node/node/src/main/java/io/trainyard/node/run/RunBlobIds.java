@@ -13,7 +13,7 @@ public final class RunBlobIds {
     return registry.runs().values().stream().flatMap(RunBlobIds::of).collect(Collectors.toSet());
   }
 
-  /** Ids of the model, its answers and the checkpoints that one run needs. */
+  /** Returns the ids of the model, its answers and the checkpoints that one run needs. */
   public static Stream<String> of(Run run) {
     Stream<String> kept = run.checkpoints().kept().stream().map(Checkpoint::blobId);
     Checkpoint startFrom = run.submission().startFrom();

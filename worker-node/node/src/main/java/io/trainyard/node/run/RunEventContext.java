@@ -16,12 +16,10 @@ record RunEventContext(RunRegistry registry, Run run, JournalEntry entry) {
     return entry.appendedAt();
   }
 
-  /** The event counts, and this is the new state of the run. */
   Transition counted(Run next) {
     return Transition.counted(registry.with(next));
   }
 
-  /** The event is late, repeated, or not from the owner. */
   Transition ignored(String why) {
     return Transition.ignored(registry, why);
   }
@@ -45,7 +43,6 @@ record RunEventContext(RunRegistry registry, Run run, JournalEntry entry) {
     return entered(next, new RunPhase.Paused(why), reason);
   }
 
-  /** Like {@link #paused}. */
   Transition cancelled(Run next, @Nullable StateExplanation why) {
     StateExplanation reason = why == null ? StateExplanation.CANCELLED_BY_USER : why;
     return ended(next, new RunPhase.Cancelled(reason), reason.sentence());

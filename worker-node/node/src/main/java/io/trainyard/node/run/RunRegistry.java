@@ -16,8 +16,8 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * The run registry: the state of all runs and workers at an offset of the journal. Immutable and
- * shared between threads. A changed registry shares all unchanged parts with the old one.
+ * The state of all runs and workers at an offset of the journal. Immutable and shared between
+ * threads. A changed registry shares all unchanged parts with the old one.
  *
  * @param offset the offset of the last applied event; -1 before the first
  * @param runs by run id
@@ -64,8 +64,8 @@ public record RunRegistry(
   }
 
   /**
-   * The epoch of the model of the run that has left this one's starting state. That run is not the
-   * parent of a retry.
+   * Returns the epoch of the model of the run that has left this one's starting state. That run is
+   * not the parent of a retry.
    */
   public Optional<Integer> continuedEpoch(Run run) {
     Checkpoint start = run.submission().startFrom();
@@ -81,12 +81,12 @@ public record RunRegistry(
         .findFirst();
   }
 
-  /** The runs with an open or owned attempt. */
+  /** Returns the runs with an open or owned attempt. */
   public Stream<Run> dispatchedRuns() {
     return dispatched.stream().flatMap(runId -> find(runId).stream());
   }
 
-  /** The runs of a search's trials, without those that were removed. */
+  /** Returns the runs of a search's trials, without those that were removed. */
   public Stream<Run> trialRuns(Search search) {
     return search.trials().stream().flatMap(trial -> find(trial.runId()).stream());
   }
@@ -101,7 +101,7 @@ public record RunRegistry(
     return process == null ? OptionalLong.empty() : OptionalLong.of(process.incarnation());
   }
 
-  /** Ids of the queued runs; the next one to start comes first. */
+  /** Returns the ids of the queued runs; the next one to start comes first. */
   public Collection<String> queuedIds() {
     return queued.values();
   }
@@ -117,8 +117,8 @@ public record RunRegistry(
   }
 
   /**
-   * The journal offset from which on all events are needed to continue the work. All earlier ones
-   * concern runs and searches that have ended, and no event changes these again.
+   * Returns the journal offset from which on all events are needed to continue the work. All
+   * earlier ones concern runs and searches that have ended, and no event changes these again.
    */
   public long firstNeededOffset() {
     long runsFrom =
@@ -175,7 +175,7 @@ public record RunRegistry(
         searches);
   }
 
-  /** The labels of the run's model, sorted. */
+  /** Returns the labels of the run's model, sorted. */
   public List<String> labelsOf(String runId) {
     return labels.entrySet().stream()
         .filter(label -> label.getValue().equals(runId))

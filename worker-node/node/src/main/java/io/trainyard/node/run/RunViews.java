@@ -32,7 +32,7 @@ public final class RunViews {
   }
 
   /**
-   * The view of a run.
+   * Returns the view of a run.
    *
    * @param progress of the current attempt, from its worker's heartbeat
    * @param reason replaces the registry's reason if there is a better one, such as why a run waits
@@ -43,7 +43,7 @@ public final class RunViews {
   }
 
   /**
-   * The view of a run with another error.
+   * Returns the view of a run with another error.
    *
    * @param error replaces the registry's error, such as the same error with the last log lines
    */

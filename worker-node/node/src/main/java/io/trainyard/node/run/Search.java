@@ -71,12 +71,12 @@ public record Search(
     return (phase == Phase.RUNNING || phase == Phase.PAUSED) && trials.size() < settings.size();
   }
 
-  /** The number of the next trial, from 1. */
+  /** Returns the number of the next trial, from 1. */
   public int nextNumber() {
     return trials.size() + 1;
   }
 
-  /** The settings of the next trial; call only if there is one. */
+  /** Returns the settings of the next trial; call only if there is one. */
   public RunSpec nextRun() {
     return TrialSettingsGenerator.run(spec(), nextNumber(), settings.get(trials.size()));
   }

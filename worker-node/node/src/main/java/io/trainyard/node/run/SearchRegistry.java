@@ -26,14 +26,14 @@ public record SearchRegistry(
     return Optional.ofNullable(searches.get(searchId));
   }
 
-  /** The trial at a place; empty if there is no place, because a run is not a trial. */
+  /** Returns the trial at a place; empty if there is no place, because a run is not a trial. */
   public Optional<SearchTrial> trial(@Nullable Trial place) {
     return place == null
         ? Optional.empty()
         : find(place.searchId()).map(search -> search.trials().get(place.number() - 1));
   }
 
-  /** The searches that have not ended, in the order of their submission. */
+  /** Returns the searches that have not ended, in the order of their submission. */
   public List<Search> active() {
     return activeIds.stream()
         .flatMap(id -> find(id).stream())

@@ -48,12 +48,11 @@ public record SearchTrial(String runId, int epochs, PVector<Report> reports) {
     return reports.isEmpty() ? Optional.empty() : Optional.of(reports.get(reports.size() - 1));
   }
 
-  /** The last reported epoch; 0 before the first report. */
+  /** Returns the last reported epoch; 0 before the first report. */
   public int lastEpoch() {
     return lastReport().map(Report::epoch).orElse(0);
   }
 
-  /** The first report at this epoch or later. */
   public Optional<Report> reportFrom(int epoch) {
     return reports.stream().filter(report -> report.epoch() >= epoch).findFirst();
   }

@@ -27,19 +27,19 @@ public record SteeringList(PVector<Steering> requests) {
     return Optional.empty();
   }
 
-  /** The latest request for a hyperparameter, if it is still pending. */
+  /** Returns the latest request for a hyperparameter, if it is still pending. */
   public Optional<Steering> pending(SteerKey key) {
     return latest(key).filter(steering -> !steering.applied());
   }
 
-  /** The requests to apply now, at most one for each hyperparameter. */
+  /** Returns the requests to apply now, at most one for each hyperparameter. */
   public List<Steering> pending() {
     return Arrays.stream(SteerKey.values()).flatMap(key -> pending(key).stream()).toList();
   }
 
   /**
-   * What a new attempt must apply: all applied requests at their recorded iterations, and the
-   * pending ones. A pending request replaces earlier ones of the same hyperparameter.
+   * Returns what a new attempt must apply: all applied requests at their recorded iterations, and
+   * the pending ones. A pending request replaces earlier ones of the same hyperparameter.
    */
   public List<Steering> plan() {
     return requests.stream()
@@ -49,7 +49,6 @@ public record SteeringList(PVector<Steering> requests) {
         .toList();
   }
 
-  /** The latest request for a hyperparameter, pending or applied. */
   public Optional<Steering> latest(SteerKey key) {
     return requests.stream()
         .filter(steering -> steering.key() == key)

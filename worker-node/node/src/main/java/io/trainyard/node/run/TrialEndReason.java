@@ -13,7 +13,6 @@ public sealed interface TrialEndReason {
     return coded().sentence();
   }
 
-  /** Returns the reason as a code, for other languages. */
   CodedReason coded();
 
   /** ASHA has stopped the trial because of its validation score after an epoch. */

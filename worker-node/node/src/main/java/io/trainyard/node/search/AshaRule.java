@@ -15,12 +15,12 @@ import java.util.stream.Stream;
  * those that have come this far before it. So no trial waits for others.
  */
 final class AshaRule {
-  /** One trial of this number continues, and each rung has this many times more epochs. */
+  /** One in this many trials continues, and each rung has this many times more epochs. */
   private static final int REDUCTION = 3;
 
   private AshaRule() {}
 
-  /** The epochs after which trials are compared; the last epoch is not one of them. */
+  /** Returns the epochs after which trials are compared; the last epoch is not one of them. */
   static List<Integer> rungs(int epochs) {
     return Stream.of(REDUCTION * REDUCTION, REDUCTION)
         .map(part -> Math.max(1, epochs / part))

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** The trial with the best validation score; of several, the first one. */
 record BestTrial(Run run, Score score) {
 
-  /** The best of the trials that have a model; empty if there is none. */
+  /** Returns the best of the trials that have a model; empty if there is none. */
   static Optional<BestTrial> withModel(Search search, RunRegistry registry) {
     return best(search, registry, Run::hasModel);
   }
@@ -38,7 +38,7 @@ record BestTrial(Run run, Score score) {
         .flatMap(run -> score(run, trial).stream().map(score -> new BestTrial(run, score)));
   }
 
-  /** The newest validation score of a trial; empty before the first validation. */
+  /** Returns the newest validation score of a trial; empty before the first validation. */
   static Optional<Score> score(Run run, SearchTrial trial) {
     return Optional.ofNullable(run.result())
         .map(RunResult::validationScore)

@@ -29,7 +29,7 @@ record FinalRuns(RunRegistry registry, Search search) {
   private static final String WINNER = "winner";
   private static final String DEFAULT = "default";
 
-  /** The runs that were submitted and still exist. */
+  /** Returns the runs that were submitted and still exist. */
   List<Run> runs() {
     return Stream.of(WINNER, DEFAULT).flatMap(role -> registry.find(id(role)).stream()).toList();
   }

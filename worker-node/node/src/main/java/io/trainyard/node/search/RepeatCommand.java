@@ -50,7 +50,7 @@ final class RepeatCommand {
     return first.length() > RunFieldLimits.MAX_NAME_LENGTH ? id : first;
   }
 
-  /** The defaults with an encoder are not those of an MLP, which the settings leave out. */
+  /** A run with an encoder needs all settings, because its defaults differ from those of an MLP. */
   private static boolean isNeeded(HyperparameterDefinition<?> known, Hyperparameters settings) {
     boolean ofHead =
         Encoder.inFrontOf(settings).isPresent()
@@ -67,7 +67,7 @@ final class RepeatCommand {
         || settings.additional().containsKey(known.key());
   }
 
-  /** A search whose time is used up shortens its last trials. */
+  /** Returns the settings with the epochs trained, which a search out of time shortens. */
   static Hyperparameters withEpochsLearned(Run trial) {
     return trial
         .steering()
@@ -87,7 +87,6 @@ final class RepeatCommand {
     return known.type().toText(settings.get(known, model));
   }
 
-  /** Quotes a word for a shell, if it needs that. */
   private static String quoted(String word) {
     return word.matches("[\\w./+:@%,=~-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }

@@ -31,7 +31,7 @@ public final class SearchPlan {
   }
 
   /**
-   * The events to append now.
+   * Returns the events to append now.
    *
    * @param now by the broker's clock
    * @param pending whether an event of a run is still on its way to the journal

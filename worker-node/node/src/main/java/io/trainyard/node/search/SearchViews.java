@@ -36,7 +36,7 @@ public final class SearchViews {
   }
 
   /**
-   * The view with all trials whose runs were not removed.
+   * Returns the view with all trials whose runs were not removed.
    *
    * @param reasons why a run is in its state, as users see it
    */
@@ -110,7 +110,7 @@ public final class SearchViews {
         .toList();
   }
 
-  /** Empty unless they are two runs that have succeeded. If they are equal, the first wins. */
+  /** Returns empty unless these are two runs that have succeeded. In a tie, the first wins. */
   static Optional<Ranking> rank(Run first, Run second) {
     Map<String, RunResult> results = new LinkedHashMap<>();
     for (Run run : List.of(first, second)) {
@@ -130,7 +130,7 @@ public final class SearchViews {
     return search.trials().isEmpty() ? Duration.ZERO : search.activeTime().until(until);
   }
 
-  /** The label of the best model, unless another model has got it since. */
+  /** Returns the label of the best model, unless another model has got it since. */
   private static @Nullable String label(Search search, RunRegistry registry) {
     Search.End end = search.end();
     String label = end == null ? null : end.event().label();
@@ -183,7 +183,7 @@ public final class SearchViews {
         result == null ? null : Score.errorOf(result.testScore()));
   }
 
-  /** The values that the run was submitted with, for the keys that the search varies. */
+  /** Returns the values that the run was submitted with, for the keys that the search varies. */
   private static Map<String, Object> varied(Search search, Run run) {
     Map<String, Object> values = new LinkedHashMap<>();
     for (String name : search.spec().space().keySet()) {

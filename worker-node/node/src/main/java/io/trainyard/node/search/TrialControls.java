@@ -41,7 +41,6 @@ record TrialControls(RunRegistry registry, Search search, Instant now) {
     }
   }
 
-  /** The events to append now. */
   List<JournalEvent> events() {
     List<ActiveTrial> active =
         search.trials().stream().flatMap(trial -> activeTrial(trial).stream()).toList();

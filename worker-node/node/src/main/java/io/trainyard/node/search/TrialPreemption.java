@@ -16,7 +16,7 @@ final class TrialPreemption {
   private TrialPreemption() {}
 
   /**
-   * The pauses to request now.
+   * Returns the pauses to request now.
    *
    * @param waiting users' runs that could start if there was a slot, in the order of the queue
    * @param unassigned slots without a run, which these runs get first

@@ -19,8 +19,8 @@ final class TrialStarts {
   private TrialStarts() {}
 
   /**
-   * The events to append now. Each search gets at most one free worker at a time, and the search
-   * with the fewest trials on workers comes first.
+   * Returns the events to append now. Each search gets at most one free worker at a time, and the
+   * search with the fewest trials on workers comes first.
    *
    * @param free how many workers are free for trials
    * @param pending whether an event of a run is still on its way to the journal

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public interface Assessments {
 
   /**
-   * The assessment with a page of its two lists of items.
+   * Returns the assessment with a page of its two lists of items.
    *
    * @param model a run's id or name, a label, a model's id, or a unique prefix of an id
    * @param limit maximum number of mistakes, and of doubtful labels

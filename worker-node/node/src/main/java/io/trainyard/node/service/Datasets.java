@@ -29,12 +29,12 @@ public interface Datasets {
 
   DatasetList list();
 
-  /** The datasets that are being stored at the moment. Does not block. */
+  /** Returns the datasets that are being stored at the moment. Does not block. */
   List<Storing> storing();
 
   DatasetView find(String ref);
 
-  /** All versions of the dataset, the newest first. */
+  /** Returns all versions of the dataset, the newest first. */
   default List<DatasetView> versions(String ref) {
     return List.of(find(ref));
   }
@@ -48,7 +48,7 @@ public interface Datasets {
   VersionAnswer addVersion(
       String base, VersionRequest changes, List<UploadedFile> files, Path scratch);
 
-  /** The nodes and the cache that hold its chunks. */
+  /** Returns the nodes and the cache that hold its chunks. */
   ChunkMap chunks(String ref);
 
   /** Some of its training items. */
@@ -68,7 +68,7 @@ public interface Datasets {
   /** Loads all chunks of the dataset into Redis. */
   WarmAnswer warm(String ref);
 
-  /** The dataset that an upload would become; empty if no upload has this id. */
+  /** Returns the dataset that an upload would become; empty if no upload has this id. */
   default Optional<Planned> planned(String uploadId) {
     return Optional.empty();
   }

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** The weights of the pretrained encoders in the cluster. Blocking; thread-safe. */
 public interface Encoders {
-  /** All encoders, in the order of {@link Encoder}. */
+  /** Returns all encoders, in the order of {@link Encoder}. */
   List<EncoderView> list();
 
   EncoderView find(Encoder encoder);

@@ -1,6 +1,5 @@
 package io.trainyard.node.service;
 
-/** Where MNIST is loaded from. */
 public enum MnistSourceChoice {
   /** The folder, the cache or a mirror, in this order; never synthetic digits. */
   AUTO,

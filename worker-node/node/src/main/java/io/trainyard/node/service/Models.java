@@ -11,7 +11,7 @@ import java.io.OutputStream;
  * Blocking; failures are TrainyardExceptions.
  */
 public interface Models {
-  /** A page of the models, newest first. */
+  /** Returns a page of the models, newest first. */
   ModelList list(int limit, int offset);
 
   ModelView find(String model);

@@ -21,8 +21,7 @@ import java.util.Optional;
  */
 public interface Predictor {
   /**
-   * Put before a label, so that it cannot mean a run with the same name or id. No name has this
-   * character.
+   * This prefix keeps a label from meaning a run with the same name or id, which never contains it.
    */
   String LABEL_ONLY = "\0";
 
@@ -37,17 +36,17 @@ public interface Predictor {
 
   Predictor reading(RowOptions options);
 
-  /** The positions of the training pictures that are most like an item. */
+  /** Returns the positions of the training pictures that are most like an item. */
   SimilarPictures nearest(String model, Item item);
 
-  /** A sound file as the model hears it. */
+  /** Returns a sound file as the model hears it. */
   HeardClip clip(String model, byte[] file);
 
-  /** What the model needs for a prediction. */
+  /** Returns what the model needs for a prediction. */
   ModelInputs inputs(String model);
 
   /**
-   * Some test items of one class to which the model gives the same or another class.
+   * Returns some test items of one class to which the model gives the same or another class.
    *
    * @param actual number of the class of the items, from 0
    * @param predicted number of the class that the model gives them, from 0
@@ -77,7 +76,7 @@ public interface Predictor {
   }
 
   interface ItemReader {
-    /** The next item; empty after the last one. */
+    /** Returns the next item; empty after the last one. */
     Optional<ReadItem> next() throws IOException;
   }
 

@@ -39,8 +39,8 @@ public interface Runs {
   RunList list(RunQuery query);
 
   /**
-   * The id of the run that has this id or name, or whose id begins like this; 400 if several have.
-   * Returns the reference itself if none has, which the other methods then refuse.
+   * Returns the id of the run that has this id or name, or whose id begins like this; 400 if
+   * several have. Returns the reference itself if none has, which the other methods then refuse.
    */
   String idOf(String reference);
 
@@ -78,8 +78,8 @@ public interface Runs {
   MetricSource metrics(String runId);
 
   /**
-   * All epochs of the run, and a selection of its other metrics for a chart, in about the same time
-   * for a run of any length.
+   * Returns all epochs of the run, and a selection of its other metrics for a chart, in about the
+   * same time for a run of any length.
    *
    * @param points maximum number of other metrics, within the limits of this interface
    */

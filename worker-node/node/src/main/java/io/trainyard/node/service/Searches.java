@@ -20,7 +20,7 @@ public interface Searches {
    */
   SearchView submit(SearchRequest request, @Nullable String idempotencyKey);
 
-  /** All searches, newest first, without their trials. */
+  /** Returns all searches, newest first, without their trials. */
   SearchList list();
 
   SearchView find(String search);

@@ -20,6 +20,6 @@ public interface Tokens {
   /** Revokes the token with this id or name. Blocking. */
   void revoke(String token);
 
-  /** The token with this secret, unless it is revoked. Does not block. */
+  /** Returns the token with this secret, unless it is revoked. Does not block. */
   Optional<TokenView> withSecret(String secret);
 }

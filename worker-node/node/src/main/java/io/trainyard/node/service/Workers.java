@@ -3,7 +3,6 @@ package io.trainyard.node.service;
 import io.trainyard.contract.cluster.WorkerExit;
 import io.trainyard.contract.cluster.WorkerList;
 
-/** The workers that the master knows. */
 public interface Workers {
   WorkerList list();
 

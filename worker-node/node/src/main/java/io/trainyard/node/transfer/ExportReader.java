@@ -200,7 +200,7 @@ final class ExportReader implements AutoCloseable {
     return true;
   }
 
-  /** The size of a model or checkpoint. Compressed ones could fill the disk. */
+  /** Returns the size of a model or checkpoint. A compressed one could fill the disk. */
   long blobSize(String id) {
     ExportIndex.Entry expected = entries.get(ExportIndex.blob(id));
     ZipEntry entry = zip.getEntry(ExportIndex.blob(id));

@@ -62,13 +62,13 @@ public record Exporter(
 
     void copyBlob(String id, OutputStream out) throws IOException;
 
-    /** The files of an encoder that the cluster has. */
+    /** Returns the files of an encoder that the cluster has. */
     List<WeightsFile> storedWeights(Encoder encoder);
 
     /** Passes on the metrics that count, in order. */
     void forEachMetric(Run run, Consumer<Metric> action);
 
-    /** The last log lines, the oldest first. */
+    /** Returns the last log lines, the oldest first. */
     List<LogLine> lastLogLines(Run run);
 
     DatasetView dataset(String ref);
@@ -118,7 +118,7 @@ public record Exporter(
             writer.entries()));
   }
 
-  /** The oldest format that holds these, so that older versions import what they can. */
+  /** Returns the oldest format that holds these, so that older versions import what they can. */
   private int formatFor(Collection<String> datasets, Collection<Run> runs) {
     return IntStream.concat(
             datasets.stream().map(source::manifest).mapToInt(DataKinds::formatOf),
@@ -149,7 +149,7 @@ public record Exporter(
     return run.spec().newerDataset() == null && !run.spec().hyperparameters().trees() ? 2 : 3;
   }
 
-  /** The model holds the preparation of its dataset, also in an export without that. */
+  /** Checks the dataset even if it is not exported, because the model holds its preparation. */
   private boolean hasNewestPreparation(Run run) {
     return Optional.ofNullable(run.datasetId())
         .flatMap(id -> NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> source.manifest(id)))

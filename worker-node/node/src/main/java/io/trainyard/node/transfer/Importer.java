@@ -46,7 +46,6 @@ public final class Importer {
     this.destination = destination;
   }
 
-  /** Imports a file. Importing it again changes nothing. */
   public ImportAnswer importFile(Path path) throws IOException {
     long start = System.nanoTime();
     try (ExportReader export = ExportReader.open(path)) {
@@ -95,9 +94,8 @@ public final class Importer {
   }
 
   /**
-   * One at a time, from the first write for a run until its event in the journal. An import that
-   * fails deletes what it stored, which must not be what another import of the same file stores at
-   * the same time.
+   * Imports one run at a time, from its first write until its event in the journal. Otherwise a
+   * failing import could delete what another import of the same file is storing.
    */
   private synchronized ImportedRun importRun(RunImporter runImporter, EndedRun run)
       throws IOException {

@@ -73,7 +73,6 @@ final class RunImporter {
     return importRun(run);
   }
 
-  /** The id that a run has in this cluster, and whether it exists already. */
   private record ImportId(String runId, boolean alreadyPresent) {}
 
   /**

@@ -26,7 +26,7 @@ public final class Hub {
   private static final Patience PATIENCE =
       new Patience(Duration.ofSeconds(30), Duration.ofMinutes(15));
 
-  /** Half of the time in which the master answers a submission. */
+  /** This is half of the time in which the master answers a submission. */
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(4);
 
   private final String endpoint;
@@ -72,8 +72,10 @@ public final class Hub {
   }
 
   /**
-   * @param ifCutOff what connections that end without an answer mean: one tells nothing, but a
-   *     whole download of them does
+   * Tries the pinned revision, and then the newest.
+   *
+   * @param ifCutOff what it means if connections end without an answer: nothing for one probe, but
+   *     no way for a whole download
    */
   private void request(WeightsFile file, Obstacle ifCutOff, Request request)
       throws WeightsUnavailableException, InterruptedException {

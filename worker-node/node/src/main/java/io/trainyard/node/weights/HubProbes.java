@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * Finds out whether the master clearly has no way to the weights of an encoder. A hub that is slow
- * or busy is a way: a run waits for it. Blocking; thread-safe.
+ * Finds out whether the master clearly cannot get the weights of an encoder. A slow or busy hub
+ * does not count, because a run waits for it. Blocking; thread-safe.
  */
 final class HubProbes {
   /** How long a probe or a failed fetch answers for the hub, so that users need not wait again. */
@@ -34,7 +34,7 @@ final class HubProbes {
     this.nanoTime = nanoTime;
   }
 
-  /** Why there is no way, as a sentence. */
+  /** Returns why the weights cannot be fetched, as a sentence, or empty if they may be. */
   Optional<String> whyNoWay(
       Encoder encoder, List<WeightsFile> missing, Optional<WeightsFetch> lastFetch) {
     // A probe would not notice a wrong checksum.
@@ -47,7 +47,7 @@ final class HubProbes {
         .filter(failure -> failure.obstacle() != Obstacle.OTHER)
         .flatMap(
             failure ->
-                // A part shows that there was a way, which may be interrupted for a moment only.
+                // A partial download shows that the hub was reachable, so the outage may be short.
                 failure.obstacle() == Obstacle.NO_ANSWER || finder.hasPart(missing)
                     ? noWayWithin(FETCH_LIFETIME, lastFetch)
                     : Optional.of(failure.sentence(encoder)));

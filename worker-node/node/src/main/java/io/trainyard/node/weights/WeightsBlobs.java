@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Keeps each file of an encoder as a blob, whose id is the pinned hash. */
 public record WeightsBlobs(BlobStore blobs) implements WeightsStore {
-  /** An attribute of the blob. */
+  /** The attribute of a blob that a user has uploaded. */
   public static final String UPLOADED = "uploaded";
 
   /** Weights stay until a user frees them: a cluster without a network could not get them again. */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One try to bring the files of an encoder into the cluster. Thread-safe. */
+/** One attempt to bring the files of an encoder into the cluster. Thread-safe. */
 final class WeightsFetch {
   private static final Logger LOG = LoggerFactory.getLogger(WeightsFetch.class);
 
@@ -69,7 +69,7 @@ final class WeightsFetch {
     this.nanoTime = nanoTime;
   }
 
-  /** The status, with the seconds that are left of a pause. */
+  /** Returns the status, with the seconds that are left of a pause. */
   synchronized Status status() {
     if (status instanceof Status.Working working && working.retry() != null) {
       long left =
@@ -97,7 +97,7 @@ final class WeightsFetch {
     return hasEnded() && nanoTime.getAsLong() - changedAt > time.toNanos();
   }
 
-  /** Storing goes on to its end, so that no half of a blob stays in Cassandra. */
+  /** Cancels the fetch unless it is storing, so that no partial blob stays in Cassandra. */
   synchronized void cancel() {
     if (hasEnded()
         || (status instanceof Status.Working working

@@ -23,7 +23,7 @@ record WeightsFolder(Path path) {
   /** This reaches the cache of the hub's own clients from the home folder. */
   private static final int MAX_DEPTH = 8;
 
-  /** Ends the search soon if somebody names a whole disk. */
+  /** This ends the search soon if somebody names a whole disk. */
   static final int MAX_ENTRIES = 20_000;
 
   /** Returns whether a file has exactly the pinned bytes. */

@@ -16,12 +16,12 @@ public interface WeightsStore {
   /** Returns false also if the stored file is damaged beyond repair. */
   boolean has(WeightsFile file);
 
-  /** Where it is stored as a file of this computer, so that the nodes need no copy. Unchecked. */
+  /** Returns the stored file, unverified, if it is on this computer and so needs no copy. */
   default Optional<Path> inPlace(WeightsFile file) {
     return Optional.empty();
   }
 
-  /** Notes that a user has brought this stored file, so that it may not be had again. */
+  /** Notes that a user has uploaded this file, so that it may be impossible to fetch again. */
   default void markUploaded(WeightsFile file) {}
 
   /** Writes a file and verifies it; returns false, with nothing written, if it is not stored. */

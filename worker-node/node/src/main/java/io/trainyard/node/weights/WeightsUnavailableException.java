@@ -12,7 +12,7 @@ final class WeightsUnavailableException extends Exception {
     NO_WAY,
     /** The hub is slow, or interrupted, or a firewall drops the request. */
     NO_ANSWER,
-    /** The hub is busy, or this computer has a trouble of its own. */
+    /** The hub is busy, or this computer has a problem of its own. */
     OTHER
   }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Tells from the run registry whether a worker process owns an attempt. Immutable. */
 record AttemptOwnership(String runId, int attempt, Owner owner) {
 
-  /** The run's phase, if this process owns the attempt. */
+  /** Returns the run's phase, if this process owns the attempt. */
   Optional<RunPhase.Owned> phaseIn(RunRegistry registry) {
     return registry
         .find(runId)
@@ -23,7 +23,6 @@ record AttemptOwnership(String runId, int attempt, Owner owner) {
     return phaseIn(registry).isPresent();
   }
 
-  /** Returns whether this process owns the attempt and has not started it. */
   boolean isUnstarted(RunRegistry registry) {
     return phaseIn(registry).filter(owned -> !owned.started()).isPresent();
   }
@@ -44,14 +43,12 @@ record AttemptOwnership(String runId, int attempt, Owner owner) {
             .isPresent();
   }
 
-  /** Returns whether this process still has to apply the steering request. */
   boolean isSteeringPending(RunRegistry registry, long request) {
     return isOwner(registry)
         && registry.find(runId).orElseThrow().steering().requests().stream()
             .anyMatch(steering -> steering.request() == request && !steering.applied());
   }
 
-  /** Returns whether the attempt can still be claimed. */
   boolean isOpen(RunRegistry registry) {
     return registry
         .find(runId)

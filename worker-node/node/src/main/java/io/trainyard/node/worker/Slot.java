@@ -62,7 +62,7 @@ final class Slot {
     return Optional.ofNullable(attempt);
   }
 
-  /** The run whose claim is undecided. */
+  /** Returns the run whose claim is undecided. */
   synchronized List<String> undecidedClaims() {
     return task == null || attempt != null ? List.of() : List.of(task.runId());
   }

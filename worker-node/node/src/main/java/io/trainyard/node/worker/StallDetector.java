@@ -18,7 +18,7 @@ final class StallDetector {
   private static final int MAX_SAMPLES = 31;
   private static final int TICKS_PER_NOTICE = 30;
 
-  /** Half a percent of a core for 60 ticks: more than a thread needs to poll while it waits. */
+  /** This is half a percent of a core for 60 ticks, more than a waiting thread needs to poll. */
   private static final long MIN_WORK_NANOS = Duration.ofMillis(300).toNanos();
 
   private static final int MAX_WORK_TICKS = 15 * 60;
@@ -34,7 +34,7 @@ final class StallDetector {
 
   enum Finding {
     NOTHING,
-    /** It computes, but has shown no progress for a while. Found every 30 ticks. */
+    /** The training computes, but has made no step for a while. This is found every 30 ticks. */
     LONG_STEP,
     HANGS
   }
@@ -76,7 +76,7 @@ final class StallDetector {
     workAtLastSign = 0;
   }
 
-  /** At most one core counts, so that many cores do not reach the limit sooner. */
+  /** Counts at most one core, so that many cores do not reach the limit sooner. */
   private void count(long work) {
     ticksWithoutStep++;
     ticksWithoutWork++;

@@ -33,7 +33,7 @@ public interface TrainingBackend {
     return Optional.empty();
   }
 
-  /** The hardware that it computes on, as text for people. */
+  /** Returns the hardware that it computes on, as text for people. */
   String device();
 
   /** How it has spent the time since the last call; null if it does not measure that. */

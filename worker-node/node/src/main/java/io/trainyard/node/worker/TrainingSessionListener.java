@@ -59,7 +59,6 @@ public interface TrainingSessionListener {
       }
     }
 
-    /** The training has stopped because that was requested. */
     record Stopped(long lastIteration) implements SessionOutcome {}
 
     /** Another attempt would fail in the same way. */

@@ -80,7 +80,7 @@ public final class CachedChunkSource implements ChunkSource {
     arrays.giveBack(chunk.raw());
   }
 
-  /** A chunk that other readers may share, so it must not be recycled. */
+  /** Returns a chunk that other readers may share, so it must not be recycled. */
   public Chunk get(int index) {
     return read(index, cache::read);
   }

@@ -18,7 +18,7 @@ public final class ChunkArrayPool {
     this.fullChunkBytes = fullChunkBytes;
   }
 
-  /** An array of exactly this size, with any content. */
+  /** Returns an array of exactly this size, with any content. */
   public byte[] take(int bytes) {
     byte[] array = bytes == fullChunkBytes ? unused.poll() : null;
     return array == null ? new byte[bytes] : array;

@@ -11,12 +11,10 @@ public final class ChunkReadCounts {
     (hit ? hits : misses).increment();
   }
 
-  /** Number of chunks from Redis. */
   public long hits() {
     return hits.sum();
   }
 
-  /** Number of chunks from Cassandra. */
   public long misses() {
     return misses.sum();
   }

@@ -98,7 +98,6 @@ public final class DatasetLoader implements AutoCloseable {
     return files;
   }
 
-  /** Says where the chunks came from, for the log of a run. */
   public String describeReads(LoadedDataset dataset) {
     return cache.describeReads(dataset.reads().hits(), dataset.reads().misses());
   }
@@ -144,7 +143,7 @@ public final class DatasetLoader implements AutoCloseable {
     return Optional.of(load.loadSplit(Split.TRAINING, window));
   }
 
-  /** The stored chunks of a split, none of which is read yet. */
+  /** Returns the stored chunks of a split, none of which is read yet. */
   public ChunkSource chunks(
       DatasetManifest manifest, Split split, ChunkReadRetryPolicy retryPolicy) {
     return new CachedChunkSource(manifest, split, cache, new ChunkReadCounts(), retryPolicy);
@@ -156,7 +155,7 @@ public final class DatasetLoader implements AutoCloseable {
     return version.withFoldHistory(ItemMetadata.groups(manifest, version.blobs()));
   }
 
-  /** The dataset as a version, of which nothing is read yet. */
+  /** Returns the dataset as a version, of which nothing is read yet. */
   public VersionChain versions(DatasetManifest manifest, ChunkReadRetryPolicy retryPolicy) {
     return VersionChain.of(
         manifest,
@@ -173,7 +172,7 @@ public final class DatasetLoader implements AutoCloseable {
     }
   }
 
-  /** How many rows the import left out because their label was no number. Blocking. */
+  /** Returns how many rows the import left out because their label was no number. Blocking. */
   public long rowsWithoutNumber(String id) {
     List<String> warnings =
         NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> catalog.find(id).warnings())

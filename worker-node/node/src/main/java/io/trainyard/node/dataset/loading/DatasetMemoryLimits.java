@@ -17,7 +17,7 @@ public record DatasetMemoryLimits(long heldBytes, int windowChunks) {
     }
   }
 
-  /** The default for the bytes to hold: two fifths of the heap, at most 1 GiB. */
+  /** Returns the default for the bytes to hold: two fifths of the heap, at most 1 GiB. */
   public static long defaultHeldBytes(long heapBytes) {
     return Math.min(GIB, heapBytes / 5 * 2);
   }
@@ -32,9 +32,9 @@ public record DatasetMemoryLimits(long heldBytes, int windowChunks) {
   }
 
   /**
-   * The number of chunks among which a streamed dataset is shuffled. With the next chunk, which is
-   * loaded ahead, they take no more memory than the largest dataset that is held completely, even
-   * if the disk has no space for them.
+   * Returns the number of chunks among which a streamed dataset is shuffled. With the next chunk,
+   * which is loaded ahead, they take no more memory than the largest dataset that is held
+   * completely, even if the disk has no space for them.
    */
   int streamedWindow() {
     if (heldBytes == 0) {

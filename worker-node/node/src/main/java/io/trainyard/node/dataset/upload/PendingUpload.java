@@ -24,7 +24,6 @@ public record PendingUpload(
    * @param hashes identifies the content of the files
    */
   record UploadFiles(DatasetUpload upload, String hashes, StagingDirectory directory) {
-    /** Identifies the files and the options. */
     String digest() {
       return UploadDigest.of(hashes, upload.options());
     }
@@ -57,7 +56,6 @@ public record PendingUpload(
         "staged", id, files.upload().name(), stagedAt, expiresAt, items.preview());
   }
 
-  /** Returns whether this is the result of these files and options and this name. */
   boolean resultsFrom(String digest, String name) {
     return files.upload().name().equals(name) && files.digest().equals(digest);
   }
@@ -68,7 +66,7 @@ public record PendingUpload(
         .anyMatch(fault -> NoteCodes.isCauseOf(ImportNote.FAULT_NO_CONVERTER, fault));
   }
 
-  /** Identifies the dataset, which must not be taken for that of a later, complete reading. */
+  /** Identifies the dataset; one that lacks unconverted pictures differs from a full one. */
   String sourceDigest() {
     return files.digest() + (lacksConverter() ? "/unconverted" : "");
   }

@@ -53,7 +53,7 @@ public final class StagedUploads implements Uploads {
   public interface Publisher {
     StoreAnswer publish(String name, String digest, ParsedDataset dataset);
 
-    /** The answer for a dataset that was published with this name before. */
+    /** Returns the answer for a dataset that was published with this name before. */
     StoreAnswer findStored(String datasetId, String name);
   }
 

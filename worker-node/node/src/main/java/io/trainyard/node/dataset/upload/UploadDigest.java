@@ -40,7 +40,7 @@ public final class UploadDigest {
     return digest.replaceFirst("/\\d+", "");
   }
 
-  /** The hashes of the files. Throws INVALID_DATASET if a file cannot be read. */
+  /** Returns the hashes of the files. Throws INVALID_DATASET if a file cannot be read. */
   static String ofFiles(Content content) {
     try {
       return files(content);

@@ -28,7 +28,6 @@ record UploadReader(
     StagingDirectories stagingDirectories,
     DatasetStoringProgress datasetStoringProgress) {
 
-  /** Moves the files to a directory of their own. */
   UploadFiles take(DatasetUpload upload, String hashes) {
     StagingDirectory directory = stagingDirectories.create();
     try {

@@ -88,7 +88,7 @@ final class AddedItems implements Closeable {
 
   /**
    * Drops what the dataset has, so that a folder or table can be added again when it has grown. A
-   * copy in another fold would give its twin away.
+   * copy in another fold would leak its label.
    *
    * @param leftOut the hashes of the items that were left out, which such a folder still has
    */
@@ -156,7 +156,7 @@ final class AddedItems implements Closeable {
     otherWindows = before - items.size();
   }
 
-  /** Silence and a rest are flat, and so the same in many recordings. */
+  /** Returns false for silence or a resting sensor, which are the same in many recordings. */
   static boolean hasSignal(float[] numbers) {
     long changes =
         IntStream.range(1, numbers.length).filter(i -> numbers[i] != numbers[i - 1]).count();

@@ -12,7 +12,7 @@ import io.trainyard.data.split.SplitChoice;
 import io.trainyard.node.dataset.DatasetName;
 import java.util.Optional;
 
-/** What a dataset as a whole allows a new version to change. Clients are told the same. */
+/** Decides which changes a dataset allows in a new version. Clients get the same answer. */
 public final class ChangeRules {
   private ChangeRules() {}
 

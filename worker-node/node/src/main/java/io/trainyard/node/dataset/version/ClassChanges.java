@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The names of classes on their way from the base, which a request was written for, over the
- * parent, which it is applied to, to the new version. Used by one thread.
+ * Follows class names through three versions: the base, for which a request was written, the
+ * parent, to which it is applied, and the new version. Used by one thread.
  */
 final class ClassChanges {
   private final List<String> base;
@@ -74,7 +74,7 @@ final class ClassChanges {
     return base.contains(name) && !requested.containsKey(name);
   }
 
-  /** What the parent calls a class of the base. */
+  /** Returns what the parent calls a class of the base. */
   String carried(String name) {
     String now = name;
     for (Map<String, String> step : between) {
@@ -83,12 +83,12 @@ final class ClassChanges {
     return now;
   }
 
-  /** What the new version calls a class of the parent. */
+  /** Returns what the new version calls a class of the parent. */
   String renamed(String name) {
     return renames.getOrDefault(name, name);
   }
 
-  /** The class that a label of the request means. It is a new one unless only its spelling is. */
+  /** Returns the class that a label means, and adds it unless a known one is spelled alike. */
   String given(String written) {
     String name =
         requested.containsValue(written)

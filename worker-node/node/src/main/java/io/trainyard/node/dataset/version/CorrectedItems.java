@@ -54,7 +54,7 @@ final class CorrectedItems {
         .forEach(list -> list.add(found));
   }
 
-  /** One item, or all pieces of a sound file. Throws INVALID_REQUEST if it is not clear which. */
+  /** Finds one item, or all pieces of a sound file. Throws INVALID_REQUEST if that is ambiguous. */
   List<Integer> positions(Correction correction) {
     if (correction.index() != null) {
       return List.of(at(correction.split(), correction.index()));
@@ -91,7 +91,7 @@ final class CorrectedItems {
     return found.stream().map(Found::position).toList();
   }
 
-  /** The correction's item in a sentence. */
+  /** Names the item of a correction for an error message. */
   static String name(Correction correction) {
     if (correction.index() != null) {
       return correction.split() + ":" + correction.index();
@@ -103,7 +103,7 @@ final class CorrectedItems {
   /** Prefers the same path, then one that ends with the given one, then one that it ends with. */
   private List<Found> best(List<Found> all, String file) {
     if (file.isEmpty()) {
-      // Else a row that was left out could be taken for the same line of an added table.
+      // Otherwise a row that was left out could be taken for the same line of an added table.
       return all.stream().filter(match -> match.file().isEmpty() || !hasUnnamedTable).toList();
     }
     return Stream.<Predicate<String>>of(

@@ -45,7 +45,7 @@ public record DatasetVersions(
     }
   }
 
-  /** The versions from the base to the parent of the new one. */
+  /** Returns the versions from the base to the parent of the new one. */
   private List<DatasetView> chain(String ref, @Nullable String onto) {
     DatasetView base = catalog.find(ref);
     if (base.hasName(ref)) {

@@ -43,7 +43,7 @@ public record LabelTexts(DatasetManifest manifest) {
     };
   }
 
-  /** The classes that an item with this label counts for. */
+  /** Returns the classes that an item with this label counts for. */
   public List<String> classes(String label) {
     return switch (kind()) {
       case CLASSES -> List.of(label);
@@ -56,7 +56,7 @@ public record LabelTexts(DatasetManifest manifest) {
     return kind() == LabelKind.NUMBER ? label : joined(classes(label).stream().map(names));
   }
 
-  /** The values of a label, given the index of each class. */
+  /** Returns the values of a label, given the index of each class. */
   double[] values(String label, Map<String, Integer> indices) {
     if (kind() == LabelKind.NUMBER) {
       return new double[] {Double.parseDouble(label)};

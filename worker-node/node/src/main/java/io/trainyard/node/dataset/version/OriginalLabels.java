@@ -50,7 +50,7 @@ public final class OriginalLabels {
   }
 
   /**
-   * The changes since version 1, as far as they are still known.
+   * Returns the changes since version 1, as far as they are still known.
    *
    * @param earlier the estimate of a model of an earlier version
    * @param step called for each changed item

@@ -48,7 +48,7 @@ public record VersionChain(
         .flatMap(version -> find(version.info().parent(), manifests, blobs));
   }
 
-  /** Where another version has the item at this position; -1 if it lacks the item. */
+  /** Returns where another version has the item at this position; -1 if it lacks the item. */
   public int positionIn(VersionChain other, int position) {
     return other.items.positionOf(items.idAt(position));
   }

@@ -58,8 +58,8 @@ public record VersionChains(List<DatasetView> all) {
   }
 
   /**
-   * A name such as trash@2 that would mean both a dataset and a version of another one, if this
-   * were added. Runs are submitted by such names, and would train on the wrong data.
+   * Returns a name such as trash@2 that would mean both a dataset and a version of another one, if
+   * this were added. Runs are submitted by such names, and would train on the wrong data.
    */
   public Optional<String> ambiguousWith(String name, int number) {
     Stream<String> ofOthers =
@@ -71,7 +71,7 @@ public record VersionChains(List<DatasetView> all) {
     return Stream.concat(ofOthers, own).findFirst();
   }
 
-  /** Only a later version takes names, so that those of released datasets stay valid. */
+  /** Only later versions reserve numbered names, so that released datasets' names stay valid. */
   private static Stream<String> numbered(String name, int number) {
     return number == 1 ? Stream.empty() : Stream.of(name + "@" + number, name + "@" + (number - 1));
   }
@@ -86,7 +86,7 @@ public record VersionChains(List<DatasetView> all) {
     }
   }
 
-  /** The name of the versions that a dataset continues at either end. */
+  /** Returns the name of the versions that a dataset continues at either end. */
   public Optional<String> joinedBy(String id, @Nullable StoredVersion version) {
     int number = version == null ? 1 : version.info().number();
     return all.stream()
@@ -104,9 +104,7 @@ public record VersionChains(List<DatasetView> all) {
         .findFirst();
   }
 
-  /**
-   * Changes are carried, and models compared, along the versions, so none may be missing between.
-   */
+  /** Forbids gaps, because changes and comparisons of models follow the chain of versions. */
   public void checkRemovable(DatasetView view) {
     if (!isNewest(view) && !isOldest(view)) {
       throw new TrainyardException(
@@ -116,7 +114,7 @@ public record VersionChains(List<DatasetView> all) {
     }
   }
 
-  /** An earlier version is listed only for the sake of its further names. */
+  /** Lists the newest versions, and the earlier ones that have further names. */
   public DatasetList listed(List<Storing> storing) {
     List<DatasetView> shown =
         all.stream()

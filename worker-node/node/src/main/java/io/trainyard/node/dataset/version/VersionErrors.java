@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Why a version is not made. Texts among the values of a sentence are made safe to show. */
+/** The errors of requests for a new version. Texts in their sentences are made safe to show. */
 public final class VersionErrors {
   private static final int MAX_CHOICES = 1000;
 

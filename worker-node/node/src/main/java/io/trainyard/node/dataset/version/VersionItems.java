@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which item of a dataset is which over its versions. A position counts the items of the three
+ * Identifies the items of a dataset across its versions. A position counts the items of the three
  * splits in their order. Reads a list when it is first needed, and throws CorruptChunkException if
  * that does not fit the manifest. Used by one thread.
  */
@@ -42,7 +42,7 @@ public final class VersionItems {
     return Math.toIntExact(before + index);
   }
 
-  /** The number that the item has in all versions: in version 1, its position. */
+  /** Returns the number that the item has in all versions: in version 1, its position. */
   public int idAt(int position) {
     return version == null ? position : list("ids", version.ids(), version.nextId())[position];
   }
@@ -67,7 +67,7 @@ public final class VersionItems {
     return version == null ? Math.toIntExact(manifest.items()) : version.nextId();
   }
 
-  /** The turn of an added item's group in the folds, from 0; -1 for an item of version 1. */
+  /** Returns the turn in which an added item's group joins a fold, from 0; -1 for version 1. */
   public int slotAt(int position) {
     return version == null
         ? -1

@@ -82,7 +82,7 @@ final class VersionLayout implements IndexedItems {
     return Objects.requireNonNull(splits.get(split)).length;
   }
 
-  /** A number for each item, by its position in the parent or its number among the added ones. */
+  /** Maps each item by its position in the parent, or by its index among the added items. */
   IntStream map(IntUnaryOperator ofOld, IntUnaryOperator ofAdded) {
     int count = plan.parent().count();
     return Arrays.stream(sources)
@@ -96,7 +96,7 @@ final class VersionLayout implements IndexedItems {
     return classItems;
   }
 
-  /** For each class of the parent its index, or -1. */
+  /** Returns the new index of each class of the parent, or -1 if the class is gone. */
   List<Integer> classMap() {
     return before.labels().stream()
         .map(name -> indices.getOrDefault(plan.classes().renamed(name), -1))

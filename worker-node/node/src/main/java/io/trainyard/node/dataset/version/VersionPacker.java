@@ -163,7 +163,7 @@ record VersionPacker(
     }
   }
 
-  /** A row that showed its old label among its cells would look uncorrected. */
+  /** Writes the new label into the row's cells, which would otherwise look uncorrected. */
   private ItemOrigin withLabel(ItemOrigin origin, int column, String label) {
     if (column < 0 || column >= origin.cells().size()) {
       return origin;

@@ -49,10 +49,10 @@ final class VersionPlan {
     }
   }
 
-  /** The label that each item of the base is to have; empty to leave it out. */
+  /** Returns the label that each item of the base is to have; empty to leave it out. */
   private Map<Integer, Optional<String>> wishes(List<Correction> corrections) throws IOException {
     CorrectedItems finder = new CorrectedItems(base, corrections);
-    // In the order of the items, so that each chunk is read once.
+    // The items are sorted, so that each chunk is read once.
     Map<Integer, List<Correction>> byItem = new TreeMap<>();
     for (Correction correction : corrections) {
       finder
@@ -111,7 +111,7 @@ final class VersionPlan {
     return texts.renamed(base.label(inBase), classes::carried);
   }
 
-  /** The label that a person wrote for an item, as the new version has it. */
+  /** Returns the label that a person wrote for an item, as the new version has it. */
   String given(@Nullable String written, String item) {
     if (written == null) {
       throw invalid("label", "Give a label for %s.", item);
@@ -119,7 +119,7 @@ final class VersionPlan {
     return texts.renamed(texts.parse(written, item), classes::given);
   }
 
-  /** The label that an item of the parent has in the new version. */
+  /** Returns the label that an item of the parent has in the new version. */
   String label(int position) {
     String own = corrected.get(position);
     if (own != null) {

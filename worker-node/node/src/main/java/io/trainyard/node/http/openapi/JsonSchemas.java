@@ -33,7 +33,7 @@ final class JsonSchemas {
     return components;
   }
 
-  /** A reference to the schema of a record, enum or sealed interface. */
+  /** Returns a reference to the schema of a record, enum or sealed interface. */
   ObjectNode ref(Class<?> type) {
     String name = nameOf(type);
     if (!components.containsKey(name)) {

@@ -146,7 +146,7 @@ public final class RouteDocs {
     return new String(JsonStringEncoder.getInstance().quoteAsString(text));
   }
 
-  /** A YAML list; the quotes keep {@code true} a string. */
+  /** Returns a YAML list; the quotes keep {@code true} a string. */
   private static String choices(Enum<?>[] constants) {
     return Arrays.stream(constants)
         .map(constant -> '"' + constant.name().toLowerCase(Locale.ROOT) + '"')

@@ -58,7 +58,7 @@ final class CsvPredictions implements PredictionReceiver {
     out.write(bytes(header));
   }
 
-  /** The name, or the name with a number if a column of the table has it. */
+  /** Returns the name, or the name with a number if a column of the table has it. */
   private static String unused(String name, List<String> taken) {
     String free = name;
     for (int number = 2; taken.contains(free); number++) {

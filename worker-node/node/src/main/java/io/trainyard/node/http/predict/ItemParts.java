@@ -37,7 +37,7 @@ final class ItemParts implements BodyFileWriter.PartFiles {
     return file;
   }
 
-  /** The received files; throws INVALID_REQUEST if there are none. */
+  /** Returns the received files; throws INVALID_REQUEST if there are none. */
   ReceivedItems items() {
     if (files.isEmpty()) {
       throw wrongParts(PICTURES);

@@ -59,7 +59,7 @@ final class JsonItems implements ItemReader, AutoCloseable {
     return new JsonItems(query, json, enterList(json));
   }
 
-  /** Whether a small body has at most so many items, and no pictures. Throws like {@link #open}. */
+  /** Returns whether a body has few items and no pictures. Throws like {@link #open}. */
   static boolean hasFewRows(byte[] body, int most) {
     try {
       long items = checkAndCount(new ByteArrayInputStream(body));

@@ -135,7 +135,7 @@ record PredictionAnswerWriter(
     };
   }
 
-  /** JSON with ASCII characters only, as the value of a header. */
+  /** Returns JSON with ASCII characters only, as the value of a header. */
   private static String asciiJson(Object value) {
     StringBuilder ascii = new StringBuilder();
     for (char c : Json.text(value).toCharArray()) {

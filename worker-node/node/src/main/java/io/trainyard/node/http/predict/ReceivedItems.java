@@ -23,10 +23,10 @@ sealed interface ReceivedItems {
   }
 
   record TableFile(UploadedFile file) implements ReceivedItems {
-    /** Deflate, which all compressed tables use, packs no more bytes into one. */
+    /** Deflate, which all compressed tables use, reaches at most this ratio. */
     private static final long MAX_COMPRESSION_RATIO = 1032;
 
-    /** How much disk space the table may need when it is unpacked or converted to text. */
+    /** Returns how much disk space the table may need when it is unpacked or converted to text. */
     long mostUnpackedBytes() throws IOException {
       byte[] start;
       try (InputStream in = Files.newInputStream(file.path())) {

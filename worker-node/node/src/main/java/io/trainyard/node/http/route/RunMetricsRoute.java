@@ -91,7 +91,7 @@ public record RunMetricsRoute(
   /** Writes the same JSON as that of a {@code MetricHistory}. */
   private static void write(MetricSource metrics, boolean pretty, OutputStream out)
       throws IOException {
-    // Not closed after a failure: that would complete the JSON, as if no metric were missing.
+    // The generator is not closed after a failure, because the JSON would then look complete.
     JsonGenerator json = Json.generator(out, pretty);
     json.writeStartObject();
     json.writeStringField("runId", metrics.runId());

@@ -10,7 +10,6 @@ import io.trainyard.node.http.RouteRequest;
 import io.trainyard.node.http.RouteResponse;
 import io.trainyard.node.service.Searches;
 
-/** Routes for searches. */
 public record SearchRoutes(Searches searches) {
 
   public void addTo(RouteHandlers handlers, RequestExecutor executor) {

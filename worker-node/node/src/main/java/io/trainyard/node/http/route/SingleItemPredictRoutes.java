@@ -33,7 +33,7 @@ public record SingleItemPredictRoutes(Predictor predictor) {
           "image/heif",
           "image/avif");
 
-  /** The highest number of a class, whose numbers are stored in two bytes. */
+  /** The highest class index, because an index is stored in two bytes. */
   private static final int MAX_CLASS = 65_535;
 
   /** This is long enough for the first prediction, which loads the native libraries. */
@@ -62,7 +62,7 @@ public record SingleItemPredictRoutes(Predictor predictor) {
         request.intParameter("predicted", 0, 0, MAX_CLASS));
   }
 
-  /** The picture or the JSON in the body. */
+  /** Returns the picture or the JSON in the body. */
   static Item item(RouteRequest request, Invert invert, Fit fit) {
     return PICTURE_TYPES.contains(request.mediaType()) && request.bytes().length > 0
         ? new Item.Picture(request.bytes(), invert, fit)

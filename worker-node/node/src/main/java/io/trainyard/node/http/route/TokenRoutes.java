@@ -8,7 +8,6 @@ import io.trainyard.node.http.RouteRequest;
 import io.trainyard.node.http.RouteResponse;
 import io.trainyard.node.service.Tokens;
 
-/** The routes that create, list and revoke predict tokens. */
 public record TokenRoutes(Tokens tokens) {
 
   public void addTo(RouteHandlers handlers, RequestExecutor executor) {

@@ -47,7 +47,7 @@ public final class AccessFilter implements Handler<RoutingContext> {
     this.tokens = token == null ? null : new TokenCheck(token, curlHeaderFileHint(config));
   }
 
-  /** The file with the Authorization header for curl, in the user's Trainyard folder. */
+  /** Returns the file with the Authorization header for curl, in the user's Trainyard folder. */
   public static Path curlHeaderFile(NodeConfig config) {
     return config.home().resolve("auth-header");
   }

@@ -61,7 +61,7 @@ record PredictTokenCheck(@Nullable Tokens tokens) {
     return Optional.ofNullable(label);
   }
 
-  /** The model in the path; empty unless the request is for an allowed route. */
+  /** Returns the model in the path; empty unless the request is for an allowed route. */
   private static Optional<String> model(RoutingContext routing) {
     String path = routing.normalizedPath();
     String method = routing.request().method().name().replace("HEAD", "GET");

@@ -53,7 +53,7 @@ final class ClientEventQueue {
     return waiting.size() < capacity / 2;
   }
 
-  /** The next item to write; null if there is none at present. */
+  /** Returns the next item to write; null if there is none at present. */
   synchronized @Nullable Next poll() {
     ServerSentEvent event = waiting.poll();
     if (event != null) {

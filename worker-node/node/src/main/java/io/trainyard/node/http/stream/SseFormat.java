@@ -30,8 +30,8 @@ final class SseFormat {
   }
 
   /**
-   * The id of the event that ends the stream of a run. It has the form of all event ids, so a
-   * stream of another run answers it with a reset.
+   * Returns the id of the event that ends the stream of a run. It has the form of all event ids, so
+   * a stream of another run answers it with a reset.
    */
   static String endId(@Nullable String run) {
     return "1-%08x-end".formatted(Objects.hashCode(run));

@@ -41,7 +41,7 @@ public record FileUploadRoutes(
         .onEventLoop(
             Route.UPLOAD_STAGE,
             routing -> {
-              // A header, because earlier masters, which always ask, refuse unknown parameters.
+              // Earlier masters always ask and refuse unknown parameters, so this is a header.
               boolean ask = "ask".equals(routing.request().getHeader("Prefer"));
               receiveMultipart(
                   Route.UPLOAD_STAGE,

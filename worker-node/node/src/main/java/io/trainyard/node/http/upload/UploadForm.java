@@ -111,7 +111,7 @@ record UploadForm(Map<UploadPartName, UploadedFile> files) {
     return file;
   }
 
-  /** The saved file of a part. The client's file name appears only in messages. */
+  /** Returns the saved file of a part. The client's file name appears only in messages. */
   static UploadedFile uploadedFile(Path path, String name) {
     String last = name.substring(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1);
     return new UploadedFile(path, last.isBlank() ? "the file" : Words.printable(last));

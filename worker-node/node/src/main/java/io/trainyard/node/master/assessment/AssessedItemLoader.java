@@ -21,7 +21,7 @@ public final class AssessedItemLoader {
 
   private static final int SIMILAR_PICTURE_SIDE = 96;
 
-  /** An imported model file can name any number. */
+  /** An imported model file can name any number of similar items. */
   private static final int MAX_SIMILAR_ITEMS = 3;
 
   @FunctionalInterface

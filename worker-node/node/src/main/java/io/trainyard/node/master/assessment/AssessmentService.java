@@ -97,7 +97,7 @@ public final class AssessmentService implements Assessments {
         stored(run).assessment(), improvements.answersOf(run), threshold);
   }
 
-  /** Answers that were stored without their probabilities stay those without a threshold. */
+  /** Applies the threshold, unless the predictions were stored without their probabilities. */
   private HeldOutPredictions predictions(Run run, ItemIndex index) throws IOException {
     Double threshold = run.annotations().threshold();
     ThresholdedAssessment now = at(run, Objects.requireNonNullElse(threshold, Threshold.EVEN));

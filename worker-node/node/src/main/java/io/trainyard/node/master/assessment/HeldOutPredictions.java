@@ -31,7 +31,7 @@ final class HeldOutPredictions {
 
   private HeldOutPredictions() {}
 
-  /** Imported and older models have no stored answers, but some in their confusion matrix. */
+  /** Imported and older models have no stored predictions, but their confusion matrix has some. */
   HeldOutPredictions(Assessment assessment, Optional<StoredPredictions> heldOut, ItemIndex items) {
     assessment.doubtfulLabels().items().forEach(item -> add(item, /* doubtful= */ true, items));
     assessment.mistakes().items().forEach(item -> add(item, /* doubtful= */ false, items));
@@ -69,7 +69,7 @@ final class HeldOutPredictions {
     return Optional.ofNullable(ranked.get(position));
   }
 
-  /** The positions of the items whose answers match, the most doubtful first. */
+  /** Returns the positions of the items whose answers match, the most doubtful first. */
   IntStream matching(ItemFilter filter) {
     return ranked.entrySet().stream()
         .filter(entry -> matches(entry.getValue(), filter))

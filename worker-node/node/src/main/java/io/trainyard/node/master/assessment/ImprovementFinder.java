@@ -102,7 +102,7 @@ public record ImprovementFinder(
         .improvement(earlier.id(), caveats(earlier.spec(), later.spec(), chain, classes(chain)));
   }
 
-  /** Any model that was there before a change may have suggested it. */
+  /** Reads the predictions of other earlier models, which may have suggested a change. */
   private List<StoredPredictions> otherAnswers(
       RunRegistry registry, Run compared, List<VersionChain> chain) throws IOException {
     List<StoredPredictions> others = new ArrayList<>();

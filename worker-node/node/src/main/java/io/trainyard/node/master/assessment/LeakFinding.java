@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Repeats the warnings of columns that give the label away, which few recall at the verdict. */
+/** Repeats at the verdict the import's warnings about columns that give the label away. */
 final class LeakFinding {
-  /** The first value of each names the columns, and the last one leaves them out. */
+  /** A note's first value names the columns; its last is the --column value that drops them. */
   private static final Set<ImportNote> LEAKS =
       Set.of(ImportNote.LABEL_GIVEN_AWAY, ImportNote.LABEL_DETERMINED);
 

@@ -32,12 +32,11 @@ final class CancelPauseTimeouts {
     this.heartbeats = heartbeats;
   }
 
-  /** Forgets all other runs. */
   void retain(Collection<String> runIds) {
     stopRequests.keySet().retainAll(runIds);
   }
 
-  /** The reason to take the attempt from its owner; empty if it is not late. */
+  /** Returns the reason to take the attempt from its owner; empty if it is not late. */
   Optional<String> findExpired(String runId, RunPhase.Owned owned) {
     if (owned.intent() == RunPhase.Intent.RUN) {
       stopRequests.remove(runId);

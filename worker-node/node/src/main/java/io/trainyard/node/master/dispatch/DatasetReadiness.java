@@ -9,15 +9,15 @@ import java.util.List;
 @FunctionalInterface
 public interface DatasetReadiness {
 
-  /** The state of a dataset, by its name or id. May start a look-up in the background. */
+  /** Returns the state of a dataset, by its name or id. May start a look-up in the background. */
   Answer lookUp(String ref);
 
-  /** The ids of the versions before a dataset that has been looked up, the newest first. */
+  /** Returns the ids of the versions before a dataset that has been looked up, the newest first. */
   default List<String> earlierVersions(String datasetId) {
     return List.of();
   }
 
-  /** The format that a worker must know for a dataset; 0 until that has been looked up. */
+  /** Returns the format that a worker must know for a dataset; 0 until that has been looked up. */
   default int format(String datasetId) {
     return 0;
   }

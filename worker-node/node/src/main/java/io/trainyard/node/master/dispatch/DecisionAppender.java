@@ -29,7 +29,7 @@ final class DecisionAppender {
     return pending.containsKey(id);
   }
 
-  /** The event of a run or search that is on its way to the journal. */
+  /** Returns the event of a run or search that is on its way to the journal. */
   Optional<JournalEvent> pending(String id) {
     return Optional.ofNullable(pending.get(id));
   }

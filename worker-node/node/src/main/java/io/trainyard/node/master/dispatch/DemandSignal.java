@@ -50,7 +50,7 @@ public final class DemandSignal {
     this.lastMet = timer.nanoTime();
   }
 
-  /** Returns whether it is in order that no worker is up. Safe for use by any thread. */
+  /** Returns whether it is normal that no worker is up. Safe for use by any thread. */
   public boolean isMetInTime() {
     return file.isPresent() && !overdue;
   }
@@ -88,7 +88,7 @@ public final class DemandSignal {
       }
       signalled = wanted;
     } catch (IOException e) {
-      // Tried again with each update. The health reports a worker that stays away.
+      // Each update tries again, and the health check reports a worker that does not start.
       LOG.atDebug().setCause(e).log("The demand for a worker cannot be written");
     }
   }

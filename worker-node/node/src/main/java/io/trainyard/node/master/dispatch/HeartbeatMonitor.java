@@ -125,7 +125,7 @@ final class HeartbeatMonitor {
     return probeTime;
   }
 
-  /** The probe time since then; zero if there was a gap in between. */
+  /** Returns the probe time since then; zero if there was a gap in between. */
   Duration probeTimeSince(ProbeTime then) {
     return then.period() == probeTime.period()
         ? Duration.ofNanos(probeTime.nanos() - then.nanos())

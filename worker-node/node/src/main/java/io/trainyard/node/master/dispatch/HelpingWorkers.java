@@ -38,7 +38,7 @@ final class HelpingWorkers {
     this.timer = timer;
   }
 
-  /** Heartbeats name the helpers only in this phase; they also stay during a validation. */
+  /** Heartbeats name the helpers only during training, so they are kept during a validation. */
   void onHeartbeat(Heartbeat.OfWorker heartbeat) {
     coresOfWorker.put(heartbeat.owner().workerId(), ClusterThreads.sharers(heartbeat));
     for (RunProgress run : heartbeat.runs()) {

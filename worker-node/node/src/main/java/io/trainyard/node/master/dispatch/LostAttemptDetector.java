@@ -52,7 +52,7 @@ final class LostAttemptDetector {
     }
   }
 
-  /** The AttemptLost events to append now. Checks every owned attempt on every call. */
+  /** Returns the AttemptLost events to append now. Checks every owned attempt on every call. */
   List<AttemptLost> findLost(RunRegistry registry) {
     List<AttemptLost> found = new ArrayList<>();
     stopTimeouts.retain(registry.dispatched());

@@ -13,7 +13,7 @@ final class LostAttemptLog {
 
   private LostAttemptLog() {}
 
-  /** Logs are ordered by attempt. As the first line of the next one, it follows all of the lost. */
+  /** Logs under the next attempt, so that the line follows all lines of the lost one. */
   static void write(AttemptLost lost, RunRegistry registry) {
     String next =
         registry

@@ -83,9 +83,9 @@ final class QueueAssignment {
   }
 
   /**
-   * Prefers any other worker to the one on which the last attempt failed. Then an idle computer,
-   * and of these the one with the data: it starts at once, and faster ones get larger shares. Then
-   * the most free threads.
+   * Prefers any other worker to the one on which the last attempt failed. Next it prefers an idle
+   * computer, and among these the one with the data, which starts at once; faster ones get larger
+   * shards anyway. Last, it prefers the most free threads.
    */
   private static Comparator<Heartbeat.OfWorker> workerPreference(
       Run run, Map<String, Integer> busy) {
@@ -128,7 +128,7 @@ final class QueueAssignment {
         && JoinedWorkers.include(worker.owner().workerId(), worker.computer().name());
   }
 
-  /** The free slots of the heartbeats, minus the attempts that were opened since. */
+  /** Returns the free slots of the heartbeats, minus the attempts that were opened since. */
   static Map<String, Integer> freeSlots(RunRegistry registry, List<Heartbeat.OfWorker> workers) {
     Map<String, Integer> free = unassignedSlots(registry, workers);
     for (Heartbeat.OfWorker worker : workers) {
@@ -138,7 +138,7 @@ final class QueueAssignment {
     return free;
   }
 
-  /** The slots of each worker, minus the attempts that the registry shows on them. */
+  /** Returns the slots of each worker, minus the attempts that the registry shows on them. */
   static Map<String, Integer> unassignedSlots(
       RunRegistry registry, List<Heartbeat.OfWorker> workers) {
     Map<String, Integer> taken = new HashMap<>();

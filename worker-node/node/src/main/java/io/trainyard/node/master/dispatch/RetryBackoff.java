@@ -34,7 +34,7 @@ final class RetryBackoff {
     this.jitter = jitter;
   }
 
-  /** The remaining delay of a queued run; zero if it may start. */
+  /** Returns the remaining delay of a queued run; zero if it may start. */
   Duration remaining(Run run) {
     int failures = Math.max(run.failedAttempts(), failuresInARow(run.attempts()));
     if (failures == 0) {

@@ -25,10 +25,10 @@ public record WaitReasons(
     WorkerRegistry workers,
     RetryBackoff retryBackoff,
     BooleanSupplier workerIsStarting) {
-  /** The format that counts for a worker of 0.3.0 or older. */
+  /** The format that is assumed for a worker of 0.3.0 or older, which states none. */
   private static final int UNSTATED = 3;
 
-  /** The dataset of a run that may start now; empty if it has to wait. */
+  /** Returns the dataset of a run that may start now; empty if it has to wait. */
   Optional<String> readyDataset(Run run) {
     if (!retryBackoff.remaining(run).isZero()
         || weightsOf(run) instanceof WeightsReadiness.Answer.Pending) {

@@ -58,7 +58,7 @@ final class ClassAgreement implements Agreement {
     return cases >= MIN_CASES && RARE_ONE_IN * cases <= items;
   }
 
-  /** A threshold that finds a rare class lowers the share of right answers. */
+  /** Reports a rare class separately, because a threshold that finds it lowers the accuracy. */
   private Stream<String> ofRareClass(int rare) {
     long cases = pairs[rare][0] + pairs[rare][1];
     return !isRare(cases, known)

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Sorts the classes of a prediction. Pure. */
 final class ClassRanking {
   private ClassRanking() {}
 
@@ -30,7 +29,7 @@ final class ClassRanking {
     if (threshold == null) {
       return best(probabilities, labels, top);
     }
-    // In floats, as in the ONNX graph.
+    // This compares floats, as the ONNX graph does.
     int first = probabilities[1] >= threshold.floatValue() ? 1 : 0;
     return IntStream.of(first, 1 - first)
         .limit(top)
@@ -38,7 +37,7 @@ final class ClassRanking {
         .toList();
   }
 
-  /** All tags by their probability, but the given ones before the others. */
+  /** Returns all tags by their probability, but the given ones before the others. */
   static List<ClassProbability> ofTags(
       float[] probabilities, List<String> names, PredictedTags tags) {
     return IntStream.range(0, names.size())

@@ -15,7 +15,7 @@ final class ModelCache {
   /** Users compare several models side by side. */
   static final int MAX_MODELS = 4;
 
-  /** Limits all models together to 128 MB, which are outside the heap. */
+  /** This limits all models together to 128 MB outside the heap. */
   static final long MAX_PARAMETERS = NetworkLayout.MAX_TRAINABLE_PARAMETERS;
 
   private final LinkedHashMap<String, PredictingModel> models =

@@ -8,9 +8,7 @@ import java.util.stream.IntStream;
 
 /** Spreads work of microseconds for each item of a batch over the free threads. */
 final class ParallelItems {
-  /**
-   * With fewer items, threads would mostly wait for each other, and small requests would wake them.
-   */
+  /** Smaller pieces would make threads mostly wait, and small requests would wake them. */
   private static final int ITEMS_PER_PIECE = 8;
 
   private ParallelItems() {}

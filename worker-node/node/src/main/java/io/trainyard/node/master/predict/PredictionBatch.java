@@ -157,7 +157,7 @@ final class PredictionBatch implements ItemSink {
     entries.clear();
   }
 
-  /** One for each entry; null for those without an item. */
+  /** Returns the network's output for each entry, or null for an entry without an item. */
   private List<StoredNetworks.@Nullable Answer> answers() {
     List<ItemContent> contents =
         entries.stream()

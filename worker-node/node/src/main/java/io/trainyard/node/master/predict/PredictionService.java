@@ -41,7 +41,7 @@ import java.util.function.Supplier;
 public final class PredictionService implements Predictor {
   private static final double NANOS_PER_MILLI = 1e6;
 
-  /** Limits memory: an LSTM stores its state after each row. */
+  /** This limits memory, because an LSTM stores its state after each row. */
   private static final int MAX_ITEM_SIZE = 1_000_000;
 
   private final Supplier<RunRegistry> registry;

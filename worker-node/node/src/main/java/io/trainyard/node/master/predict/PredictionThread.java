@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 
-/** Runs work on a thread that owns native memory, waits for it, and words its failures. */
+/** Runs work on a thread that owns native memory, waits for it, and explains its failures. */
 final class PredictionThread {
   private PredictionThread() {}
 
@@ -32,7 +32,7 @@ final class PredictionThread {
     try {
       return work.call();
     } catch (OutOfMemoryError e) {
-      // Thrown by ND4J for arrays outside the heap. The process itself has enough memory.
+      // ND4J throws this for arrays outside the heap. The process itself has enough memory.
       freeMemory.run();
       throw new TrainyardException(
           ErrorCode.BUSY,

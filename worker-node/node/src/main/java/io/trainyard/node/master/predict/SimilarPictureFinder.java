@@ -19,7 +19,7 @@ record SimilarPictureFinder(DatasetManifest manifest, Embedding embedding, TestD
 
   private static final int WANTED = 3;
 
-  /** Bounds the time. Stored splits are interleaved, so their first pictures are a fair sample. */
+  /** This bounds the time. Splits are interleaved, so their first pictures are a fair sample. */
   private static final int MAX_SEARCHED_PICTURES = 5000;
 
   private record Candidate(Split split, long index, double squaredDistance) {}

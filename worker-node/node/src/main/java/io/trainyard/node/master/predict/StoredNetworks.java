@@ -73,7 +73,6 @@ final class StoredNetworks {
         i -> new Answer(answers[i], test == null ? null : test.check(inputs.get(i), columns)));
   }
 
-  /** Returns the input values of the network for each item. */
   List<float[]> networkInputs(OpenModel model, List<ItemContent> items) {
     return model
         .embedding()
@@ -91,7 +90,7 @@ final class StoredNetworks {
         model.provenance().hyperparameters(), inputs -> classify(model, inputs), encoder::forecast);
   }
 
-  /** The model's answer for the numbers that the network receives. */
+  /** Returns the model's answer for the numbers that the network receives. */
   float[][] classify(OpenModel model, List<float[]> items) {
     if (model.inHeap() != null) {
       return model.inHeap().predict(items);

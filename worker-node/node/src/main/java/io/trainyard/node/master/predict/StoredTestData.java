@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The test data that the cluster stores. */
 public record StoredTestData(BlobCache cache, EmbeddingTable table) implements TestData {
   @Override
   public Stream<Chunk> chunks(DatasetManifest manifest) {

@@ -42,7 +42,7 @@ final class TagAgreement implements Agreement {
     }
   }
 
-  /** The model has one spelling for those that its dataset has merged. */
+  /** Returns the model's spelling of a tag, because its dataset has merged similar spellings. */
   private String asLearned(String written) {
     String name = Normalizer.normalize(written, Normalizer.Form.NFC);
     return learned.getOrDefault(name, learned.getOrDefault(ClassNumbering.key(name), name));

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 /** The test data of datasets. Blocking; thread-safe. */
 @FunctionalInterface
 public interface TestData {
-  /** The chunks in order, each loaded only when it is needed. */
+  /** Returns the chunks in order, each loaded only when it is needed. */
   Stream<Chunk> chunks(DatasetManifest manifest);
 
-  /** The embeddings that a worker has stored for some of the items; empty if none has. */
+  /** Returns the embeddings that a worker has stored for some of the items; empty if none has. */
   default Optional<Chunk> embeddings(
       DatasetManifest manifest, Embedding embedding, EncodingJob job) {
     return Optional.empty();

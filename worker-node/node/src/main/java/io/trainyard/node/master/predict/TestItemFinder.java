@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 final class TestItemFinder {
   private static final int MAX_ITEMS = 30;
 
-  /** An imported model has no stored embeddings. This much work ends before clients give up. */
+  /** An imported model has no stored embeddings. This many jobs end before clients give up. */
   private static final int MAX_ENCODED_JOBS = 4;
 
   private final StoredNetworks networks;
@@ -42,8 +42,8 @@ final class TestItemFinder {
   }
 
   /**
-   * The first test items of one class to which the model gives a class. The rest of the test data
-   * is not read if there are enough.
+   * Returns the first test items of one class to which the model gives a class. The rest of the
+   * test data is not read if there are enough.
    */
   SampleList find(int actual, int predicted) throws IOException {
     List<ItemSample> found = new ArrayList<>();

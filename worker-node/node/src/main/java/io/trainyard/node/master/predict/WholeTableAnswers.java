@@ -28,7 +28,7 @@ import java.util.Optional;
 
 /** Hands on the answers of a model that needs a whole table. For one request. */
 final class WholeTableAnswers implements WholeTablePredictor.PredictionSink {
-  /** Only the ending tells a table of one row from a JSON document. */
+  /** Only the file extension distinguishes a table of one row from a JSON document. */
   private static final String ROWS = "rows.jsonl";
 
   private final LabelType label;

@@ -23,7 +23,6 @@ record StartingState(
     return new StartingState(0, 0, TrainingJob::withRecordedSteering);
   }
 
-  /** Resumes from a checkpoint of the same run. */
   static StartingState resumed(TrainingSnapshot state) {
     return new StartingState(
         state.progress().iteration(),
