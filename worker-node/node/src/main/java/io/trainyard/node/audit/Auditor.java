@@ -5,12 +5,16 @@ import io.trainyard.contract.cluster.AuditReport.Violation;
 import io.trainyard.contract.cluster.AuditReport.WaitingRun;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.node.audit.AuditFindings.Invariant;
 import io.trainyard.node.messaging.AuditJournalReader;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Audits;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
@@ -71,8 +75,7 @@ public final class Auditor implements Audits {
     sources.journal().replay(current.offset(), journal);
     RunRegistry replayed = journal.registry();
     new RegistryComparison(current, replayed).report(findings);
-    List<WaitingRun> waiting =
-        new RunReasonCheck(replayed, sources.reasons(), clock.instant()).check(findings, longest);
+    List<WaitingRun> waiting = checkReasons(replayed, findings, longest);
     StoredBlobCheck blobs = new StoredBlobCheck(sources.verifier(), sources.currentRegistry());
     blobs.verify(replayed, findings);
     int underReplicated = sources.underReplicatedBlobs().getAsInt();
@@ -89,5 +92,31 @@ public final class Auditor implements Audits {
         waiting,
         violations,
         (nanos.getAsLong() - from) / 1e9);
+  }
+
+  /**
+   * Checks that every run that is neither paused nor finished has a reason for its state. Returns
+   * the runs that have been QUEUED or STARTING for too long, oldest first.
+   */
+  private List<WaitingRun> checkReasons(
+      RunRegistry registry, AuditFindings findings, Duration longest) {
+    Instant now = clock.instant();
+    List<WaitingRun> waiting = new ArrayList<>();
+    for (String id : registry.submissionOrder().values()) {
+      Run run = registry.find(id).orElse(null);
+      if (run == null || run.hasEnded() || run.state() == RunState.PAUSED) {
+        continue;
+      }
+      String reason = sources.reasons().apply(run, registry);
+      if (reason.isBlank()) {
+        findings.add(Invariant.I7, run.id(), "It is " + run.state() + " without a reason.");
+      }
+      Duration time = Duration.between(run.since(), now);
+      boolean waits = run.state() == RunState.QUEUED || run.state() == RunState.STARTING;
+      if (waits && time.compareTo(longest) > 0 && waiting.size() < AuditFindings.MAX_FINDINGS) {
+        waiting.add(new WaitingRun(run.id(), run.state(), time.toMinutes(), reason));
+      }
+    }
+    return waiting;
   }
 }

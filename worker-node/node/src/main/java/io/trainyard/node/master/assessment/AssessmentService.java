@@ -1,6 +1,9 @@
 package io.trainyard.node.master.assessment;
 
+import static java.util.stream.Collectors.joining;
+
 import com.jcraft.jogg.Page;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.ItemFilter;
 import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.error.ErrorCode;
@@ -10,13 +13,16 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.SimilarPictures;
 import io.trainyard.engine.assessment.ThresholdedAssessment;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.node.cache.StoredFiles;
 import io.trainyard.node.dataset.ItemIndex;
+import io.trainyard.node.dataset.NoteCodes;
 import io.trainyard.node.dataset.version.VersionChain;
 import io.trainyard.node.master.ModelResolver;
 import io.trainyard.node.master.predict.ModelFileReference;
@@ -28,8 +34,10 @@ import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -37,6 +45,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads assessments from model files, and adds the items that they refer to. Thread-safe. */
 public final class AssessmentService implements Assessments {
+  /** A note's first value names the columns; its last is the --column value that drops them. */
+  private static final Set<ImportNote> LEAKS =
+      Set.of(ImportNote.LABEL_GIVEN_AWAY, ImportNote.LABEL_DETERMINED);
 
   private final Supplier<RunRegistry> registry;
   private final StoredFiles blobs;
@@ -158,9 +169,24 @@ public final class AssessmentService implements Assessments {
             .orElseGet(() -> Assessment.of(result, provenance.labels()));
     Optional<Finding> leak =
         NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> warnings.apply(provenance.datasetId()))
-            .flatMap(LeakFinding::of);
+            .flatMap(AssessmentService::leakFinding);
     List<Finding> findings = Stream.concat(leak.stream(), result.findings().stream()).toList();
     return new Stored(result, provenance.datasetId(), stored.withFindings(findings));
+  }
+
+  /** Repeats the import's warnings about columns that give the label away. */
+  private static Optional<Finding> leakFinding(List<String> datasetWarnings) {
+    List<List<Object>> leaks =
+        NoteCodes.find(LEAKS, datasetWarnings).stream().map(ImportNote.Found::values).toList();
+    return leaks.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            FindingCode.LABEL_GIVEN_AWAY.with(
+                new Remedy(Remedy.LEAVE_OUT, Map.of()),
+                leaks.stream().map(values -> values.get(0).toString()).collect(joining(", ")),
+                leaks.stream()
+                    .map(values -> "--column " + values.get(values.size() - 1))
+                    .collect(joining(" "))));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.trainyard.node.worker.training;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
@@ -12,6 +13,8 @@ import io.trainyard.engine.assessment.StoredPredictions;
 import io.trainyard.engine.assessment.TrainingPredictions;
 import io.trainyard.engine.assessment.ValidationLossCurve;
 import io.trainyard.engine.calibration.ModelCalibrator;
+import io.trainyard.engine.encoder.Chronos;
+import io.trainyard.engine.encoder.ChronosTokens;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.kind.InferenceModel;
 import io.trainyard.engine.kind.WholeTablePredictor;
@@ -20,6 +23,7 @@ import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.node.embedding.BackgroundEncoder;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -145,6 +149,35 @@ record ModelAssessor(
     control.countStep();
     if (control.stopMode() == TrainingControl.StopMode.IMMEDIATE) {
       throw new TrainingStoppedException();
+    }
+  }
+
+  /** The pretrained forecaster of one run, which is loaded at its first use. */
+  private static final class RunForecaster implements AutoCloseable {
+    private final WeightsSource weights;
+    private final Runnable keepAlive;
+    private @Nullable BackgroundEncoder<Chronos> loading;
+
+    /**
+     * @param keepAlive is called while the forecaster loads, and may throw to stop the wait
+     */
+    RunForecaster(WeightsSource weights, Runnable keepAlive) {
+      this.weights = weights;
+      this.keepAlive = keepAlive;
+    }
+
+    List<double[]> forecast(Encoder encoder, List<ChronosTokens> groups) {
+      if (loading == null) {
+        loading = BackgroundEncoder.load(() -> Chronos.open(encoder, weights), Chronos::close);
+      }
+      return loading.await(keepAlive).forecast(groups);
+    }
+
+    @Override
+    public void close() {
+      if (loading != null) {
+        loading.close();
+      }
     }
   }
 }
