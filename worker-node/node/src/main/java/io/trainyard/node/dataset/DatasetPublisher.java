@@ -220,9 +220,7 @@ public final class DatasetPublisher {
         NumberLabel.of(manifest.preparation()),
         manifest.preparation() == null ? null : manifest.preparation().learnedColumnCount(),
         foldsLearnAll(
-            Boolean.TRUE.equals(manifest.testDrawn()),
-            manifest.training().items() + manifest.validation().items() + manifest.test().items(),
-            manifest.classes()),
+            Boolean.TRUE.equals(manifest.testDrawn()), manifest.items(), manifest.classes()),
         TagLabel.of(manifest.preparation()),
         manifest.version() == null ? null : manifest.version().info());
   }

@@ -117,8 +117,7 @@ final class MasterForwarding implements AutoCloseable {
             masterRequest.reset();
           }
         });
-    if (Http1RequestBody.contentLength(request) <= 0
-        && request.getHeader("Transfer-Encoding") == null) {
+    if (!RequestBodyReader.hasBody(request)) {
       request.resume();
       return masterRequest.send();
     }

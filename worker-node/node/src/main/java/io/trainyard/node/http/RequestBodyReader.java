@@ -86,7 +86,7 @@ public record RequestBodyReader(HttpLimits limits) {
   }
 
   /** Returns whether a body follows. An empty one does not count, whatever its media type. */
-  private static boolean hasBody(HttpServerRequest request) {
+  static boolean hasBody(HttpServerRequest request) {
     return Http1RequestBody.contentLength(request) > 0
         || request.getHeader("Transfer-Encoding") != null;
   }

@@ -14,8 +14,8 @@ import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.node.run.RunRegistry;
+import io.trainyard.node.search.RunIds;
 import io.trainyard.store.blob.BlobRecord;
-import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -36,15 +36,11 @@ record RecoveredModel(
 
   /** Returns the old id if it is known and free, because the run history is stored under it. */
   String freeRunId(RunRegistry registry) {
-    String id = blob.attributes().getOrDefault(BlobRecord.RUN, idFrom(blob.id()));
+    String id = blob.attributes().getOrDefault(BlobRecord.RUN, RunIds.ofKey(blob.id()));
     while (registry.isIdTaken(id)) {
-      id = idFrom(id + blob.id());
+      id = RunIds.ofKey(id + blob.id());
     }
     return id;
-  }
-
-  private static String idFrom(String text) {
-    return Checksums.sha256OfText(text).substring(0, 16);
   }
 
   /** Describes the run as an import, because released workers know that event. */

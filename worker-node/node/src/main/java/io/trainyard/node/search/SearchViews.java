@@ -161,9 +161,7 @@ public final class SearchViews {
   }
 
   private static int epochs(SearchTrial trial, Optional<Run> run) {
-    return Math.max(
-        trial.lastEpoch(),
-        run.flatMap(known -> Optional.ofNullable(known.result())).map(RunResult::epochs).orElse(0));
+    return Math.max(trial.lastEpoch(), run.map(Run::result).map(RunResult::epochs).orElse(0));
   }
 
   private static TrialView trial(

@@ -159,14 +159,9 @@ public record Exporter(
 
   /** The model holds the preparation of its dataset. If that is removed, it may have any field. */
   private int formatOfForecast(String datasetId) {
-    try {
-      return Math.max(4, DataKinds.formatOf(source.manifest(datasetId)));
-    } catch (TrainyardException e) {
-      if (e.code() != ErrorCode.DATASET_NOT_FOUND) {
-        throw e;
-      }
-      return 5;
-    }
+    return NotFound.asEmpty(ErrorCode.DATASET_NOT_FOUND, () -> source.manifest(datasetId))
+        .map(manifest -> Math.max(4, DataKinds.formatOf(manifest)))
+        .orElse(5);
   }
 
   private static Map<String, Run> runs(ExportRequest request, RunRegistry registry) {

@@ -14,7 +14,7 @@ import io.trainyard.contract.transfer.ImportAnswer.ImportedRun;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
-import io.trainyard.store.blob.Checksums;
+import io.trainyard.node.search.RunIds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunImporter {
   private static final int BATCH_SIZE = 500;
-  private static final int ID_LENGTH = 16;
 
   private final Journal journal;
   private final ImportDestination destination;
@@ -88,8 +87,7 @@ final class RunImporter {
       if (existing.isPresent() && isSame(existing.get(), run)) {
         return new ImportId(id, true);
       }
-      String text = view.runId() + "/" + view.submittedAt() + "/" + i;
-      id = Checksums.sha256OfText(text).substring(0, ID_LENGTH);
+      id = RunIds.ofKey(view.runId() + "/" + view.submittedAt() + "/" + i);
     }
     return new ImportId(id, false);
   }

@@ -10,11 +10,9 @@ import io.trainyard.store.log.LogRecord;
 import io.trainyard.store.log.Partition;
 import io.trainyard.store.log.RecordLog;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -126,10 +124,9 @@ final class TaskConsumer implements AutoCloseable {
   }
 
   private void reportPartitions() {
-    Set<Integer> now = new HashSet<>();
-    reader.assignment().forEach(partition -> now.add(partition.number()));
-    if (now.size() != partitions.size() || !now.containsAll(partitions)) {
-      partitions = now.stream().sorted().toList();
+    List<Integer> now = reader.assignment().stream().map(Partition::number).sorted().toList();
+    if (!now.equals(partitions)) {
+      partitions = now;
       LOG.info("reads {} of {} task partitions", now.size(), Topics.TASKS.partitions());
       onAssignment.accept(partitions);
     }

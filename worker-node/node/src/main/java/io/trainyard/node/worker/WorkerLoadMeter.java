@@ -3,6 +3,7 @@ package io.trainyard.node.worker;
 import com.sun.management.OperatingSystemMXBean;
 import io.trainyard.contract.telemetry.Metric.WorkerLoad;
 import io.trainyard.engine.runtime.ProcessMemory;
+import io.trainyard.node.metrics.LoadMeter;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +26,10 @@ public final class WorkerLoadMeter {
   public WorkerLoad measure(long now) {
     WorkerLoad known = last;
     if (known == null || now - measuredAt >= INTERVAL_NANOS) {
-      double processors = Math.max(0, system.getProcessCpuLoad());
       known =
           new WorkerLoad(
-              Math.round(processors * 1e3) / 1e3, ProcessMemory.bytes() / MEGABYTE * MEGABYTE);
+              LoadMeter.share(system.getProcessCpuLoad()),
+              ProcessMemory.bytes() / MEGABYTE * MEGABYTE);
       last = known;
       measuredAt = now;
     }

@@ -1,6 +1,5 @@
 package io.trainyard.node.http;
 
-import com.jcraft.jogg.Page;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.ItemFilter;
 import io.trainyard.contract.dataset.ItemList;

@@ -2,7 +2,6 @@ package io.trainyard.node.master.assessment;
 
 import static java.util.stream.Collectors.joining;
 
-import com.jcraft.jogg.Page;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.ItemFilter;
 import io.trainyard.contract.dataset.ItemList;
