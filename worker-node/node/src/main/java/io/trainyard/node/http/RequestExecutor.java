@@ -7,7 +7,6 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.time.ExecutorShutdown;
-import io.trainyard.store.NamedThreads;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -42,7 +41,11 @@ public final class RequestExecutor implements AutoCloseable {
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(waiting),
-            task -> NamedThreads.daemon("http-" + name + "-" + number.incrementAndGet(), task));
+            task -> {
+              Thread thread = new Thread(task, "http-" + name + "-" + number.incrementAndGet());
+              thread.setDaemon(true);
+              return thread;
+            });
     executor.allowCoreThreadTimeOut(true);
     Tags tags = Tags.of("pool", name);
     rejected = registry.counter(MetricNames.HTTP_REJECTED, tags);
