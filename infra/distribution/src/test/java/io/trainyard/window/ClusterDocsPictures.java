@@ -10,19 +10,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Makes the manual's pictures of two computers, which are two homes with one thread each.
- * docs/contribute/development.md has the command.
- */
+/** Makes the manual's pictures of two computers with one thread each, for docs/pictures/make. */
 @OwnCluster
 @Tag("long")
 class ClusterDocsPictures {
-  private static final int EPOCHS = 12;
+  private static final int EPOCHS = 14;
 
   @TempDir Path laptopHome;
 
@@ -48,19 +46,20 @@ class ClusterDocsPictures {
 
   private static String invite(TestCluster desk) {
     String printed = desk.succeed("up", "--share", "--detach").out();
-    return printed.replaceFirst(
-        "(?s).*trainyard join \\S*:(\\d+) (\\S+).*", "join 127.0.0.1:$1 $2");
+    return printed.replaceFirst("(?s).*trainyard (join \\S+ \\S+).*", "$1");
   }
 
   private static void trainAlone(TestCluster desk, ControlCenterRobot window) throws IOException {
     desk.succeed("train", "cnn", "--epochs", "" + EPOCHS, "--gradient", "exact", "--detach");
     window.click(".card.pickable");
-    DocsCamera.take(window, "run", "Training loss", "3 of " + EPOCHS);
+    DocsCamera.take(window, "run", "Training loss", "4 of " + EPOCHS);
   }
 
   private void laptop(String arguments) {
-    List<String> command = new ArrayList<>(List.of(arguments.split(" ", -1)));
-    command.add(0, Path.of("target/trainyard/bin/trainyard").toAbsolutePath().toString());
+    String namespace = Objects.requireNonNull(System.getProperty("test.laptop"), "-Dtest.laptop");
+    List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", namespace));
+    command.add(Path.of("target/trainyard/bin/trainyard").toAbsolutePath().toString());
+    command.addAll(List.of(arguments.split(" ", -1)));
     Map<String, String> settings =
         Map.of("TRAINYARD_HOME", laptopHome.toString(), "TRAINYARD_PORTS", "any");
     ShellCommand.Result result = ShellCommand.run(laptopHome, settings, command);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Makes the manual's pictures of one computer. docs/contribute/development.md has the command. */
+/** Makes the manual's pictures of one computer, for docs/pictures/make. */
 @Tag("long")
 class EmbeddedDocsPictures {
   @TempDir Path folder;
