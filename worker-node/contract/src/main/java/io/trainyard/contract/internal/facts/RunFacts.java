@@ -67,11 +67,12 @@ public record RunFacts(
               fact("progress", training.progress()),
               fact("epochs", training.epochs()),
               fact("steered", lines(run.steering(), this::steering)),
-              fact("time", training.time()),
-              fact("checkpoint", training.checkpoint()));
+              fact("time", training.time()));
       case SCORES ->
           present(
-              fact("test", training.testScore()), fact("validation", training.validationScore()));
+              fact("test", training.testScore()),
+              fact("validation", training.validationScore()),
+              fact("checkpoint", training.checkpoint()));
       case WORKERS -> ofWorkers();
     };
   }

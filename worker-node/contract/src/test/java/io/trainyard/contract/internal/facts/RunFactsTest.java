@@ -53,6 +53,13 @@ class RunFactsTest {
   }
 
   @Test
+  void theScoreOfACheckpointIsAmongTheScoresWhichAReportLeavesOut() throws IOException {
+    assertThat(lines(Group.SCORES, Sentences.PLAIN))
+        .anyMatch(line -> line.startsWith("Checkpoint: "));
+    assertThat(lines(Group.TRAINING, Sentences.PLAIN)).noneMatch(line -> line.contains("accuracy"));
+  }
+
+  @Test
   void bothLanguagesHaveTheSameFacts() throws IOException {
     for (Group group : Group.values()) {
       assertThat(lines(group, GERMAN)).isNotEmpty().hasSameSizeAs(lines(group, Sentences.PLAIN));
