@@ -20,7 +20,7 @@ final class DocsCamera {
   private static final Duration SETTLING = Duration.ofSeconds(3);
 
   /** Texts that go away by themselves. */
-  private static final Pattern PASSING = Pattern.compile("Loading|has succeeded");
+  private static final Pattern PASSING = Pattern.compile("Loading|has succeeded|runs have ended");
 
   private DocsCamera() {}
 

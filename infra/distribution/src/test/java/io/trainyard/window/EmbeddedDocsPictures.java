@@ -11,7 +11,10 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.TimeoutException;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,25 +22,37 @@ import org.junit.jupiter.api.io.TempDir;
 /** Makes the manual's pictures of one computer, for docs/pictures/make. */
 @Tag("long")
 class EmbeddedDocsPictures {
+  private static final List<Fruit> FRUITS = List.of(Fruit.values());
+
   @TempDir Path folder;
 
   private TestCluster cluster;
   private ControlCenterRobot window;
 
-  @Test
-  void make() throws Exception {
-    try (TestCluster embedded = TestCluster.embedded(Map.of());
-        ControlCenterRobot opened = ControlCenterRobot.open(embedded.home())) {
-      cluster = embedded;
-      window = opened;
-      RealWeights.assume(cluster, Encoder.DINOV2_SMALL);
-      DocsCamera.prepare(window);
-      firstSteps();
-      comparison();
-      fruit();
-      corrections();
-      forecast();
+  @BeforeEach
+  void open() throws TimeoutException {
+    cluster = TestCluster.embedded(Map.of());
+    window = ControlCenterRobot.open(cluster.home());
+  }
+
+  @AfterEach
+  void close() throws TimeoutException {
+    try {
+      window.close();
+    } finally {
+      cluster.close();
     }
+  }
+
+  @Test
+  void make() throws IOException {
+    RealWeights.assume(cluster, Encoder.DINOV2_SMALL);
+    DocsCamera.prepare(window);
+    firstSteps();
+    comparison();
+    fruit();
+    corrections();
+    forecast();
   }
 
   private void firstSteps() throws IOException {
@@ -70,12 +85,12 @@ class EmbeddedDocsPictures {
   private void fruit() throws IOException {
     FruitDrawings drawings = new FruitDrawings();
     for (int i = 0; i < 75; i++) {
-      Fruit label = Fruit.values()[i % 3];
+      Fruit label = FRUITS.get(i % FRUITS.size());
       Fruit shown = i == 20 || i == 40 ? Fruit.APPLE : label;
       drawings.write(folder.resolve("fruit").resolve(label.label()), shown);
     }
     for (int i = 0; i < 12; i++) {
-      drawings.write(folder.resolve("more"), Fruit.values()[i % 3]);
+      drawings.write(folder.resolve("more"), FRUITS.get(i % FRUITS.size()));
     }
     window.drop(".top-bar", folder.resolve("fruit"));
     window.awaitTexts(List.of("Your model: ", "cherry"));

@@ -10,6 +10,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.facts.RunFacts.Group;
 import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
@@ -54,6 +55,9 @@ class RunFactsTest {
 
   @Test
   void theScoreOfACheckpointIsAmongTheScoresWhichAReportLeavesOut() throws IOException {
+    run.putPOJO(
+        "checkpoint", new Checkpoint("c".repeat(64), 2_700_000, 1, 430, 0.9779, null, null));
+
     assertThat(lines(Group.SCORES, Sentences.PLAIN))
         .anyMatch(line -> line.startsWith("Checkpoint: "));
     assertThat(lines(Group.TRAINING, Sentences.PLAIN)).noneMatch(line -> line.contains("accuracy"));

@@ -24,9 +24,7 @@ public final class LayoutDetection {
   /** Decides whether the first row has the names of the columns. */
   @FunctionalInterface
   public interface HeaderRule {
-    /**
-     * @param detected what the rows suggest
-     */
+    /** Gives the decision, where {@code detected} is what the rows suggest. */
     boolean isHeader(List<String> first, boolean detected);
   }
 
