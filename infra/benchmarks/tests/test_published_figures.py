@@ -6,7 +6,7 @@ import pytest
 
 import public_tables
 
-PAGE = Path(__file__).parents[3] / "docs" / "reference" / "performance.md"
+PAGE = Path(__file__).parents[1] / "README.md"
 SECTION = PAGE.read_text(encoding="utf-8").split("\n## Tables\n")[1].split("\n## ")[0]
 MEASURED = (
     "Chile Hawks Kershaw Weather polls_us_election_2016 epa2021 ESS9GB ESS10NO Schooling ncbirths"
