@@ -17,8 +17,8 @@ import jdk.incubator.vector.FloatVector;
  * hidden     = outputGate * tanh(cell)
  * </pre>
  *
- * <p>The gates have the shape (4, gateStride), in DL4J's order. All other arrays have the shape
- * (gateStride). Not thread-safe.
+ * <p>The gates have the shape (4, gateStride), in DL4J's order. All other arrays have at least
+ * gateStride floats, of which the first hiddenSize count. Not thread-safe.
  */
 final class LstmCell {
   static final int GATES = 4;

@@ -12,7 +12,7 @@ import java.util.List;
  *
  * <pre>
  * gates       = stacked weightᵀ                              (batch, gatesSize)
- * gradStacked = gradGates weight                             (batch, stackedSize)
+ * gradStacked = gradGates weight, without the bias column    (batch, hiddenSize + inputSize)
  * gradWeight  = the sum over all steps of gradGatesᵀ stacked
  * </pre>
  *
@@ -46,6 +46,7 @@ final class LstmWeights {
 
   void packForForward(Splitter splitter) {
     weight.reserve(gatesSize(), stackedSize());
+    // There is no gradient here: this visitor copies the parameters into the joined weight.
     GradientReceiver reader =
         (offset, row, from, length, decays) -> parameters.read(offset, row, from, length);
     splitter.forEachRow(
@@ -90,14 +91,17 @@ final class LstmWeights {
   /** Returns {@code count} rows of gradWeight, in the thread's working memory. */
   private Matrix gradWeightRows(int first, int count, List<LstmLayer.Step> steps, int batchSize) {
     Workspace workspace = Workspace.current();
-    Matrix gradWeight = workspace.block.clear(stackedSize(), count);
+    Matrix gradWeightTransposed = workspace.block.clear(stackedSize(), count);
     for (int t = steps.size() - 1; t >= 0; t--) {
       workspace.matMul.pack(steps.get(t).gates().from(0, first), batchSize, count, Splitter.NONE);
 
       workspace.matMul.multiply(
-          new Transposed(steps.get(t).stacked().whole()), stackedSize(), gradWeight.whole(), true);
+          new Transposed(steps.get(t).stacked().whole()),
+          stackedSize(),
+          gradWeightTransposed.whole(),
+          true);
     }
-    return workspace.transposed.transpose(gradWeight.whole(), stackedSize(), count);
+    return workspace.transposed.transpose(gradWeightTransposed.whole(), stackedSize(), count);
   }
 
   /**

@@ -6,7 +6,7 @@ package io.trainyard.data.item;
 public interface SplitData {
   long items();
 
-  /** All items in an order that depends only on seed and epoch. */
+  /** Returns all items in an order that depends on the seed, the epoch and the shuffle window. */
   ItemStream shuffled(long seed, int epoch);
 
   ItemStream inOrder();

@@ -38,9 +38,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Measures how often the interval holds the score on new items, for infra/benchmarks/README.md;
- * run it by hand. Arguments: {@code table} or {@code embeddings}, the items of a sample, the number
- * of samples, the percentage of labels to swap, and CSV files whose last column is the label. Each
+ * Measures how often the interval holds the score on new items, for infra/benchmarks/README.md; run
+ * it by hand. Arguments: {@code table} or {@code embeddings}, the items of a sample, the number of
+ * samples, the percentage of labels to swap, and CSV files whose last column is the label. Each
  * sample is trained with the default settings in five folds, and judged on the other rows of its
  * file.
  */

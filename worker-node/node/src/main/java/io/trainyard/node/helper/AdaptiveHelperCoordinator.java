@@ -125,7 +125,9 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelperWorkers, A
     }
   }
 
-  /** Blames the link if the planner would use the helper with messages that take no time. */
+  /**
+   * Blames the link if the planner leaves the helper out, but would use it with an instant link.
+   */
   private HelperReleaseReason whyUseless(
       String worker, List<RecruitedHelper> measured, Plan typical) {
     Plan withInstantLinks =

@@ -42,7 +42,7 @@ record AttentionHead(
    */
   void backward(Block gradOutput) {
     Matrix weights = attentionWeights();
-    // This matrix holds gradWeights until the next line turns it into gradScores.
+    // This matrix holds gradWeights until Softmax.backward turns it into gradScores.
     Matrix gradScores = multiplyTransposed(value, gradOutput, Scratch.current().gradScores);
     Softmax.backward(weights, gradScores, keyCount, queryCount, scale());
 

@@ -19,8 +19,10 @@ import java.util.stream.IntStream;
  * residual = input + sublayer(input)      with post-norm (BERT)
  * </pre>
  *
- * <p>A last layer normalization and the pooling follow. The result for a sequence depends neither
- * on the other sequences nor on the threads. A pass can be reused, and is not thread-safe.
+ * <p>With post-norm, the normalization thus ends the previous sublayer. A last layer normalization
+ * and the pooling follow: the class token (ViT), or the sum of all tokens (BERT). The result for a
+ * sequence depends neither on the other sequences nor on the threads. A pass can be reused, and is
+ * not thread-safe.
  */
 public final class TransformerPass {
   private final Transformer transformer;

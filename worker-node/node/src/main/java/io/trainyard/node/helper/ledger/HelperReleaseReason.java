@@ -7,7 +7,7 @@ package io.trainyard.node.helper.ledger;
 public enum HelperReleaseReason {
   /** The helper would shorten the run if its link were faster. */
   SLOW_LINK,
-  /** The run is no faster with the helper, and a faster link would not change that. */
+  /** The planner would not use the helper even with an instant link, or its rounds lose time. */
   NO_GAIN,
   /** Its result did not arrive in time, or the owner could not read it because Redis failed. */
   LATE,
