@@ -30,13 +30,13 @@ public final class InMemorySplitData implements SplitData {
   }
 
   @Override
-  public ItemStream shuffled(long seed, int epoch) {
-    return InMemoryItemStream.shuffled(items, this::add, seed, epoch);
+  public BatchLoader shuffled(long seed, int epoch) {
+    return InMemoryBatchLoader.shuffled(items, this::add, seed, epoch);
   }
 
   @Override
-  public ItemStream inOrder() {
-    return InMemoryItemStream.inOrder(items, this::add);
+  public BatchLoader inOrder() {
+    return InMemoryBatchLoader.inOrder(items, this::add);
   }
 
   void add(Batch batch, int index) {

@@ -68,13 +68,13 @@ public final class ItemFile implements AutoCloseable {
 
   private record View(long items, int batchSize, ObjIntConsumer<Batch> adder) implements SplitData {
     @Override
-    public ItemStream shuffled(long seed, int epoch) {
-      return InMemoryItemStream.shuffledByPlace((int) items, adder, seed, epoch, batchSize);
+    public BatchLoader shuffled(long seed, int epoch) {
+      return InMemoryBatchLoader.shuffledByPlace((int) items, adder, seed, epoch, batchSize);
     }
 
     @Override
-    public ItemStream inOrder() {
-      return InMemoryItemStream.inOrder((int) items, adder);
+    public BatchLoader inOrder() {
+      return InMemoryBatchLoader.inOrder((int) items, adder);
     }
   }
 

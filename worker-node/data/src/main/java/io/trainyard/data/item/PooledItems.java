@@ -46,13 +46,13 @@ public record PooledItems(List<InMemorySplitData> splits) {
       }
 
       @Override
-      public ItemStream shuffled(long seed, int epoch) {
-        return InMemoryItemStream.shuffled(selected.length, this::add, seed, epoch);
+      public BatchLoader shuffled(long seed, int epoch) {
+        return InMemoryBatchLoader.shuffled(selected.length, this::add, seed, epoch);
       }
 
       @Override
-      public ItemStream inOrder() {
-        return InMemoryItemStream.inOrder(selected.length, this::add);
+      public BatchLoader inOrder() {
+        return InMemoryBatchLoader.inOrder(selected.length, this::add);
       }
 
       private void add(Batch batch, int index) {

@@ -7,7 +7,7 @@ public interface SplitData {
   long items();
 
   /** Returns all items in an order that depends on the seed, the epoch and the shuffle window. */
-  ItemStream shuffled(long seed, int epoch);
+  BatchLoader shuffled(long seed, int epoch);
 
-  ItemStream inOrder();
+  BatchLoader inOrder();
 }

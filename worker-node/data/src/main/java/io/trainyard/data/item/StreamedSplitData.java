@@ -53,17 +53,17 @@ public final class StreamedSplitData implements SplitData {
   }
 
   @Override
-  public ItemStream shuffled(long seed, int epoch) {
+  public BatchLoader shuffled(long seed, int epoch) {
     int chunks = Math.min(window, source.chunks());
     // A single chunk passes through memory anyway.
     ChunkWindow chunkWindow = new ChunkWindow(chunks, chunks > 1 ? files : null, source::recycle);
     SplittableRandom random = new SplittableRandom(SeedMixer.mix(seed, epoch));
-    return new WindowedItemStream(source, chunkSizes, chunkWindow, fetcher, random);
+    return new WindowedBatchLoader(source, chunkSizes, chunkWindow, fetcher, random);
   }
 
   @Override
-  public ItemStream inOrder() {
+  public BatchLoader inOrder() {
     ChunkWindow single = new ChunkWindow(1, null, source::recycle);
-    return new WindowedItemStream(source, chunkSizes, single, fetcher, null);
+    return new WindowedBatchLoader(source, chunkSizes, single, fetcher, null);
   }
 }

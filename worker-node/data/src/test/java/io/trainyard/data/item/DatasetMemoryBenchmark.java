@@ -71,7 +71,7 @@ final class DatasetMemoryBenchmark {
     Batch batch = new Batch(BATCH, IntStream.range(0, SHAPE.size()).toArray());
     long start = System.nanoTime();
     long read = 0;
-    try (ItemStream stream = storage.of(new BlankChunks(), items).shuffled(42, 1)) {
+    try (BatchLoader stream = storage.of(new BlankChunks(), items).shuffled(42, 1)) {
       while (stream.next(batch)) {
         if (read % (1_000 * BATCH) == 0) {
           sampleHeap();

@@ -54,7 +54,7 @@ class SplitDataTest {
     for (SplitData data : List.of(new InMemorySplitData(chunks), streamed(2))) {
       List<Integer> all = read(data.shuffled(7, 1), new ArrayList<>());
       for (int passed = 0; passed <= ITEMS; passed++) {
-        ItemStream stream = data.shuffled(7, 1);
+        BatchLoader stream = data.shuffled(7, 1);
 
         assertThat(stream.skip(passed)).isEqualTo(passed);
 
@@ -79,7 +79,7 @@ class SplitDataTest {
     ChunkSource counting = source(loaded);
     SplitData data = new StreamedSplitData(counting, ITEMS, 2, Runnable::run, null);
 
-    try (ItemStream stream = data.shuffled(7, 1)) {
+    try (BatchLoader stream = data.shuffled(7, 1)) {
       assertThat(loaded).hasValue(1);
       stream.next(new Batch(1, new int[] {0, 1, 2, 3}));
       assertThat(loaded).hasValue(3);
@@ -146,7 +146,7 @@ class SplitDataTest {
     return chunks;
   }
 
-  private static List<Integer> read(ItemStream stream, List<Integer> sizes) throws IOException {
+  private static List<Integer> read(BatchLoader stream, List<Integer> sizes) throws IOException {
     List<Integer> seen = new ArrayList<>();
     Batch batch = new Batch(5, new int[] {0, 1, 2, 3});
     while (stream.next(batch)) {

@@ -56,7 +56,7 @@ class StreamedSplitDataTest {
   @Test
   void continuesAfterSkippedItems() throws IOException {
     for (int skipped = 0; skipped <= ITEMS; skipped++) {
-      ItemStream stream = open(this::createFile);
+      BatchLoader stream = open(this::createFile);
 
       assertThat(stream.skip(skipped)).isEqualTo(skipped);
 
@@ -70,7 +70,7 @@ class StreamedSplitDataTest {
         new StreamedSplitData(new NumberedChunks(), ITEMS, WINDOW, Runnable::run, null);
     read(split.shuffled(7, 2));
     loaded.clear();
-    ItemStream stream = split.shuffled(7, 1);
+    BatchLoader stream = split.shuffled(7, 1);
 
     stream.skip(25);
 
@@ -80,7 +80,7 @@ class StreamedSplitDataTest {
 
   @Test
   void rewindsOnlyWithinItsWindow() throws IOException {
-    ItemStream stream = open(this::createFile);
+    BatchLoader stream = open(this::createFile);
     stream.skip(17);
 
     assertThat(stream.rewind(10)).isFalse();
@@ -91,7 +91,7 @@ class StreamedSplitDataTest {
 
   @Test
   void keepsOnlyTheNextChunkInMemory() throws IOException {
-    try (ItemStream stream = open(this::createFile)) {
+    try (BatchLoader stream = open(this::createFile)) {
       stream.skip(1);
       System.gc();
 
@@ -117,7 +117,7 @@ class StreamedSplitDataTest {
 
   @Test
   void needsDiskSpaceForOneWindow() throws IOException {
-    try (ItemStream stream = open(this::createFile)) {
+    try (BatchLoader stream = open(this::createFile)) {
       stream.skip(ITEMS);
 
       assertThat(opened.get(0).length()).isEqualTo(WINDOW * ITEMS_PER_CHUNK * ITEM_BYTES);
@@ -148,7 +148,7 @@ class StreamedSplitDataTest {
 
   @Test
   void anOpenFileHasNoNameThatAKilledProcessCouldLeaveBehind() throws IOException {
-    try (ItemStream stream = open(this::createFile)) {
+    try (BatchLoader stream = open(this::createFile)) {
       stream.skip(1);
 
       assertThat(opened.get(0).length()).isPositive();
@@ -158,7 +158,7 @@ class StreamedSplitDataTest {
 
   @Test
   void closesTheFileInTheMiddleOfAnEpoch() throws IOException {
-    try (ItemStream stream = open(this::createFile)) {
+    try (BatchLoader stream = open(this::createFile)) {
       stream.skip(1);
     }
 
@@ -183,13 +183,13 @@ class StreamedSplitDataTest {
     return file;
   }
 
-  private ItemStream open(@Nullable TemporaryFiles files) {
+  private BatchLoader open(@Nullable TemporaryFiles files) {
     return new StreamedSplitData(new NumberedChunks(), ITEMS, WINDOW, Runnable::run, files)
         .shuffled(7, 1);
   }
 
   /** The numbers of the remaining items; checks the rest of each item, and closes the stream. */
-  private static List<Integer> read(ItemStream stream) throws IOException {
+  private static List<Integer> read(BatchLoader stream) throws IOException {
     List<Integer> numbers = new ArrayList<>();
     Batch batch = new Batch(5, new int[] {0, 1});
     try (stream) {

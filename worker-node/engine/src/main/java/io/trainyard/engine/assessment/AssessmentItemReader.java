@@ -1,7 +1,7 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.data.item.Batch;
-import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.ItemPosition;
 import java.io.IOException;
@@ -39,7 +39,7 @@ record AssessmentItemReader(FinishedTraining training) {
    */
   void readFirst(Split split, long count, Consumer<List<Item>> receiver) throws IOException {
     Batch batch = newBatch(training.model().batchSize());
-    try (ItemStream stream = training.job().split(split).inOrder()) {
+    try (BatchLoader stream = training.job().split(split).inOrder()) {
       for (long next = 0; next < count && stream.next(batch); next += batch.items()) {
         long start = next;
         int size = (int) Math.min(batch.items(), count - start);
@@ -70,7 +70,7 @@ record AssessmentItemReader(FinishedTraining training) {
   private void read(Split split, List<ItemPosition> ascending, Map<ItemPosition, Item> into)
       throws IOException {
     Batch batch = newBatch(1);
-    try (ItemStream stream = training.job().split(split).inOrder()) {
+    try (BatchLoader stream = training.job().split(split).inOrder()) {
       long next = 0;
       for (ItemPosition position : ascending) {
         stream.skip(position.index() - next);

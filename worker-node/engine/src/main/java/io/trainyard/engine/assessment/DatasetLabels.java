@@ -1,7 +1,7 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.data.item.Batch;
-import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
@@ -22,7 +22,7 @@ public record DatasetLabels(TrainingJob job, long leftOut) {
     Batch batch =
         new Batch(BATCH_SIZE, IntStream.range(0, job.layout().itemShape().size()).toArray());
     for (Split split : Split.values()) {
-      try (ItemStream stream = job.split(split).inOrder()) {
+      try (BatchLoader stream = job.split(split).inOrder()) {
         while (stream.next(batch)) {
           IntStream.range(0, batch.items())
               .forEach(item -> receiver.accept(batch.labelOf(item)[0]));

@@ -1,7 +1,7 @@
 package io.trainyard.engine.calibration;
 
 import io.trainyard.data.item.Batch;
-import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
@@ -86,7 +86,7 @@ public final class ModelCalibrator {
     List<List<float[]>> items = new ArrayList<>();
     Batch batch = networks.get(0).newBatch(BATCH_SIZE);
     int outputSize = networks.get(0).layout().target().outputSize();
-    try (ItemStream stream = test.inOrder()) {
+    try (BatchLoader stream = test.inOrder()) {
       while (items.size() < MAX_ITEMS && stream.next(batch)) {
         List<float[]> outputs =
             networks.stream()

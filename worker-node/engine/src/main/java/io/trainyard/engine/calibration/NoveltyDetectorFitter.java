@@ -2,7 +2,7 @@ package io.trainyard.engine.calibration;
 
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.data.item.Batch;
-import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.kind.ModelKind;
@@ -87,7 +87,7 @@ record NoveltyDetectorFitter(ModelProvenance model, TrainingJob job, Runnable ca
   private void read(SplitData split, long count, int featureCount, Consumer<Batch> receiver)
       throws IOException {
     Batch item = new Batch(1, IntStream.range(0, featureCount).toArray());
-    try (ItemStream stream = split.inOrder()) {
+    try (BatchLoader stream = split.inOrder()) {
       long position = 0;
       for (long i = 0; i < count; i++) {
         position += stream.skip(i * split.items() / count - position) + 1;

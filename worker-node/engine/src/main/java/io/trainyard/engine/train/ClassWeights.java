@@ -3,7 +3,7 @@ package io.trainyard.engine.train;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.Batch;
-import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.NetworkLayout;
 import java.io.IOException;
@@ -37,7 +37,7 @@ public final class ClassWeights {
     long[] counts = new long[classes];
     // A batch without features reads only the labels.
     Batch batch = new Batch(BATCH_SIZE, new int[0]);
-    try (ItemStream stream = training.inOrder()) {
+    try (BatchLoader stream = training.inOrder()) {
       while (stream.next(batch)) {
         for (int i = 0; i < batch.items(); i++) {
           counts[batch.classOf(i)]++;

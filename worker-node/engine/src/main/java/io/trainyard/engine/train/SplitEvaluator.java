@@ -1,7 +1,7 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.data.item.Batch;
-import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.TrainedModel;
@@ -68,7 +68,7 @@ public final class SplitEvaluator {
       throws IOException {
     long position = 0;
     Evaluator evaluator = networks.get(0).layout().target().newEvaluator();
-    try (ItemStream stream = split.inOrder()) {
+    try (BatchLoader stream = split.inOrder()) {
       while (timer.time(phase, () -> stream.next(batch))) {
         if (stopSignal.isStopRequested()) {
           return Optional.empty();

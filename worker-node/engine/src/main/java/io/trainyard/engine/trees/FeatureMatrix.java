@@ -1,7 +1,7 @@
 package io.trainyard.engine.trees;
 
 import io.trainyard.data.item.Batch;
-import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.vectors.Vectors;
@@ -78,7 +78,7 @@ final class FeatureMatrix {
     Batch batch =
         new Batch(
             Math.max(1, FLOATS_PER_BATCH / inputSize), IntStream.range(0, inputSize).toArray());
-    try (ItemStream stream = split.inOrder()) {
+    try (BatchLoader stream = split.inOrder()) {
       for (long done = 0; done < count && stream.next(batch); done += batch.items()) {
         for (int item = 0; item < Math.min(batch.items(), count - done); item++) {
           receiver.accept(batch, item);

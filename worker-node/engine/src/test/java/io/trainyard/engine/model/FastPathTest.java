@@ -14,8 +14,8 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.data.item.ItemStream;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.train.SmallJobs;
 import io.trainyard.simd.SimdAvailability;
@@ -129,7 +129,7 @@ class FastPathTest {
 
   private static Batch batchOf(int items, int capacity, Network network) throws IOException {
     Batch batch = network.newBatch(capacity);
-    try (ItemStream stream = SmallJobs.of(items, network.hyperparameters()).training().inOrder()) {
+    try (BatchLoader stream = SmallJobs.of(items, network.hyperparameters()).training().inOrder()) {
       stream.next(batch);
     }
     return batch;

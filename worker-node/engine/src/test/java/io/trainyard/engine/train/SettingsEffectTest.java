@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.within;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
@@ -89,7 +89,7 @@ class SettingsEffectTest {
   private EvaluationResult evaluate(Network network) throws IOException {
     Evaluator result = new ClassificationTarget(10).newEvaluator();
     Batch batch = network.newBatch(256);
-    try (ItemStream items = held.inOrder()) {
+    try (BatchLoader items = held.inOrder()) {
       while (items.next(batch)) {
         result.add(batch, network.predict(batch));
       }

@@ -47,8 +47,8 @@ public final class FailureReason {
     }
     return switch (error.code()) {
       case EndReasons.OUT_OF_MEMORY -> CodedReason.of(ReasonCode.OUT_OF_MEMORY);
-      case EndReasons.DIVERGED -> ReleasedSentences.diverged(error.message());
-      case EndReasons.POISON -> ReleasedSentences.noProgress(error.message());
+      case EndReasons.DIVERGED -> LegacyReasonParser.diverged(error.message());
+      case EndReasons.POISON -> LegacyReasonParser.noProgress(error.message());
       default -> null;
     };
   }

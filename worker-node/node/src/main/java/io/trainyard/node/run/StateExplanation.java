@@ -46,7 +46,7 @@ public record StateExplanation(String sentence, @Nullable CodedReason coded) {
   /** Why a run is cancelled, from an event or an export. Released versions stored no code. */
   static StateExplanation ofCancelled(String sentence, @Nullable CodedReason coded) {
     return new StateExplanation(
-        sentence, coded == null ? ReleasedSentences.cancelled(sentence) : coded);
+        sentence, coded == null ? LegacyReasonParser.cancelled(sentence) : coded);
   }
 
   private static CodedReason ofOwned(RunPhase.Owned owned) {

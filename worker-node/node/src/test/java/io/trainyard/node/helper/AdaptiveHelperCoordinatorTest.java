@@ -8,8 +8,8 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
@@ -163,7 +163,7 @@ class AdaptiveHelperCoordinatorTest {
     Network network = train(epoch -> {}).network();
 
     Batch all = network.newBatch(ITEMS);
-    try (ItemStream items = training.inOrder()) {
+    try (BatchLoader items = training.inOrder()) {
       items.next(all);
     }
     FloatBuffer ofHelper = FloatBuffer.allocate(3 * ITEMS);

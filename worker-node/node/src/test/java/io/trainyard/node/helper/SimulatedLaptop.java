@@ -1,7 +1,7 @@
 package io.trainyard.node.helper;
 
 import io.trainyard.data.item.Batch;
-import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.train.PhaseTimer;
@@ -134,14 +134,14 @@ final class SimulatedLaptop implements WorkerExchange {
     }
 
     @Override
-    public ItemStream inOrder() {
+    public BatchLoader inOrder() {
       return data.inOrder();
     }
 
     @Override
-    public ItemStream shuffled(long seed, int epoch) {
-      ItemStream stream = data.shuffled(seed, epoch);
-      return new ItemStream() {
+    public BatchLoader shuffled(long seed, int epoch) {
+      BatchLoader stream = data.shuffled(seed, epoch);
+      return new BatchLoader() {
         @Override
         public boolean next(Batch batch) throws IOException {
           boolean more = stream.next(batch);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.TrainingJob;
@@ -64,12 +64,12 @@ class WorkerLimitTest {
   /** Data of which only the size matters. */
   private record Items(long items) implements SplitData {
     @Override
-    public ItemStream shuffled(long seed, int epoch) {
+    public BatchLoader shuffled(long seed, int epoch) {
       throw new UnsupportedOperationException();
     }
 
     @Override
-    public ItemStream inOrder() {
+    public BatchLoader inOrder() {
       throw new UnsupportedOperationException();
     }
   }

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.within;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.threads.ComputeThreads;
@@ -68,7 +68,8 @@ class PictureAugmenterTest {
     List<float[]> changed = new ArrayList<>();
 
     ComputeThreads before = new ComputeThreads(5).install();
-    try (ItemStream items = new InMemorySplitData(Collections.nCopies(PICTURES, chunk)).inOrder()) {
+    try (BatchLoader items =
+        new InMemorySplitData(Collections.nCopies(PICTURES, chunk)).inOrder()) {
       while (items.next(batch)) {
         for (int at = 0; at < batch.features().length; at += shape.size()) {
           changed.add(Arrays.copyOfRange(batch.features(), at, at + shape.size()));

@@ -1,7 +1,7 @@
 package io.trainyard.engine.train.blend;
 
 import io.trainyard.data.item.Batch;
-import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.targets.EvaluationResult;
@@ -206,7 +206,7 @@ public record TreeBlend(
 
   private void forEachBatch(Split split, BatchConsumer receiver) throws IOException {
     Batch batch = networks.network().newBatch(BATCH_SIZE);
-    try (ItemStream stream = job.split(split).inOrder()) {
+    try (BatchLoader stream = job.split(split).inOrder()) {
       for (long first = 0; stream.next(batch); first += batch.items()) {
         receiver.accept(first, batch);
         step.run();

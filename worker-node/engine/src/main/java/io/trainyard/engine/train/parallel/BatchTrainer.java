@@ -3,7 +3,7 @@ package io.trainyard.engine.train.parallel;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
-import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.augmentation.PictureAugmentation;
 import io.trainyard.data.item.augmentation.PictureAugmenter;
@@ -38,7 +38,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   private final Batch batch;
   private boolean classWeightsSet;
   private final @Nullable PictureAugmenter augmenter;
-  private @Nullable ItemStream stream;
+  private @Nullable BatchLoader stream;
 
   private double[] stepSeconds = {0};
   private int epoch;
@@ -98,7 +98,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
         network.skipIteration();
         continue;
       }
-      Optional<ItemStream> items = seek(round.epoch(), step.firstItem(), stopped);
+      Optional<BatchLoader> items = seek(round.epoch(), step.firstItem(), stopped);
       if (items.isEmpty()) {
         return Optional.empty();
       }
@@ -116,7 +116,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
             metrics.losses(), metrics.scores(), score == null ? null : score.metric()));
   }
 
-  private double trainStep(ShardStep step, ItemStream items) throws IOException {
+  private double trainStep(ShardStep step, BatchLoader items) throws IOException {
     Batch shard = loadBatch(items, step.items());
     network.setLearningRate(step.learningRate());
     return timer.time(TrainingPhase.TRAIN, () -> network.trainStep(shard, step.shardsPerBatch()));
@@ -154,7 +154,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
     int outputSize = network.layout().target().outputSize();
     FloatBuffer outputs = FloatBuffer.allocate(count * outputSize);
     Batch plain = network.newBatch(batch.capacity());
-    try (ItemStream items = training.inOrder()) {
+    try (BatchLoader items = training.inOrder()) {
       skip(items, first);
       while (outputs.hasRemaining() && items.next(plain)) {
         outputs.put(
@@ -168,7 +168,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
     return timer.seconds(TrainingPhase.LOAD) + timer.seconds(TrainingPhase.TRAIN);
   }
 
-  private Batch loadBatch(ItemStream from, int items) throws IOException {
+  private Batch loadBatch(BatchLoader from, int items) throws IOException {
     batch.setLimit(items);
     if (augmenter != null) {
       augmenter.moveTo(epoch, position);
@@ -184,9 +184,9 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
    * @param stopped asked before each skip
    * @return the stream from that item on; empty if stopped
    */
-  public Optional<ItemStream> seek(int wantedEpoch, long item, BooleanSupplier stopped)
+  public Optional<BatchLoader> seek(int wantedEpoch, long item, BooleanSupplier stopped)
       throws IOException {
-    ItemStream open = stream;
+    BatchLoader open = stream;
     if (open != null && epoch == wantedEpoch && position > item && open.rewind(position - item)) {
       position = item;
     }
@@ -206,7 +206,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
     return Optional.of(open);
   }
 
-  private void skip(ItemStream open, long items) throws IOException {
+  private void skip(BatchLoader open, long items) throws IOException {
     if (timer.time(TrainingPhase.LOAD, () -> open.skip(items)) < items) {
       throw new IllegalArgumentException(
           "the data has fewer items than the training has already learned");
@@ -227,7 +227,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
     int fittingItems = Math.max(1, MAX_SAMPLE_FLOATS / network.layout().itemShape().size());
     int size = (int) Math.min(training.items(), Math.min(MAX_SAMPLE_ITEMS, fittingItems));
     Batch sample = network.newBatch(size);
-    try (ItemStream items = training.shuffled(network.hyperparameters().seed(), 1)) {
+    try (BatchLoader items = training.shuffled(network.hyperparameters().seed(), 1)) {
       items.next(sample);
     }
     network.initFromData(sample);

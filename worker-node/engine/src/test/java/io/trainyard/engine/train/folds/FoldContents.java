@@ -2,7 +2,7 @@ package io.trainyard.engine.train.folds;
 
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
-import io.trainyard.data.item.ItemStream;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
@@ -40,7 +40,7 @@ final class FoldContents {
 
   static Batch item(SplitData split, long index, Network network) throws IOException {
     Batch batch = network.newBatch(1);
-    try (ItemStream items = split.inOrder()) {
+    try (BatchLoader items = split.inOrder()) {
       items.skip(index);
       items.next(batch);
     }

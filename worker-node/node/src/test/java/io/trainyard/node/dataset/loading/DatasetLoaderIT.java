@@ -10,8 +10,8 @@ import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.InMemorySplitData;
-import io.trainyard.data.item.ItemStream;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.StreamedSplitData;
 import io.trainyard.node.cache.BlobCache;
@@ -177,7 +177,7 @@ class DatasetLoaderIT {
     }
   }
 
-  private static List<Integer> itemHashes(ItemStream stream) throws IOException {
+  private static List<Integer> itemHashes(BatchLoader stream) throws IOException {
     List<Integer> hashes = new ArrayList<>();
     Batch batch = new Batch(1, IntStream.range(0, 28 * 28).toArray());
     try (stream) {

@@ -6,7 +6,7 @@ import java.io.IOException;
  * One pass over the items of a split, batch by batch. It is the counterpart of iterating over
  * PyTorch's DataLoader. Not thread-safe.
  */
-public interface ItemStream extends AutoCloseable {
+public interface BatchLoader extends AutoCloseable {
   /**
    * Clears the batch and fills it with the next items. Only the last batch may be partly filled.
    *

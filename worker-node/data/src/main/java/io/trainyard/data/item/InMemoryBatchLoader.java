@@ -6,34 +6,34 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
 /** A pass over items that can be read in any order. Not thread-safe. */
-final class InMemoryItemStream implements ItemStream {
+final class InMemoryBatchLoader implements BatchLoader {
   private final int items;
   private final ObjIntConsumer<Batch> adder;
   private final IntUnaryOperator order;
   private int position;
 
-  private InMemoryItemStream(int items, ObjIntConsumer<Batch> adder, IntUnaryOperator order) {
+  private InMemoryBatchLoader(int items, ObjIntConsumer<Batch> adder, IntUnaryOperator order) {
     this.items = items;
     this.adder = adder;
     this.order = order;
   }
 
   /** The adder copies the item with a given index into a batch. */
-  static ItemStream inOrder(int items, ObjIntConsumer<Batch> adder) {
-    return new InMemoryItemStream(items, adder, IntUnaryOperator.identity());
+  static BatchLoader inOrder(int items, ObjIntConsumer<Batch> adder) {
+    return new InMemoryBatchLoader(items, adder, IntUnaryOperator.identity());
   }
 
-  static ItemStream shuffled(int items, ObjIntConsumer<Batch> adder, long seed, int epoch) {
+  static BatchLoader shuffled(int items, ObjIntConsumer<Batch> adder, long seed, int epoch) {
     int[] order = IntStream.range(0, items).toArray();
     Shuffle.shuffle(order, new SplittableRandom(SeedMixer.mix(seed, epoch)));
-    return new InMemoryItemStream(items, adder, position -> order[position]);
+    return new InMemoryBatchLoader(items, adder, position -> order[position]);
   }
 
   /**
    * Shuffles so that an item has the same position in its batch in every epoch. A worker that
    * trains on the same part of each batch then meets the same items again.
    */
-  static ItemStream shuffledByPlace(
+  static BatchLoader shuffledByPlace(
       int items, ObjIntConsumer<Batch> adder, long seed, int epoch, int batchSize) {
     int[] order = IntStream.range(0, items).toArray();
     Shuffle.shuffle(order, new SplittableRandom(SeedMixer.mix(seed)));
@@ -44,7 +44,7 @@ final class InMemoryItemStream implements ItemStream {
       order[at] = order[other];
       order[other] = item;
     }
-    return new InMemoryItemStream(items, adder, position -> order[position]);
+    return new InMemoryBatchLoader(items, adder, position -> order[position]);
   }
 
   @Override

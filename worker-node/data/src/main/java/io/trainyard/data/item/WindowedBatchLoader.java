@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Streams the items of a window of chunks at a time and loads the next chunk meanwhile. */
-final class WindowedItemStream implements ItemStream {
+final class WindowedBatchLoader implements BatchLoader {
   private final ChunkSource source;
   private final AtomicIntegerArray chunkSizes;
   private final ChunkWindow window;
@@ -30,7 +30,7 @@ final class WindowedItemStream implements ItemStream {
   private int position;
 
   /** Without a random source, the items keep their order. */
-  WindowedItemStream(
+  WindowedBatchLoader(
       ChunkSource source,
       AtomicIntegerArray chunkSizes,
       ChunkWindow window,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the reasons that released versions stored in journals and exports only as sentences. These
  * sentences are frozen: do not change them with the wording, and add none. New reasons carry codes.
  */
-final class ReleasedSentences {
+final class LegacyReasonParser {
   private static final Pattern WORSE =
       Pattern.compile(
           "was stopped by its search: (\\d{1,3}\\.\\d) % after epoch (\\d{1,9}) is not among the best"
@@ -21,7 +21,7 @@ final class ReleasedSentences {
       Pattern.compile(
           "failed in (\\d{1,9}) attempts without progress, last because: (.*)", Pattern.DOTALL);
 
-  private ReleasedSentences() {}
+  private LegacyReasonParser() {}
 
   static CodedReason cancelled(String sentence) {
     Matcher worse = WORSE.matcher(sentence);
