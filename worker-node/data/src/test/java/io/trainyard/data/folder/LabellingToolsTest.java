@@ -66,7 +66,7 @@ class LabellingToolsTest extends ExportFixture {
         "label",
         i -> i + ".wav,'[{''start'':" + i % 2 + ",''end'':3,''labels'':[''Speech'']}]'");
 
-    assertThatThrownBy(this::read).hasMessageContaining("project-3.csv labels stretches");
+    assertThatThrownBy(this::read).hasMessageContaining("project-3.csv labels parts of the files");
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerKey;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
 import java.util.List;
@@ -130,8 +131,13 @@ public record TrainingSentences(Sentences sentences, RunView run) {
             named(result.testScore()),
             items,
             sentences.numbers().loss(result.testLoss()));
-    boolean threshold = result.estimate() != null && result.estimate().atThreshold() != null;
-    return threshold ? sentences.get("fact.test.withoutThreshold", score) : score;
+    Estimate verdict = result.estimate();
+    if (verdict != null && verdict.atThreshold() != null) {
+      score = sentences.get("fact.test.withoutThreshold", score);
+    }
+    return verdict != null && items > 0 && verdict.items() > items
+        ? sentences.get("fact.test.fewerItems", score, verdict.items())
+        : score;
   }
 
   @Nullable String validationScore() {

@@ -64,6 +64,18 @@ class RunFactsTest {
   }
 
   @Test
+  void aTestScoreOfFewerItemsPointsToTheVerdict() throws IOException {
+    ObjectNode estimate = run.withObject("/result/estimate");
+    estimate.put("metric", "accuracy").put("value", 0.98).put("low", 0.97).put("high", 0.99);
+    estimate.put("baseline", 0.1).put("items", 1_027);
+    assertThat(lines(Group.SCORES, Sentences.PLAIN).get(0)).endsWith("1,027 items, loss 0.0374");
+
+    estimate.put("items", 6_000);
+    assertThat(lines(Group.SCORES, Sentences.PLAIN).get(0))
+        .endsWith("; the verdict is measured on 6,000 items, and is more reliable");
+  }
+
+  @Test
   void bothLanguagesHaveTheSameFacts() throws IOException {
     for (Group group : Group.values()) {
       assertThat(lines(group, GERMAN)).isNotEmpty().hasSameSizeAs(lines(group, Sentences.PLAIN));
