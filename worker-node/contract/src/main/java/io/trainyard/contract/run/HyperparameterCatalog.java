@@ -7,6 +7,7 @@ import static io.trainyard.contract.run.HyperparameterDefinition.Group.NETWORK;
 import static io.trainyard.contract.run.HyperparameterDefinition.Group.STOPPING;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.run.HyperparameterDefinition.Group;
 import io.trainyard.contract.run.HyperparameterType.Choice;
 import io.trainyard.contract.run.HyperparameterType.DecimalNumber;
@@ -72,16 +73,23 @@ public final class HyperparameterCatalog {
           "trees", NETWORK, new Switch(), model -> model == ModelType.MLP ? false : null);
   public static final HyperparameterDefinition<List<Integer>> UNITS = layers("units", 8, 4096);
   public static final HyperparameterDefinition<List<Integer>> FILTERS = layers("filters", 5, 512);
+  public static final HyperparameterDefinition<String> LAYERS =
+      new HyperparameterDefinition<>(
+          LayerText.KEY, NETWORK, new HyperparameterType.Layers(), model -> LayerText.AUTO);
   public static final HyperparameterDefinition<Double> DROPOUT = number("dropout", NETWORK, 0.9);
 
   public static final HyperparameterDefinition<String> OPTIMIZER =
-      choice("optimizer", LEARNING, "adam", "adamw", "sgd");
+      choice("optimizer", LEARNING, "adam", "adamw", "sgd", "muon");
   public static final HyperparameterDefinition<Double> WEIGHT_DECAY =
       number("weightDecay", LEARNING, 1);
   public static final HyperparameterDefinition<String> SCHEDULE =
-      choice("schedule", LEARNING, "constant", "cosine", "step");
+      choice("schedule", LEARNING, "constant", "cosine", "step", "linear");
   public static final HyperparameterDefinition<Double> WARMUP_EPOCHS =
       number("warmupEpochs", LEARNING, 100);
+  public static final HyperparameterDefinition<Double> LABEL_SMOOTHING =
+      number("labelSmoothing", LEARNING, 0.5);
+  public static final HyperparameterDefinition<Double> CLIP_NORM =
+      number("clipNorm", LEARNING, 1000);
   public static final HyperparameterDefinition<String> CLASS_WEIGHTS =
       choice("classWeights", LEARNING, "equal", "balanced");
 
@@ -118,11 +126,14 @@ public final class HyperparameterCatalog {
           TREES,
           UNITS,
           FILTERS,
+          LAYERS,
           DROPOUT,
           OPTIMIZER,
           WEIGHT_DECAY,
           SCHEDULE,
           WARMUP_EPOCHS,
+          LABEL_SMOOTHING,
+          CLIP_NORM,
           CLASS_WEIGHTS,
           ANSWER,
           GRADIENT,

@@ -1,6 +1,7 @@
 package io.trainyard.contract.run;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.layers.LayerText;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
@@ -138,6 +139,34 @@ public sealed interface HyperparameterType<T> {
     @Override
     public String allowed() {
       return "true or false";
+    }
+  }
+
+  /**
+   * The layers of a network as one text, or {@code auto}. In JSON, each layer may also be a text of
+   * its own in a list. For a text with a fault, both conversions throw INVALID_HYPERPARAMETER,
+   * which names the layer.
+   */
+  record Layers() implements HyperparameterType<String> {
+    @Override
+    public Optional<String> fromJson(Object value) {
+      if (value instanceof List<?> list && list.stream().allMatch(String.class::isInstance)) {
+        return fromText(list.stream().map(Object::toString).collect(Collectors.joining(",")));
+      }
+      return value instanceof String text ? fromText(text) : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> fromText(String text) {
+      return Optional.of(
+          text.strip().equalsIgnoreCase(LayerText.AUTO)
+              ? LayerText.AUTO
+              : LayerText.canonical(LayerText.parse(text)));
+    }
+
+    @Override
+    public String allowed() {
+      return "a preset such as lenet-5, or layers such as \"conv 32, relu, maxpool 2\"";
     }
   }
 
