@@ -1,15 +1,16 @@
 package io.trainyard.simd;
 
 /**
- * Applies tanh or SELU in place to a matrix of shape (batch, size). The forward pass saves the
+ * Applies an {@link Activation} to a matrix of shape (batch, size). The forward pass saves the
  * derivatives, so the backward pass is {@code gradInput = gradOutput * derivatives}.
  */
 final class ActivationLayer implements Layer {
   private final int size;
-  private final SmoothActivation activation;
+  private final Activation activation;
+  private final Matrix output = new Matrix();
   private final Matrix derivatives = new Matrix();
 
-  ActivationLayer(int size, SmoothActivation activation) {
+  ActivationLayer(int size, Activation activation) {
     this.size = size;
     this.activation = activation;
   }
@@ -21,15 +22,17 @@ final class ActivationLayer implements Layer {
 
   @Override
   public long heapFloats(int batchSize) {
-    return (long) batchSize * size;
+    return 2L * batchSize * size;
   }
 
   @Override
   public Matrix forward(Matrix input, Pass pass) {
+    output.reserve(pass.batchSize(), size);
     derivatives.reserve(pass.batchSize(), size);
     pass.forEachItem(
-        4L * size, item -> activation.forward(input.row(item), derivatives.row(item), size));
-    return input;
+        4L * size,
+        item -> activation.forward(input.row(item), output.row(item), derivatives.row(item), size));
+    return output;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.trainyard.simd;
 import static io.trainyard.simd.VectorWidth.FLOATS;
 import static io.trainyard.simd.VectorWidth.LANES;
 
+import java.util.Arrays;
 import jdk.incubator.vector.FloatVector;
 
 /**
@@ -13,7 +14,18 @@ public final class Elementwise {
   /** Beyond this argument, the approximation of tanh is 1 as a float. */
   private static final float SATURATION = 4.97f * 2;
 
+  private static final float[] ZEROS = new float[1024];
+
   private Elementwise() {}
+
+  /**
+   * Fills a range with zeros, several times as fast as {@link Arrays#fill}. It needs no padding.
+   */
+  public static void zero(float[] values, int from, int length) {
+    for (int done = 0; done < length; done += ZEROS.length) {
+      System.arraycopy(ZEROS, 0, values, from + done, Math.min(ZEROS.length, length - done));
+    }
+  }
 
   /** Computes {@code sum += source}. */
   public static void add(float[] source, float[] sum, int from, int to) {
@@ -61,24 +73,35 @@ public final class Elementwise {
   }
 
   static void tanh(float[] source, float[] destination, int from, int to) {
-    scaledTanh(source, destination, from, to, 1, 0);
+    scaledTanh(source, destination, from, to, 1, 1, 0);
   }
 
   /** Computes {@code 1 / (1 + exp(-x))}, which equals {@code 0.5 + 0.5 * tanh(0.5 * x)}. */
   static void sigmoid(float[] source, float[] destination, int from, int to) {
-    scaledTanh(source, destination, from, to, 0.5f, 0.5f);
+    scaledTanh(source, destination, from, to, 0.5f, 0.5f, 0.5f);
+  }
+
+  /** Computes {@code sigmoid(slope * x)}. */
+  static void sigmoid(float[] source, float slope, float[] destination, int length) {
+    scaledTanh(source, destination, 0, length, 0.5f * slope, 0.5f, 0.5f);
   }
 
   /**
-   * Computes {@code offset + scale * tanh(scale * x)} with an error of at most 3e-7. Lambert's
+   * Computes {@code offset + scale * tanh(slope * x)} with an error of at most 3e-7. Lambert's
    * continued fraction gives p / q, the tanh of half the argument, and the double-angle formula
    * gives the result. The Vector API's own tanh is not used, because its last bits change once it
    * is compiled.
    */
   private static void scaledTanh(
-      float[] source, float[] destination, int from, int to, float scale, float offset) {
+      float[] source,
+      float[] destination,
+      int from,
+      int to,
+      float slope,
+      float scale,
+      float offset) {
     for (int i = from; i < to; i += LANES) {
-      FloatVector x = FloatVector.fromArray(FLOATS, source, i).mul(0.5f * scale);
+      FloatVector x = FloatVector.fromArray(FLOATS, source, i).mul(0.5f * slope);
       FloatVector s = x.mul(x);
       FloatVector p = s.add(378f).fma(s, FloatVector.broadcast(FLOATS, 17325f));
       p = p.fma(s, FloatVector.broadcast(FLOATS, 135135f)).mul(x);

@@ -15,14 +15,25 @@ final class GradientAccumulator {
    * to the update. If a batch has only one, its gradient goes straight to the update.
    */
   GradientReceiver forMicroBatch(boolean first, boolean last, GradientReceiver update) {
-    GradientReceiver next =
-        last
-            ? update
-            : (offset, gradient, from, length, decays) -> sum.put(offset, gradient, from, length);
+    GradientReceiver next = last ? update : storing();
     return first
         ? next
-        : (offset, gradient, from, length, decays) ->
+        : new GradientReceiver() {
+          @Override
+          public void accept(int offset, float[] gradient, int from, int length, boolean decays) {
             addToSum(offset, gradient, from, length, decays, next);
+          }
+
+          @Override
+          public GradientReceiver forWholeBatch() {
+            return next;
+          }
+        };
+  }
+
+  /** Returns a receiver that only writes into the buffer. */
+  GradientReceiver storing() {
+    return (offset, gradient, from, length, decays) -> sum.put(offset, gradient, from, length);
   }
 
   private void addToSum(

@@ -16,4 +16,12 @@ public interface GradientReceiver {
    *     for its biases, whereas fine-tuning passes true for all parameters.
    */
   void accept(int offset, float[] gradient, int from, int length, boolean decays);
+
+  /**
+   * Returns the receiver for a layer that sums the micro-batches itself. Such a layer hands over
+   * its gradient only once, in the last micro-batch.
+   */
+  default GradientReceiver forWholeBatch() {
+    return this;
+  }
 }

@@ -15,6 +15,11 @@ public interface Layer {
     return 0;
   }
 
+  /** Returns whether it has parameters that training changes. */
+  default boolean isTrained() {
+    return parameterCount() > 0;
+  }
+
   /** Returns how many floats the layer keeps in the heap while it trains on so many items. */
   long heapFloats(int batchSize);
 
@@ -26,7 +31,10 @@ public interface Layer {
     return 0;
   }
 
-  /** Returns the output, of shape (batch, outputSize). It stays valid until the next pass. */
+  /**
+   * Returns the output, of shape (batch, outputSize). It stays valid until the next pass. The input
+   * must not change.
+   */
   Matrix forward(Matrix input, Pass pass);
 
   /**
@@ -37,15 +45,23 @@ public interface Layer {
    * @param gradOutput the gradient of the output, which the layer may overwrite
    * @param pass may have only some items of the forward pass; gradOutput and the result have a row
    *     for each of them
-   * @return the gradient of the input. If no earlier layer has parameters, nothing needs it, and a
+   * @return the gradient of the input. If no earlier layer is trained, nothing needs it, and a
    *     layer may return a placeholder.
    */
   Matrix backward(Matrix gradOutput, Pass pass, GradientReceiver receiver);
 
   /**
-   * A forward or backward pass of one micro-batch through the layers.
+   * The place of a micro-batch. The parameters do not change from the first to the last of a batch.
    *
    * @param firstItem the position of its first item in the whole batch
+   * @param earlierMicroBatches about how many came before it in the whole training
+   */
+  record Position(int firstItem, boolean isFirst, boolean isLast, long earlierMicroBatches) {}
+
+  /**
+   * A forward or backward pass of one micro-batch through the layers.
+   *
+   * @param position where the micro-batch lies in its batch
    * @param batchSize the number of items in this pass
    * @param training whether a backward pass follows, and dropout is active
    * @param seed the seed of the whole batch's random numbers
@@ -53,20 +69,25 @@ public interface Layer {
    */
   @SuppressWarnings("ArrayRecordComponent")
   record Pass(
-      int firstItem,
+      Position position,
       int batchSize,
       boolean training,
       long seed,
       Splitter splitter,
       int @Nullable [] sampledRows) {
 
+    /** Creates the only pass of a first step. */
     public Pass(int firstItem, int batchSize, boolean training, long seed, Splitter splitter) {
-      this(firstItem, batchSize, training, seed, splitter, null);
+      this(new Position(firstItem, true, true, 0), batchSize, training, seed, splitter, null);
+    }
+
+    public int firstItem() {
+      return position.firstItem();
     }
 
     /** Returns a backward pass that has only these rows of this forward pass. */
     public Pass subset(int[] rows) {
-      return new Pass(firstItem, rows.length, training, seed, splitter, rows);
+      return new Pass(position, rows.length, training, seed, splitter, rows);
     }
 
     /** Returns the row that an item of this pass had in the forward pass. */
@@ -80,7 +101,7 @@ public interface Layer {
     }
 
     /** Spreads work on single items over the threads. {@link Splitter} defines the unit of cost. */
-    void forEachItem(long costEach, IntConsumer item) {
+    public void forEachItem(long costEach, IntConsumer item) {
       splitter.forEachRow(batchSize, costEach, item);
     }
   }

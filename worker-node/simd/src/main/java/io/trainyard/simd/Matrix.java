@@ -69,7 +69,7 @@ public final class Matrix {
   }
 
   /** Replaces the content with the transpose of a block of shape (height, columns). */
-  Matrix transpose(Block source, int height, int columns) {
+  public Matrix transpose(Block source, int height, int columns) {
     reserve(columns, height).whole().putTransposed(source, height, columns);
     return this;
   }

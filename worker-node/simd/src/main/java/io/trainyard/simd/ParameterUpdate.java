@@ -71,9 +71,8 @@ public final class ParameterUpdate implements GradientReceiver {
       group++;
     }
     StepFactors factors = decays ? factorsWithDecay[group] : factorsWithoutDecay[group];
-    // Adam's state has, group after group, a group's first moments and then its second moments.
-    int firstMoment = hasSecondMoment ? groups[group].first() + offset : offset;
-    int secondMoment = groups[group].end() + offset;
+    int firstMoment = groups[group].firstMomentOf(offset, hasSecondMoment ? 2 : 1);
+    int secondMoment = firstMoment + groups[group].size();
     int inPlace = inHeap ? length - length % LANES : 0;
     if (inPlace > 0) {
       // These arrays come from outside, and in production the JVM does not check vector bounds.

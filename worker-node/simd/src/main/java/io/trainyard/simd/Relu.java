@@ -7,11 +7,19 @@ import jdk.incubator.vector.FloatVector;
 
 /**
  * ReLU, fused with the bias of a dense layer: {@code y = max(floor, x + bias)}. A floor of 0 gives
- * the ReLU, and one of negative infinity gives no activation. NaN stays NaN. All methods work in
- * place on whole vectors, so arrays need padding.
+ * the ReLU, and one of negative infinity gives no activation. NaN stays NaN. All methods work on
+ * whole vectors, so arrays need padding.
  */
-final class Relu {
+public final class Relu {
   private Relu() {}
+
+  /** Computes a plain ReLU. The two arrays may be the same. */
+  public static void forward(float[] input, float[] output, int length) {
+    for (int i = 0; i < length; i += LANES) {
+      FloatVector value = FloatVector.fromArray(FLOATS, input, i);
+      value.blend(0f, value.lt(0f)).intoArray(output, i);
+    }
+  }
 
   /** Computes one unit for all items, which share its bias. */
   static void forwardUnit(float[] values, int length, float bias, float floor) {
@@ -31,7 +39,7 @@ final class Relu {
   }
 
   /** Sets the gradient to zero where the output was zero. */
-  static void backward(float[] output, float[] gradient, int from, int to) {
+  public static void backward(float[] output, float[] gradient, int from, int to) {
     for (int i = from; i < to; i += LANES) {
       FloatVector value = FloatVector.fromArray(FLOATS, output, i);
       FloatVector.fromArray(FLOATS, gradient, i).blend(0f, value.eq(0f)).intoArray(gradient, i);

@@ -2,9 +2,12 @@ package io.trainyard.simd;
 
 import io.trainyard.simd.Layer.Pass;
 import io.trainyard.simd.optimizer.OptimizerStep;
+import io.trainyard.simd.optimizer.WholeGradientUpdate;
 import io.trainyard.simd.tile.GemmTile;
 import java.nio.FloatBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +30,11 @@ public final class SimdNetwork {
 
   private final FloatBuffer parameters;
   private final int inputSize;
-  private final List<Layer> layers;
+  private final LayerSequence layers;
   private final Splitter splitter;
   private final int microBatchSize;
+  private final boolean normalizes;
+  private final @Nullable WholeGradientUpdate wholeGradientUpdate;
   private final @Nullable BatchImportanceSampling sampling;
   private final Matrix input = new Matrix();
 
@@ -48,30 +53,51 @@ public final class SimdNetwork {
    */
   public record TrainingBuffers(FloatBuffer optimizerState, FloatBuffer gradient) {}
 
-  SimdNetwork(
-      FloatBuffer parameters,
-      int inputSize,
-      List<Layer> layers,
+  /**
+   * @param normalizedItems the size of a micro-batch with batch normalization; 0 without
+   * @param wholeGradient null if the update needs neither gradient clipping nor Muon
+   */
+  record Options(
       boolean importanceSampling,
-      Threads threads) {
-    this.sampling = importanceSampling ? new BatchImportanceSampling(layers) : null;
+      int normalizedItems,
+      WholeGradientUpdate.@Nullable Settings wholeGradient) {}
+
+  SimdNetwork(FloatBuffer parameters, LayerSequence layers, Options options, Threads threads) {
+    this.sampling =
+        options.importanceSampling ? new BatchImportanceSampling(layers.layers()) : null;
     this.splitter = new Splitter(threads);
     this.parameters = parameters;
-    this.inputSize = inputSize;
-    this.layers = List.copyOf(layers);
+    this.inputSize = layers.inputSize();
+    this.layers = layers;
+    this.normalizes = options.normalizedItems > 0;
+    this.wholeGradientUpdate =
+        options.wholeGradient == null
+            ? null
+            : new WholeGradientUpdate(options.wholeGradient, splitter);
     long fitting = MICRO_BATCH_FLOATS / (heapFloats(1) - heapFloats(0));
-    this.microBatchSize = (int) Math.max(1, Math.min(MAX_MICRO_BATCH_SIZE, fitting));
+    this.microBatchSize =
+        normalizes
+            ? options.normalizedItems
+            : (int) Math.max(1, Math.min(MAX_MICRO_BATCH_SIZE, fitting));
   }
 
-  /** Returns whether the layers are small enough. If not, the network must not be used. */
+  /**
+   * Returns the first item of each micro-batch, followed by the batch size, for a network with
+   * batch normalization. The sizes are even, because a small remainder would have noisy statistics.
+   */
+  public static int[] normalizationGroups(int batchSize, int maxItems) {
+    int count = (batchSize + maxItems - 1) / maxItems;
+    return IntStream.rangeClosed(0, count).map(i -> (int) ((long) i * batchSize / count)).toArray();
+  }
+
+  /** Returns whether the layers take so little heap that they need no other check. */
   public boolean fitsIntoHeap() {
     return heapFloats(GemmTile.HEIGHT) <= MAX_HEAP_FLOATS;
   }
 
   /** Returns the most heap that the layers take, for batches of any size. */
   public long heapBytes() {
-    long extra = layers.stream().mapToLong(layer -> layer.extraHeapFloats(microBatchSize)).sum();
-    return Float.BYTES * (heapFloats(microBatchSize) + extra);
+    return Float.BYTES * (heapFloats(microBatchSize) + layers.extraHeapFloats(microBatchSize));
   }
 
   /** Returns whether the parameters are in this very buffer. */
@@ -81,16 +107,14 @@ public final class SimdNetwork {
   }
 
   private long heapFloats(int batchSize) {
-    return (long) batchSize * inputSize
-        + layers.stream().mapToLong(layer -> layer.heapFloats(batchSize)).sum();
+    return (long) batchSize * inputSize + layers.heapFloats(batchSize);
   }
 
   /** Returns the logits (batchSize, outputSize) for features of shape (batchSize, inputSize). */
   public float[] predict(float[] features, int batchSize) {
-    int outputSize = outputSize();
+    int outputSize = layers.outputSize();
     float[] result = new float[batchSize * outputSize];
-    for (int first = 0; first < batchSize; first += microBatchSize) {
-      Pass pass = new Pass(first, Math.min(microBatchSize, batchSize - first), false, 0, splitter);
+    for (Pass pass : passes(batchSize, false, 0, 0)) {
       splitter.runAsBusyThread(() -> predictMicroBatch(features, pass, result, outputSize));
     }
     return result;
@@ -109,7 +133,8 @@ public final class SimdNetwork {
    *
    * <p>The update is fused with the backward pass. Each layer hands its gradient to a {@link
    * ParameterUpdate}, which applies the optimizer at once. With several micro-batches, a {@link
-   * GradientAccumulator} sums their gradients, and the update happens during the last one.
+   * GradientAccumulator} sums their gradients, and the update happens during the last one. Only a
+   * {@link WholeGradientUpdate} waits for the end of the backward pass.
    *
    * <p>Afterwards, the parameters and the optimizer's state may be in another order until {@link
    * #restoreOrder}.
@@ -124,38 +149,62 @@ public final class SimdNetwork {
       Loss loss,
       OptimizerStep step,
       TrainingBuffers buffers) {
-    ParameterUpdate update =
+    ParameterUpdate fused =
         new ParameterUpdate(parameters, buffers.optimizerState(), step, batchSize);
-    // The gradients of several micro-batches could not be added if their orders differed.
-    allowReordering(batchSize <= microBatchSize ? update.firstGroupRegions() : List.of());
     GradientAccumulator accumulator = new GradientAccumulator(buffers.gradient());
-    for (int first = 0; first < batchSize; first += microBatchSize) {
-      Pass pass =
-          new Pass(first, Math.min(microBatchSize, batchSize - first), true, seed, splitter);
-      GradientReceiver receiver =
-          accumulator.forMicroBatch(first == 0, first + microBatchSize >= batchSize, update);
-      splitter.runAsBusyThread(() -> trainMicroBatch(features, pass, loss, receiver));
-    }
+    GradientReceiver update = wholeGradientUpdate == null ? fused : accumulator.storing();
+    // A gradient that is stored must have DL4J's order.
+    boolean stored = batchSize > microBatchSize || wholeGradientUpdate != null;
+    allowReordering(stored ? List.of() : fused.firstGroupRegions());
+    splitter.runAsBusyThread(
+        () -> {
+          for (Pass pass : passes(batchSize, true, seed, step.iteration())) {
+            trainMicroBatch(
+                features,
+                pass,
+                loss,
+                accumulator.forMicroBatch(
+                    pass.position().isFirst(), pass.position().isLast(), update));
+          }
+          if (wholeGradientUpdate != null) {
+            wholeGradientUpdate.apply(
+                parameters, buffers.optimizerState(), buffers.gradient(), step, batchSize);
+          }
+        });
   }
 
   private void trainMicroBatch(float[] features, Pass pass, Loss loss, GradientReceiver receiver) {
     Matrix logits = forward(features, pass);
     Matrix gradLogits = lossBackward(logits, pass, loss);
-    Pass backwardPass = sampling == null ? pass : sampling.draw(gradLogits, outputSize(), pass);
-    backward(backwardPass.select(gradLogits), backwardPass, receiver);
+    Pass backwardPass =
+        sampling == null ? pass : sampling.draw(gradLogits, layers.outputSize(), pass);
+    layers.backward(backwardPass.select(gradLogits), backwardPass, receiver);
+  }
+
+  private List<Pass> passes(int batchSize, boolean training, long seed, long iteration) {
+    int count = (batchSize + microBatchSize - 1) / microBatchSize;
+    int[] starts =
+        normalizes && training
+            ? normalizationGroups(batchSize, microBatchSize)
+            : IntStream.rangeClosed(0, count)
+                .map(i -> Math.min(batchSize, i * microBatchSize))
+                .toArray();
+    List<Pass> passes = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) {
+      var position = new Layer.Position(starts[i], i == 0, i == count - 1, iteration * count + i);
+      passes.add(new Pass(position, starts[i + 1] - starts[i], training, seed, splitter, null));
+    }
+    return passes;
   }
 
   private Matrix forward(float[] features, Pass pass) {
-    Matrix activations = input.reserve(pass.batchSize(), inputSize);
+    input.reserve(pass.batchSize(), inputSize);
     pass.forEachItem(
         2L * inputSize,
         item ->
             System.arraycopy(
                 features, (pass.firstItem() + item) * inputSize, input.row(item), 0, inputSize));
-    for (Layer layer : layers) {
-      activations = layer.forward(activations, pass);
-    }
-    return activations;
+    return layers.forward(input, pass);
   }
 
   /** Replaces the logits with their gradient, and returns the same matrix. */
@@ -164,13 +213,6 @@ public final class SimdNetwork {
       loss.backward(pass.firstItem() + item, logits.row(item));
     }
     return logits;
-  }
-
-  private void backward(Matrix gradLogits, Pass pass, GradientReceiver receiver) {
-    Matrix gradient = gradLogits;
-    for (int i = layers.size() - 1; i >= 0; i--) {
-      gradient = layers.get(i).backward(gradient, pass, receiver);
-    }
   }
 
   /**
@@ -182,12 +224,8 @@ public final class SimdNetwork {
   }
 
   private void allowReordering(List<ParameterUpdate.Region> regions) {
-    if (layers.get(0) instanceof DenseLayer first) {
+    if (layers.layers().get(0) instanceof DenseLayer first) {
       first.sparseInput().allowReordering(regions);
     }
-  }
-
-  private int outputSize() {
-    return layers.get(layers.size() - 1).outputSize();
   }
 }

@@ -24,7 +24,7 @@ public final class SimdWarmUp {
     SimdNetworkBuilder builder =
         new SimdNetworkBuilder(FloatBuffer.allocate(parameterCount), List.of(units));
     builder.addDense(units, false);
-    builder.addActivation(SmoothActivation.SELU);
+    builder.addActivation(Activation.SELU);
     builder.addDense(4 * GemmTile.HEIGHT, true);
     SimdNetwork network = builder.build(new Splitter.CallingThread());
     var buffers =

@@ -80,10 +80,10 @@ class RandomShapesTest {
           layers -> {
             layers.addRepeat(copies);
             layers.addScale(false);
-            layers.addActivation(SmoothActivation.TANH);
+            layers.addActivation(Activation.TANH);
             layers.addDropout(0.5);
             layers.addDense(units, false);
-            layers.addActivation(SmoothActivation.SELU);
+            layers.addActivation(Activation.SELU);
           });
     }
   }
@@ -118,7 +118,7 @@ class RandomShapesTest {
       check(
           List.of(channels, 9 + size(9), 9 + size(9)),
           (9 * channels + 1) * first + (9 * first + 1) * second,
-          layers -> layers.addConv2dBlocks(List.of(first, second)));
+          layers -> layers.addFusedConv2dBlocks(List.of(first, second)));
     }
   }
 

@@ -27,7 +27,7 @@ class SimdNetworkTest {
   void convolutionsGiveTheSameBitsEverywhere(int threads) {
     FloatBuffer parameters = FloatBuffer.wrap(randomFloats(588 + 7600 + 81 * 37 + 38 * 3));
     SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, List.of(3, 14, 13));
-    builder.addConv2dBlocks(List.of(21, 40));
+    builder.addFusedConv2dBlocks(List.of(21, 40));
     builder.addDense(37, true);
     builder.addDropout(0.7);
     builder.addDense(3, false);

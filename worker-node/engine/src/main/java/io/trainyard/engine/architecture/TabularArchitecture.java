@@ -4,7 +4,6 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.simd.SimdNetworkBuilder;
-import io.trainyard.simd.SmoothActivation;
 import java.util.List;
 import org.deeplearning4j.nn.conf.distribution.NormalDistribution;
 import org.deeplearning4j.nn.conf.layers.BaseLayer;
@@ -88,12 +87,12 @@ public record TabularArchitecture(List<Integer> units) implements DenseArchitect
       layers.addRepeat(featuresPerColumn(item));
     }
     layers.addScale(false);
-    layers.addActivation(SmoothActivation.TANH);
+    layers.addActivation(io.trainyard.simd.Activation.TANH);
     layers.addScale(false);
     layers.addScale(false);
     for (int size : units) {
       layers.addDense(size, false);
-      layers.addActivation(SmoothActivation.SELU);
+      layers.addActivation(io.trainyard.simd.Activation.SELU);
     }
   }
 

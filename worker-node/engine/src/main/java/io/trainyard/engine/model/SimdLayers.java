@@ -3,7 +3,6 @@ package io.trainyard.engine.model;
 import io.trainyard.engine.vectors.SharedThreads;
 import io.trainyard.simd.SimdNetwork;
 import io.trainyard.simd.SimdNetworkBuilder;
-import io.trainyard.simd.SmoothActivation;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,10 +36,10 @@ import org.nd4j.linalg.activations.impl.ActivationTanH;
  */
 final class SimdLayers {
   private static final int[] KERNEL_SIZE = {3, 3};
-  private static final Map<Class<?>, SmoothActivation> SMOOTH =
+  private static final Map<Class<?>, io.trainyard.simd.Activation> SMOOTH =
       Map.of(
-          ActivationTanH.class, SmoothActivation.TANH,
-          ActivationSELU.class, SmoothActivation.SELU);
+          ActivationTanH.class, io.trainyard.simd.Activation.TANH,
+          ActivationSELU.class, io.trainyard.simd.Activation.SELU);
 
   private SimdLayers() {}
 
@@ -54,7 +53,7 @@ final class SimdLayers {
     SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, itemShape);
     List<Integer> outChannels = conv2dOutChannels(layers);
     if (!outChannels.isEmpty()) {
-      builder.addConv2dBlocks(outChannels);
+      builder.addFusedConv2dBlocks(outChannels);
     }
     for (Layer layer : layers.subList(2 * outChannels.size(), layers.size())) {
       if (!add(layer, builder)) {
@@ -115,7 +114,7 @@ final class SimdLayers {
   }
 
   private static boolean addActivation(IActivation activation, SimdNetworkBuilder builder) {
-    SmoothActivation smooth = SMOOTH.get(activation.getClass());
+    io.trainyard.simd.Activation smooth = SMOOTH.get(activation.getClass());
     if (smooth != null) {
       builder.addActivation(smooth);
     }

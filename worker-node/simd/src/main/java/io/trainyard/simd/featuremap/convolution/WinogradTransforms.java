@@ -1,0 +1,158 @@
+package io.trainyard.simd.featuremap.convolution;
+
+import static io.trainyard.simd.VectorWidth.FLOATS;
+
+import java.util.stream.IntStream;
+import jdk.incubator.vector.FloatVector;
+
+/**
+ * The transforms of Winograd's F(4, 3) along one axis, for the points 0, ±1, ±2 and infinity. Each
+ * call transforms many rows or columns of tiles, one vector of channels at a time.
+ */
+final class WinogradTransforms {
+  /** The matrix G, which turns three weights into six points. */
+  static final double[][] WEIGHTS = {
+    {1.0 / 4, 0, 0},
+    {-1.0 / 6, -1.0 / 6, -1.0 / 6},
+    {-1.0 / 6, 1.0 / 6, -1.0 / 6},
+    {1.0 / 24, 1.0 / 12, 1.0 / 6},
+    {1.0 / 24, -1.0 / 12, 1.0 / 6},
+    {0, 0, 1}
+  };
+
+  /** Where each row or column begins, and the distance between its elements. */
+  static final class Walk {
+    private final int[] offsets;
+    private final int stride;
+
+    Walk(IntStream offsets, int stride) {
+      this.offsets = offsets.toArray();
+      this.stride = stride;
+    }
+  }
+
+  private WinogradTransforms() {}
+
+  /** Applies Bᵀ: six pixels become six points. */
+  static void input(float[] source, int from, Walk reading, float[] target, int to, Walk writing) {
+    int[] sources = reading.offsets;
+    int[] targets = writing.offsets;
+    int in = reading.stride;
+    int out = writing.stride;
+    FloatVector two = FloatVector.broadcast(FLOATS, 2f);
+    FloatVector minusFour = FloatVector.broadcast(FLOATS, -4f);
+    for (int i = 0; i < sources.length; i++) {
+      int at = from + sources[i];
+      FloatVector d0 = FloatVector.fromArray(FLOATS, source, at);
+      FloatVector d1 = FloatVector.fromArray(FLOATS, source, at + in);
+      FloatVector d2 = FloatVector.fromArray(FLOATS, source, at + 2 * in);
+      FloatVector d3 = FloatVector.fromArray(FLOATS, source, at + 3 * in);
+      FloatVector d4 = FloatVector.fromArray(FLOATS, source, at + 4 * in);
+      FloatVector d5 = FloatVector.fromArray(FLOATS, source, at + 5 * in);
+      FloatVector even = d2.fma(minusFour, d4);
+      FloatVector odd = d1.fma(minusFour, d3);
+      FloatVector evenOfTwo = d4.sub(d2);
+      FloatVector oddOfTwo = d3.sub(d1).mul(two);
+      at = to + targets[i];
+      d2.sub(d0).fma(minusFour, evenOfTwo).intoArray(target, at);
+      even.add(odd).intoArray(target, at + out);
+      even.sub(odd).intoArray(target, at + 2 * out);
+      evenOfTwo.add(oddOfTwo).intoArray(target, at + 3 * out);
+      evenOfTwo.sub(oddOfTwo).intoArray(target, at + 4 * out);
+      d3.fma(minusFour, d5.sub(odd)).intoArray(target, at + 5 * out);
+    }
+  }
+
+  /** Applies Aᵀ: six points become four pixels. */
+  static void output(float[] source, int from, Walk reading, float[] target, int to, Walk writing) {
+    int[] sources = reading.offsets;
+    int[] targets = writing.offsets;
+    int in = reading.stride;
+    int out = writing.stride;
+    FloatVector two = FloatVector.broadcast(FLOATS, 2f);
+    FloatVector four = FloatVector.broadcast(FLOATS, 4f);
+    FloatVector eight = FloatVector.broadcast(FLOATS, 8f);
+    for (int i = 0; i < sources.length; i++) {
+      int at = from + sources[i];
+      FloatVector m0 = FloatVector.fromArray(FLOATS, source, at);
+      FloatVector m1 = FloatVector.fromArray(FLOATS, source, at + in);
+      FloatVector m2 = FloatVector.fromArray(FLOATS, source, at + 2 * in);
+      FloatVector m3 = FloatVector.fromArray(FLOATS, source, at + 3 * in);
+      FloatVector m4 = FloatVector.fromArray(FLOATS, source, at + 4 * in);
+      FloatVector m5 = FloatVector.fromArray(FLOATS, source, at + 5 * in);
+      FloatVector even = m1.add(m2);
+      FloatVector odd = m1.sub(m2);
+      FloatVector evenOfTwo = m3.add(m4);
+      FloatVector oddOfTwo = m3.sub(m4);
+      at = to + targets[i];
+      m0.add(even).add(evenOfTwo).intoArray(target, at);
+      oddOfTwo.fma(two, odd).intoArray(target, at + out);
+      evenOfTwo.fma(four, even).intoArray(target, at + 2 * out);
+      oddOfTwo.fma(eight, odd.add(m5)).intoArray(target, at + 3 * out);
+    }
+  }
+
+  /** Applies A: the gradients of four pixels become those of six points. */
+  static void gradOutput(
+      float[] source, int from, Walk reading, float[] target, int to, Walk writing) {
+    int[] sources = reading.offsets;
+    int[] targets = writing.offsets;
+    int in = reading.stride;
+    int out = writing.stride;
+    FloatVector two = FloatVector.broadcast(FLOATS, 2f);
+    FloatVector four = FloatVector.broadcast(FLOATS, 4f);
+    for (int i = 0; i < sources.length; i++) {
+      int at = from + sources[i];
+      FloatVector y0 = FloatVector.fromArray(FLOATS, source, at);
+      FloatVector y1 = FloatVector.fromArray(FLOATS, source, at + in);
+      FloatVector y2 = FloatVector.fromArray(FLOATS, source, at + 2 * in);
+      FloatVector y3 = FloatVector.fromArray(FLOATS, source, at + 3 * in);
+      FloatVector even = y0.add(y2);
+      FloatVector odd = y1.add(y3);
+      FloatVector evenOfTwo = y2.fma(four, y0);
+      FloatVector oddOfTwo = y3.fma(four, y1).mul(two);
+      at = to + targets[i];
+      y0.intoArray(target, at);
+      even.add(odd).intoArray(target, at + out);
+      even.sub(odd).intoArray(target, at + 2 * out);
+      evenOfTwo.add(oddOfTwo).intoArray(target, at + 3 * out);
+      evenOfTwo.sub(oddOfTwo).intoArray(target, at + 4 * out);
+      y3.intoArray(target, at + 5 * out);
+    }
+  }
+
+  /**
+   * Applies B: the gradients of six points become those of six pixels. The first two pixels also
+   * belong to the tile before, so it adds to them.
+   */
+  static void gradInput(
+      float[] source, int from, Walk reading, float[] target, int to, Walk writing) {
+    int[] sources = reading.offsets;
+    int[] targets = writing.offsets;
+    int in = reading.stride;
+    int out = writing.stride;
+    FloatVector two = FloatVector.broadcast(FLOATS, 2f);
+    FloatVector four = FloatVector.broadcast(FLOATS, 4f);
+    for (int i = 0; i < sources.length; i++) {
+      int at = from + sources[i];
+      FloatVector r0 = FloatVector.fromArray(FLOATS, source, at);
+      FloatVector r1 = FloatVector.fromArray(FLOATS, source, at + in);
+      FloatVector r2 = FloatVector.fromArray(FLOATS, source, at + 2 * in);
+      FloatVector r3 = FloatVector.fromArray(FLOATS, source, at + 3 * in);
+      FloatVector r4 = FloatVector.fromArray(FLOATS, source, at + 4 * in);
+      FloatVector r5 = FloatVector.fromArray(FLOATS, source, at + 5 * in);
+      FloatVector even = r1.add(r2).add(r0);
+      FloatVector odd = r5.sub(r1.sub(r2));
+      FloatVector evenOfTwo = r3.add(r4).add(r0);
+      FloatVector oddOfTwo = r3.sub(r4).mul(two);
+      at = to + targets[i];
+      r0.fma(four, FloatVector.fromArray(FLOATS, target, at)).intoArray(target, at);
+      odd.fma(four, FloatVector.fromArray(FLOATS, target, at + out).sub(oddOfTwo))
+          .intoArray(target, at + out);
+      even.fma(four, evenOfTwo).neg().intoArray(target, at + 2 * out);
+      oddOfTwo.sub(r5.fma(four, odd)).intoArray(target, at + 3 * out);
+      even.add(evenOfTwo).sub(r0).intoArray(target, at + 4 * out);
+      r5.intoArray(target, at + 5 * out);
+    }
+  }
+}
