@@ -5,8 +5,8 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 
 /**
- * The learning rate schedule: a linear warm-up, and a constant rate, cosine annealing or step
- * decay. It depends only on the iteration, so a resumed training has the same rates.
+ * The learning rate schedule: a linear warm-up, and a constant rate, cosine annealing, linear decay
+ * or step decay. It depends only on the iteration, so a resumed training has the same rates.
  *
  * @param name one of the options of {@link HyperparameterCatalog#SCHEDULE}
  */
@@ -33,12 +33,14 @@ record LearningRateSchedule(String name, double warmupEpochs, long iterationsPer
     double warmupIterations = warmupEpochs * iterationsPerEpoch;
     double totalIterations = (double) epochs * iterationsPerEpoch;
     double warmupFactor = iteration + 1 < warmupIterations ? (iteration + 1) / warmupIterations : 1;
+    // This is below 1 even in the last iteration.
+    double decayed =
+        iteration <= warmupIterations
+            ? 0
+            : (iteration - warmupIterations) / (totalIterations - warmupIterations);
     return switch (name) {
-      case "cosine" ->
-          peakRate
-              * (iteration <= warmupIterations
-                  ? warmupFactor
-                  : cosine((iteration - warmupIterations) / (totalIterations - warmupIterations)));
+      case "cosine" -> peakRate * warmupFactor * cosine(decayed);
+      case "linear" -> peakRate * warmupFactor * (1 - decayed);
       case "step" ->
           peakRate
               * warmupFactor

@@ -27,6 +27,17 @@ class LearningRateScheduleTest {
   }
 
   @Test
+  void linearFallsEvenlyAfterTheWarmUpAndStaysAboveZero() {
+    LearningRateSchedule linear = new LearningRateSchedule("linear", 1, 10);
+
+    assertThat(linear.rate(1, 4, EPOCHS)).isEqualTo(0.5);
+    assertThat(linear.rate(1, 10, EPOCHS)).isEqualTo(1);
+    assertThat(linear.rate(1, 20, EPOCHS)).isCloseTo(0.8, within(1e-12));
+    assertThat(linear.rate(1, 35, EPOCHS)).isCloseTo(0.5, within(1e-12));
+    assertThat(linear.rate(1, 59, EPOCHS)).isCloseTo(0.02, within(1e-12));
+  }
+
+  @Test
   void stepDividesTheRateByTenAfterEachThird() {
     LearningRateSchedule step = new LearningRateSchedule("step", 0, 10);
 
@@ -60,7 +71,7 @@ class LearningRateScheduleTest {
   void rateIsNeverZeroOrAboveTheHighest() {
     SplittableRandom random = new SplittableRandom(7);
     for (int i = 0; i < 2_000; i++) {
-      String name = new String[] {"constant", "cosine", "step"}[random.nextInt(3)];
+      String name = new String[] {"constant", "cosine", "linear", "step"}[random.nextInt(4)];
       double warmup = random.nextBoolean() ? 0 : random.nextDouble() * 100;
       long perEpoch = 1 + random.nextLong(random.nextBoolean() ? 5 : 2_000_000_000L);
       int epochs = 1 + random.nextInt(10_000);
