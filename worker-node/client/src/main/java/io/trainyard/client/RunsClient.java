@@ -8,6 +8,7 @@ import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.PriorityRequest;
 import io.trainyard.contract.run.RunList;
 import io.trainyard.contract.run.RunQuery;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Requests about runs. Blocking; thread-safe; failures are TrainyardExceptions. */
 public final class RunsClient {
@@ -60,6 +62,17 @@ public final class RunsClient {
   /** Throws what a submission would throw because of these settings, and submits nothing. */
   public void check(ModelType model, TaskRequest request) {
     calls.done(Call.of(Route.TASK_CHECK, model.name()).json(request).asRepeatable());
+  }
+
+  /**
+   * Returns the network that a submission would train, and submits nothing. Settings that a
+   * submission would refuse give a preview with a {@link NetworkPreview#problem}.
+   *
+   * @param model null to let the master choose it
+   */
+  public NetworkPreview preview(@Nullable ModelType model, TaskRequest request) {
+    Call call = Call.of(Route.NETWORK_PREVIEW, model == null ? ModelType.AUTO : model.name());
+    return calls.json(call.json(request).asRepeatable(), NetworkPreview.class);
   }
 
   public RunList list(RunQuery query) {

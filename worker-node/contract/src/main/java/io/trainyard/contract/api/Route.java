@@ -38,6 +38,7 @@ public enum Route {
   SEND_TEST_RECORD("POST", "/api/v1/kafka/test-record", TOKEN, EVERY_NODE),
   KAFKA_CLIENT("GET", "/api/v1/kafka/client", TOKEN, MASTER),
   TASK_CHECK("POST", "/api/v1/tasks/{task_type}/check", TOKEN, MASTER),
+  NETWORK_PREVIEW("POST", "/api/v1/networks/{task_type}/preview", TOKEN, MASTER),
   RUNS("GET", "/api/v1/runs", TOKEN, MASTER),
   RUN("GET", "/api/v1/runs/{run}", TOKEN, MASTER),
   RUN_REMOVE("DELETE", "/api/v1/runs/{run}", TOKEN, MASTER),

@@ -43,6 +43,7 @@ import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.DatasetDefaultsView;
+import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.PriorityRequest;
 import io.trainyard.contract.run.RunList;
 import io.trainyard.contract.run.RunTimeline;
@@ -72,7 +73,7 @@ public final class RouteBodies {
   /** The type of the JSON body; empty for a route without a body or with a file upload. */
   public static Optional<Class<?>> request(Route route) {
     return switch (route) {
-      case SEND_TASK, TASK_CHECK -> Optional.of(TaskRequest.class);
+      case SEND_TASK, TASK_CHECK, NETWORK_PREVIEW -> Optional.of(TaskRequest.class);
       case WORKER_EXITED -> Optional.of(WorkerExit.class);
       case RUN_ANNOTATE -> Optional.of(AnnotateRequest.class);
       case RUN_STEER -> Optional.of(SteerRequest.class);
@@ -117,6 +118,7 @@ public final class RouteBodies {
       case RUN_TIMELINE -> Optional.of(RunTimeline.class);
       case WORKERS -> Optional.of(WorkerList.class);
       case KAFKA_CLIENT -> Optional.of(KafkaClientSettings.class);
+      case NETWORK_PREVIEW -> Optional.of(NetworkPreview.class);
       case RUNS -> Optional.of(RunList.class);
       case RUN,
           RUN_ANNOTATE,

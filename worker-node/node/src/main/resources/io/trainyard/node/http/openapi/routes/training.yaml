@@ -39,6 +39,19 @@ routes:
       status: 204
     errors: [UNKNOWN_MODEL_TYPE, INVALID_HYPERPARAMETER, DATASET_NOT_FOUND, UNSUPPORTED_SHAPE]
 
+  NETWORK_PREVIEW:
+    summary: Preview the network of a run
+    description: >-
+      Takes the model type and the body of `POST /send_task/{task_type}`, and submits nothing. The
+      response has each layer with its output shape and its parameters, and the expected time of the
+      run. If the layers cannot be read, or the settings do not fit the dataset, the status is still
+      200, and `problem` is the error that a submission gets.
+    request:
+      bodyRequired: false
+    response:
+      status: 200
+    errors: [UNKNOWN_MODEL_TYPE, DATASET_NOT_FOUND]
+
   LOG_STREAM:
     summary: Follow events
     description: >-
