@@ -156,6 +156,10 @@ public enum ReasonCode {
   ENCODING_SECONDS,
   ENCODING_MINUTES,
   FINE_TUNING_MINUTES,
+  /** A default run is long (its minutes, those of a quick run, the options for that). */
+  TRAINING_MINUTES,
+  MIRRORS,
+  DOES_NOT_MIRROR,
   FINE_TUNING_NEEDS_ENCODER,
   FINE_TUNING_TOO_FEW_ITEMS,
   FINE_TUNING_TOO_MANY_ITEMS,
