@@ -8,6 +8,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
+import io.trainyard.contract.run.RunSpec;
 import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.kind.WholeTablePredictor;
 import io.trainyard.engine.model.NetworkLayout;
@@ -64,6 +65,11 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
                 Collectors.toMap(
                     Encoder::key,
                     encoder -> ofFineTuning(FineTuningRecipe.inPlaceOf(data.defaults(encoder))))));
+  }
+
+  long of(RunSpec run) {
+    Hyperparameters settings = run.hyperparameters();
+    return settings.fineTunes() ? ofFineTuning(settings) : seconds(run.model(), settings);
   }
 
   /** Does not count the embeddings of the frozen encoder. Helpers share only training items. */

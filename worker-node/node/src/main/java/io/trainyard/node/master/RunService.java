@@ -14,6 +14,7 @@ import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.PriorityRequest;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunList;
@@ -76,6 +77,11 @@ public record RunService(
   public SubmitAnswer submit(
       @Nullable ModelType model, TaskRequest request, @Nullable String idempotencyKey) {
     return submissions.submit(model, request, idempotencyKey);
+  }
+
+  @Override
+  public NetworkPreview preview(@Nullable ModelType model, TaskRequest request) {
+    return submissions.preview(model, request);
   }
 
   @Override

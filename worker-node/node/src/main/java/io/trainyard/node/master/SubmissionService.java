@@ -12,11 +12,14 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.Lineage.Kind;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.node.choice.GivenSettings;
+import io.trainyard.node.choice.NetworkPreviewer;
 import io.trainyard.node.choice.RunSettings;
+import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.messaging.JournalException;
 import io.trainyard.node.run.Run;
@@ -80,6 +83,20 @@ public final class SubmissionService {
   /** Throws what {@link #submit} would throw because of the settings, and submits nothing. */
   void check(@Nullable ModelType model, TaskRequest request) {
     var unused = fitToDataset(model, request);
+  }
+
+  /** Returns the network that {@link #submit} would queue, or why it would refuse the settings. */
+  NetworkPreview preview(@Nullable ModelType model, TaskRequest request) {
+    String dataset = request.datasetOrDefault();
+    DatasetFinder.Found known = datasets.find(dataset, /* needed= */ true);
+    TrainingData data = known.expected().orElseGet(() -> datasets.require(dataset));
+    RunSpec spec;
+    try {
+      spec = complete(model, request, known);
+    } catch (TrainyardException refusal) {
+      return NetworkPreview.refused(model, null, refusal.problem());
+    }
+    return new NetworkPreviewer(data, settings.cluster()).of(spec);
   }
 
   /** Returns what is hashed to identify a request. It must not depend on the dataset or choice. */
@@ -189,13 +206,18 @@ public final class SubmissionService {
         model == null
             || request.epochs() == null
             || request.batchSize() == null
+            || request.additional().containsKey(HyperparameterCatalog.LAYERS.key())
             || request.additional().containsKey(HyperparameterCatalog.FINE_TUNE.key())
             || request.additional().containsKey(HyperparameterCatalog.RECIPE.key())
             || request.additional().containsKey(HyperparameterCatalog.ENCODER.key());
     DatasetFinder.Found known = datasets.find(request.datasetOrDefault(), needsDefaults);
-    RunSpec fitted =
-        settings.complete(model, request, GivenSettings.of(request), known.stored().orElse(null));
-    return checked(NewRun.of(fitted, request.priority()), known);
+    return checked(NewRun.of(complete(model, request, known), request.priority()), known);
+  }
+
+  private RunSpec complete(
+      @Nullable ModelType model, TaskRequest request, DatasetFinder.Found known) {
+    return settings.complete(
+        model, request, GivenSettings.of(request), known.stored().orElse(null));
   }
 
   private static NewRun checked(NewRun run, DatasetFinder.Found known) {

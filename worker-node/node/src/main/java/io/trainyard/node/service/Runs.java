@@ -5,6 +5,7 @@ import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.PriorityRequest;
 import io.trainyard.contract.run.RunList;
 import io.trainyard.contract.run.RunQuery;
@@ -32,6 +33,9 @@ public interface Runs {
 
   /** Throws what {@link #submit} would throw because of the settings, and submits nothing. */
   void check(@Nullable ModelType model, TaskRequest request);
+
+  /** The network that {@link #submit} would queue. Refused settings are its problem. */
+  NetworkPreview preview(@Nullable ModelType model, TaskRequest request);
 
   /** The defaults of each model type for a dataset, and what a run without a type would get. */
   DatasetDefaultsView defaults(String dataset);

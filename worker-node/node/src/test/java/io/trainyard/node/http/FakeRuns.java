@@ -7,6 +7,7 @@ import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.PriorityRequest;
 import io.trainyard.contract.run.RunList;
 import io.trainyard.contract.run.RunQuery;
@@ -18,6 +19,7 @@ import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.node.service.MetricSource;
 import io.trainyard.node.service.Runs;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,12 @@ record FakeRuns(FakeBackend backend) implements Runs {
         "submit " + model + " " + Json.text(request) + " " + key,
         Route.SEND_TASK,
         SubmitAnswer.class);
+  }
+
+  @Override
+  public NetworkPreview preview(@Nullable ModelType model, TaskRequest request) {
+    backend.record("preview " + model + " " + Json.text(request));
+    return new NetworkPreview(model, null, "relu", List.of(4), List.of(), 10, 8, 1, null);
   }
 
   @Override

@@ -1,7 +1,10 @@
 package io.trainyard.node.http.route;
 
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.RunList;
 import io.trainyard.contract.run.RunQuery;
 import io.trainyard.contract.run.RunQuery.Archived;
@@ -34,6 +37,7 @@ public record RunRoutes(Runs runs) {
     handlers
         .onExecutor(Route.SEND_TASK, executor, this::submit)
         .onExecutor(Route.TASK_CHECK, executor, this::check)
+        .onExecutor(Route.NETWORK_PREVIEW, executor, this::preview)
         .onExecutor(
             Route.DATASET_DEFAULTS,
             executor,
@@ -54,6 +58,19 @@ public record RunRoutes(Runs runs) {
   private RouteResponse check(RouteRequest request) {
     runs.check(model(request), request.json(TaskRequest.class, TaskRequest.DEFAULTS));
     return RouteResponse.noContent();
+  }
+
+  /** Hyperparameters are checked while the body is read, and an editor shows their faults, too. */
+  private NetworkPreview preview(RouteRequest request) {
+    ModelType model = model(request);
+    try {
+      return runs.preview(model, request.json(TaskRequest.class, TaskRequest.DEFAULTS));
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.INVALID_HYPERPARAMETER) {
+        throw e;
+      }
+      return NetworkPreview.refused(model, null, e.problem());
+    }
   }
 
   private static @Nullable ModelType model(RouteRequest request) {

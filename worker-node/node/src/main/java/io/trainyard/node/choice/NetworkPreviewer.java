@@ -1,0 +1,47 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.Problem;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.NetworkPreview;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.engine.model.NetworkLayout;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the network of a run that is not submitted yet, with the checks of a submission. */
+public record NetworkPreviewer(TrainingData data, ClusterResources cluster) {
+  /** Describes the layers also if another setting is refused, so that they can still be edited. */
+  public NetworkPreview of(RunSpec spec) {
+    try {
+      DatasetCompatibility.check(spec, data);
+    } catch (TrainyardException refusal) {
+      return refused(spec, refusal.problem());
+    }
+    return describe(spec, new TrainingTime(data, cluster).of(spec), null);
+  }
+
+  private NetworkPreview refused(RunSpec spec, Problem problem) {
+    boolean hasInput = Encoder.of(spec.hyperparameters()).map(data::fits).orElse(true);
+    NetworkPreview bare = NetworkPreview.refused(spec.model(), spec.hyperparameters(), problem);
+    try {
+      return hasInput ? describe(spec, 0, problem) : bare;
+    } catch (TrainyardException noNetwork) {
+      return bare;
+    }
+  }
+
+  private NetworkPreview describe(RunSpec spec, long seconds, @Nullable Problem problem) {
+    NetworkLayout layout = data.layout(spec.model(), spec.hyperparameters());
+    return new NetworkPreview(
+        spec.model(),
+        spec.hyperparameters(),
+        "",
+        layout.networkShape(),
+        List.of(),
+        layout.parameterCount(),
+        0,
+        seconds,
+        problem);
+  }
+}
