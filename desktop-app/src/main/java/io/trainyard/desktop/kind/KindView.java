@@ -5,7 +5,6 @@ import io.trainyard.client.ModelsClient;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.SampleList;
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.desktop.text.Translations;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,16 +39,6 @@ public interface KindView {
   /** Returns nothing for an item of another kind, and for one that is shown as a row of cells. */
   default Optional<ItemDrawing> drawing(ItemSample item) {
     return Optional.empty();
-  }
-
-  /** Whether the settings that vary the training items apply. */
-  default boolean offersAugmentation() {
-    return false;
-  }
-
-  /** Whether an encoder with this input can read the items of the dataset. */
-  default boolean suits(Encoder.Input input, DatasetView dataset) {
-    return false;
   }
 
   /** Whether a file that is added has rows or recordings, and is not one item. */

@@ -1,11 +1,13 @@
 package io.trainyard.desktop.text;
 
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.facts.RunFacts;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterType;
 import io.trainyard.contract.run.HyperparameterType.Choice;
 import io.trainyard.contract.run.HyperparameterType.DecimalNumber;
+import io.trainyard.contract.run.HyperparameterType.Layers;
 import io.trainyard.contract.run.HyperparameterType.WholeNumber;
 import io.trainyard.contract.run.HyperparameterType.WholeNumbers;
 import java.util.List;
@@ -21,6 +23,11 @@ public record HyperparameterTexts(Translations texts) {
 
   public String help(HyperparameterDefinition<?> hyperparameter) {
     return hyperparameter.help(texts.locale());
+  }
+
+  /** A few words on what it does, which fit beside its control. */
+  public String hint(HyperparameterDefinition<?> hyperparameter) {
+    return texts.get("hyperparameter.hint." + hyperparameter.key());
   }
 
   /** A value as users read it. Except for switches, {@link #parse} reads it, too. */
@@ -41,7 +48,11 @@ public record HyperparameterTexts(Translations texts) {
   /** Reads what a user has typed, with a decimal point or comma; empty if it is not allowed. */
   public static <T> Optional<T> parse(HyperparameterDefinition<T> hyperparameter, String typed) {
     boolean decimal = hyperparameter.type() instanceof DecimalNumber;
-    return hyperparameter.type().fromText(decimal ? typed.replace(',', '.') : typed);
+    try {
+      return hyperparameter.type().fromText(decimal ? typed.replace(',', '.') : typed);
+    } catch (TrainyardException faultyLayers) {
+      return Optional.empty();
+    }
   }
 
   /** The allowed values in words, such as "a number from 0 to 1". */
@@ -56,6 +67,8 @@ public record HyperparameterTexts(Translations texts) {
     } else if (type instanceof WholeNumbers several) {
       return texts.get(
           "hyperparameter.numbers", several.mostNumbers(), several.min(), several.max());
+    } else if (type instanceof Layers) {
+      return texts.get("hyperparameter.layers");
     }
     List<String> options =
         type instanceof Choice choice ? choice.options() : List.of("true, false");

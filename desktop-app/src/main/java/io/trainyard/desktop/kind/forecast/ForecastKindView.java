@@ -1,7 +1,5 @@
 package io.trainyard.desktop.kind.forecast;
 
-import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.desktop.kind.KindView;
 
 /** Series, whose latest values are shown as rows of cells. */
@@ -9,10 +7,5 @@ public final class ForecastKindView implements KindView {
   @Override
   public boolean forecasts() {
     return true;
-  }
-
-  @Override
-  public boolean suits(Encoder.Input input, DatasetView dataset) {
-    return input == Encoder.Input.SERIES;
   }
 }

@@ -4,7 +4,6 @@ import io.trainyard.client.FileToClassify;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.kind.KindView;
 import io.trainyard.desktop.text.Translations;
@@ -41,19 +40,5 @@ public final class PictureKindView implements KindView {
       throws IOException {
     return PicturePreview.of(file, PREVIEW_SIDE)
         .map(image -> new PictureDrawing(() -> image, "", String.valueOf(file.getFileName())));
-  }
-
-  @Override
-  public boolean offersAugmentation() {
-    return true;
-  }
-
-  @Override
-  public boolean suits(Encoder.Input input, DatasetView dataset) {
-    return input == Encoder.Input.PICTURES && isGreyOrColour(dataset.itemShape());
-  }
-
-  private static boolean isGreyOrColour(List<Integer> shape) {
-    return shape.size() == 2 || (shape.size() == 3 && (shape.get(2) == 1 || shape.get(2) == 3));
   }
 }

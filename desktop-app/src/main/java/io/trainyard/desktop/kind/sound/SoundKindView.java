@@ -1,10 +1,8 @@
 package io.trainyard.desktop.kind.sound;
 
 import io.trainyard.client.ModelsClient;
-import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.SoundPreparation;
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.kind.KindView;
@@ -34,11 +32,6 @@ public final class SoundKindView implements KindView {
   public Optional<ItemDrawing> drawing(ItemSample item) {
     String name = Objects.requireNonNullElse(item.file(), item.label());
     return Optional.ofNullable(item.wav()).map(wav -> new SoundDrawing(wav, name));
-  }
-
-  @Override
-  public boolean suits(Encoder.Input input, DatasetView dataset) {
-    return input == Encoder.Input.SOUNDS;
   }
 
   @Override

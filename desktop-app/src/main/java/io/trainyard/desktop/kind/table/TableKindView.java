@@ -3,7 +3,6 @@ package io.trainyard.desktop.kind.table;
 import io.trainyard.client.DatasetsClient;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.SampleList;
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.desktop.kind.KindView;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
@@ -33,11 +32,6 @@ public final class TableKindView implements KindView {
     // Only items that are asked for by position come with their cells.
     long rows = Math.min(SAMPLE_ROWS, dataset.trainingItems());
     return client.items(dataset.id(), "training", LongStream.range(0, rows).boxed().toList());
-  }
-
-  @Override
-  public boolean suits(Encoder.Input input, DatasetView dataset) {
-    return input == Encoder.Input.TEXTS && !dataset.textColumns().isEmpty();
   }
 
   @Override

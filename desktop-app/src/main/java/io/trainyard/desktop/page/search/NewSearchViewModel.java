@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
 import javafx.beans.property.ObjectProperty;
@@ -82,7 +81,7 @@ final class NewSearchViewModel {
   }
 
   private void updateProposals() {
-    varied.removeIf(row -> !model.get().has(row.hyperparameter().get()));
+    varied.removeIf(row -> !applies(row.hyperparameter().get()));
     List.copyOf(varied).forEach(row -> row.update(proposals()));
   }
 
@@ -117,7 +116,11 @@ final class NewSearchViewModel {
   /** The encoder of all trials; empty if they train from scratch, or the search varies it. */
   Optional<Encoder> encoder() {
     return Encoder.of(suitable.defaultsOf(model.get()))
-        .filter(usual -> free().contains(HyperparameterCatalog.ENCODER));
+        .filter(usual -> !varies(HyperparameterCatalog.ENCODER));
+  }
+
+  private boolean varies(HyperparameterDefinition<?> known) {
+    return varied.stream().anyMatch(row -> row.hyperparameter().get() == known);
   }
 
   /** Checks the input. The result replaces a refusal of the cluster, which may be outdated. */
@@ -164,13 +167,18 @@ final class NewSearchViewModel {
 
   /** The hyperparameters of the model type that are not varied yet. */
   List<HyperparameterDefinition<?>> free() {
-    Set<String> taken = varied.stream().map(VariedHyperparameter::key).collect(Collectors.toSet());
+
     return HyperparameterCatalog.all().stream()
-        .filter(model.get()::has)
+        .filter(this::applies)
         .filter(known -> known != HyperparameterCatalog.FINE_TUNE)
         .filter(known -> known != HyperparameterCatalog.GRADIENT)
-        .filter(known -> !taken.contains(known.key()) && isUseful(known))
+        .filter(known -> !varies(known) && isUseful(known))
         .toList();
+  }
+
+  private boolean applies(HyperparameterDefinition<?> known) {
+    return known.group() == HyperparameterDefinition.Group.BASIC
+        || suitable.applicableTo(model.get(), suitable.defaultsOf(model.get())).contains(known);
   }
 
   /** ASHA decides itself how many epochs a trial gets. */
@@ -226,7 +234,7 @@ final class NewSearchViewModel {
     Map<String, Object> common = new LinkedHashMap<>();
     encoder().ifPresent(encoder -> common.put(HyperparameterCatalog.ENCODER.key(), encoder.key()));
     if (TabularRecipe.isUsedBy(suitable.defaultsOf(model.get()))
-        && free().contains(HyperparameterCatalog.RECIPE)) {
+        && !varies(HyperparameterCatalog.RECIPE)) {
       common.put(HyperparameterCatalog.RECIPE.key(), TabularRecipe.NAME);
     }
     return new SearchRequest(

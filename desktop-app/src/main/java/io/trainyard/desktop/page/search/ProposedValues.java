@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.search;
 
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterType.Choice;
@@ -30,6 +29,8 @@ record ProposedValues(ModelOptions options, ModelOption model, SearchMethod meth
           Map.entry("dropout", "0,0.2,0.5"),
           Map.entry("weightDecay", RANGE),
           Map.entry("warmupEpochs", "0,0.5,1"),
+          Map.entry("labelSmoothing", "0,0.1,0.2"),
+          Map.entry("clipNorm", "0,1,5"),
           Map.entry("folds", "3,5,10"),
           Map.entry("shift", "0,0.1,0.2"),
           Map.entry("rotation", "0,10,20"),
@@ -42,10 +43,14 @@ record ProposedValues(ModelOptions options, ModelOption model, SearchMethod meth
     String usual = USUAL.get(hyperparameter.key());
     if (usual != null) {
       return usual.equals(RANGE) && method == SearchMethod.GRID ? RANGE_IN_GRID : usual;
-    } else if (hyperparameter == HyperparameterCatalog.ENCODER) {
-      return options.encoders().stream().map(Encoder::key).collect(Collectors.joining(","));
-    } else if (hyperparameter.type() instanceof Choice choice) {
-      return String.join(",", choice.options());
+    } else if (hyperparameter.type() instanceof Choice) {
+      return String.join(",", options.optionsOf(hyperparameter, model, options.defaultsOf(model)));
+    } else if (hyperparameter == HyperparameterCatalog.LAYERS) {
+      return switch (model.type()) {
+        case CNN -> "lenet-5 / resnet-8 / convnet-small";
+        case MLP -> "dense 128, relu / dense 128, batchnorm, gelu, dense 64, gelu";
+        case LSTM -> "lstm 64 / lstm 64, dense 64, relu";
+      };
     } else if (hyperparameter.type() instanceof Switch) {
       return "false,true";
     } else if (hyperparameter.type() instanceof WholeNumbers) {

@@ -2,19 +2,16 @@ package io.trainyard.desktop.page.training;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneClass;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
-import io.trainyard.contract.run.HyperparameterType.Choice;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SuggestedHyperparameters;
 import io.trainyard.desktop.control.hyperparameter.SettingCheck;
 import io.trainyard.desktop.control.hyperparameter.SettingCheck.Fault;
-import io.trainyard.desktop.kind.all.KindViews;
 import io.trainyard.desktop.shared.choice.ModelOption;
+import io.trainyard.desktop.shared.choice.ModelOptions;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import java.util.HashMap;
 import java.util.List;
@@ -39,8 +36,8 @@ final class AdditionalSettings {
   private final Function<ModelOption, Hyperparameters> defaults;
   private final Map<String, StringProperty> typed = new HashMap<>();
   private final ReadOnlyIntegerWrapper edits = new ReadOnlyIntegerWrapper();
-  private @Nullable DatasetView dataset;
-  private boolean canFineTune;
+  private ModelOptions options = ModelOptions.UNKNOWN;
+  private @Nullable RunView parent;
   private List<String> encoders = List.of();
 
   /** {@code defaults} gives the defaults of each model type for the chosen dataset. */
@@ -49,16 +46,10 @@ final class AdditionalSettings {
     this.defaults = defaults;
   }
 
-  void setDataset(@Nullable DatasetView chosen) {
-    dataset = chosen;
-  }
-
-  /** Sets the encoders to choose from, and forgets a chosen one that is not among them. */
-  void setEncoders(List<Encoder> fitting, @Nullable RunView parent) {
-    // A clone keeps its settings, and those of a frozen encoder do not suit fine-tuning.
-    canFineTune =
-        (parent == null || parent.hyperparameters().fineTunes())
-            && fitting.stream().anyMatch(Encoder::isTunable);
+  /** Sets what the dataset allows, and forgets a chosen encoder that does not fit it. */
+  void use(ModelOptions known, List<Encoder> fitting, @Nullable RunView cloned) {
+    options = known;
+    parent = cloned;
     encoders = fitting.stream().map(Encoder::key).toList();
     StringProperty chosen = typed(HyperparameterCatalog.ENCODER, ModelOption.PRETRAINED);
     if (!encoders.contains(chosen.get())) {
@@ -67,8 +58,10 @@ final class AdditionalSettings {
   }
 
   /** The options of a choice that suit the dataset. */
-  List<String> options(HyperparameterDefinition<?> definition, Choice choice) {
-    return definition == HyperparameterCatalog.ENCODER ? encoders : choice.options();
+  List<String> options(HyperparameterDefinition<?> definition, ModelOption model) {
+    return definition == HyperparameterCatalog.ENCODER
+        ? encoders
+        : options.optionsOf(definition, model, method(model));
   }
 
   /** The encoder for the run; empty if it trains from scratch. */
@@ -79,9 +72,21 @@ final class AdditionalSettings {
   }
 
   boolean fineTunes(ModelOption model) {
-    return canFineTune
-        && model.pretrained()
-        && Boolean.parseBoolean(typed(HyperparameterCatalog.FINE_TUNE, model).get());
+    return Boolean.parseBoolean(typed(HyperparameterCatalog.FINE_TUNE, model).get())
+        && canFineTune(model);
+  }
+
+  private boolean canFineTune(ModelOption model) {
+    // A clone keeps its settings, and those of a frozen encoder do not suit fine-tuning.
+    if (!model.pretrained() || parent != null) {
+      return model.pretrained() && parent != null && parent.hyperparameters().fineTunes();
+    }
+    Hyperparameters frozen = options.defaultsOf(model);
+    String encoder = typed(HyperparameterCatalog.ENCODER, model).get();
+    return options
+        .applicableTo(
+            model, encoder.isEmpty() ? frozen : frozen.with(HyperparameterCatalog.ENCODER, encoder))
+        .contains(HyperparameterCatalog.FINE_TUNE);
   }
 
   /** The number of changes so far, to listen to. */
@@ -89,40 +94,41 @@ final class AdditionalSettings {
     return edits.getReadOnlyProperty();
   }
 
-  /** The hyperparameters that the model type has and the dataset allows. */
+  /** The hyperparameters that apply to the dataset, the model and the input so far. */
   List<HyperparameterDefinition<?>> offered(ModelOption model) {
+    List<HyperparameterDefinition<?>> applicable = options.applicableTo(model, method(model));
     return HyperparameterCatalog.additional().stream()
-        .filter(definition -> model.has(definition) && suitsDataset(definition))
-        .filter(definition -> definition != HyperparameterCatalog.FINE_TUNE || canFineTune)
         .filter(
-            definition -> definition != HyperparameterCatalog.GRADIENT || samplesGradient(model))
+            definition ->
+                definition == HyperparameterCatalog.FINE_TUNE
+                    ? canFineTune(model)
+                    : applicable.contains(definition) || isInherited(definition, model))
         .toList();
   }
 
-  private boolean samplesGradient(ModelOption model) {
-    DatasetView known = dataset;
-    if (model.pretrained()) {
-      return fineTunes(model);
-    }
-    return known == null
-        || (KindViews.of(known.kind()).offersAugmentation()
-            && LabelType.of(known) instanceof OneClass);
+  /** The settings on which it depends which others apply. */
+  private Hyperparameters method(ModelOption model) {
+    Hyperparameters settings =
+        defaults
+            .apply(model)
+            .with(HyperparameterCatalog.LAYERS, value(HyperparameterCatalog.LAYERS, model));
+    return model.pretrained()
+        ? settings
+            .with(HyperparameterCatalog.ENCODER, value(HyperparameterCatalog.ENCODER, model))
+            .with(HyperparameterCatalog.FINE_TUNE, fineTunes(model))
+        : settings;
   }
 
-  private boolean suitsDataset(HyperparameterDefinition<?> definition) {
-    DatasetView known = dataset;
-    if (known == null) {
-      return true;
-    }
-    if (LabelType.of(known).obstacleTo(definition).isPresent()
-        || (definition == HyperparameterCatalog.ANSWER && KindViews.of(known.kind()).forecasts())) {
-      return false;
-    }
-    return switch (definition.group()) {
-      case AUGMENTATION -> KindViews.of(known.kind()).offersAugmentation();
-      case STOPPING -> known.validationItems() > 0;
-      case BASIC, NETWORK, LEARNING -> true;
-    };
+  /** A clone on the same data keeps what its parent has set, even if few runs need it. */
+  private boolean isInherited(HyperparameterDefinition<?> definition, ModelOption model) {
+    RunView run = parent;
+    DatasetView dataset = options.dataset();
+    return run != null
+        && dataset != null
+        && dataset.id().equals(run.datasetId())
+        && model.equals(ModelOption.of(run.model(), run.hyperparameters()))
+        && run.hyperparameters().additional().containsKey(definition.key())
+        && !ModelOptions.isReplacedByLayers(definition, method(model).additional());
   }
 
   /** What the user has typed. Each model type has its own value if the defaults differ. */
@@ -210,7 +216,7 @@ final class AdditionalSettings {
 
   /** Values that are no defaults but may improve the accuracy, unless they are entered already. */
   Map<String, Object> suggestions(ModelOption model) {
-    DatasetView known = dataset;
+    DatasetView known = options.dataset();
     Map<String, Object> all =
         known == null || model.pretrained() ? Map.of() : SuggestedHyperparameters.of(known);
     return request(model).entrySet().containsAll(all.entrySet()) ? Map.of() : all;

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.training;
 
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterDefinition.Group;
 import io.trainyard.desktop.control.LabelFactory;
@@ -10,13 +11,14 @@ import io.trainyard.desktop.text.HyperparameterTexts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -36,7 +38,7 @@ final class AdditionalSettingsSection extends VBox {
   private final Label summary = LabelFactory.of("", "caption");
   private final Button suggest = new Button();
   private final Tooltip suggested = new Tooltip();
-  private final VBox groups = new VBox(18);
+  private final VBox groups = new VBox(12);
   private final List<HyperparameterField> fields = new ArrayList<>();
   private List<HyperparameterDefinition<?>> shown = List.of();
   private List<?> shownDefaults = List.of();
@@ -91,9 +93,17 @@ final class AdditionalSettingsSection extends VBox {
 
   /** Shows the fields for a model type and the chosen dataset, and what is wrong with them. */
   void refresh(ModelOption model) {
-    List<HyperparameterDefinition<?>> offered = settings.offered(model);
+    // The cards of the model types edit the layers.
+    List<HyperparameterDefinition<?>> offered =
+        settings.offered(model).stream()
+            .filter(definition -> definition != HyperparameterCatalog.LAYERS)
+            .toList();
     List<?> defaults =
-        offered.stream().map(definition -> settings.usual(definition, model)).toList();
+        offered.stream()
+            .map(
+                definition ->
+                    List.of(settings.usual(definition, model), settings.options(definition, model)))
+            .toList();
     if (!model.equals(shownFor) || !offered.equals(shown) || !defaults.equals(shownDefaults)) {
       shownDefaults = defaults;
       shown = offered;
@@ -116,7 +126,10 @@ final class AdditionalSettingsSection extends VBox {
         .collect(Collectors.joining(" · "));
   }
 
+  /** Builds the fields anew. The one that has caused it, such as the encoder, keeps the focus. */
   private void build(ModelOption model) {
+    Optional<String> focused =
+        Optional.ofNullable(getScene()).map(Scene::getFocusOwner).map(Node::getId);
     fields.clear();
     groups.getChildren().clear();
     for (Group group : Group.values()) {
@@ -130,12 +143,13 @@ final class AdditionalSettingsSection extends VBox {
         groups.getChildren().add(group(group, members));
       }
     }
+    focused.map(id -> groups.lookup("#" + id)).ifPresent(Node::requestFocus);
   }
 
   private Node group(Group group, List<HyperparameterField> members) {
     String title = texts.texts().of("training.group.", group);
-    FlowPane pane = new FlowPane(24, 14);
-    pane.getChildren().addAll(members);
-    return new VBox(10, LabelFactory.of(title, "strong"), pane);
+    VBox lines = new VBox(4, LabelFactory.strong(title));
+    lines.getChildren().addAll(members);
+    return lines;
   }
 }

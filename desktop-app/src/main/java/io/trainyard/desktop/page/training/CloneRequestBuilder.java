@@ -7,6 +7,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.desktop.shared.choice.ModelOptions;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -45,6 +46,7 @@ final class CloneRequestBuilder {
     for (HyperparameterDefinition<?> definition : HyperparameterCatalog.additional()) {
       definition
           .defaultOf(model)
+          .filter(usual -> !ModelOptions.isReplacedByLayers(definition, request.additional()))
           .ifPresent(
               usual -> {
                 Object before = inherited.getOrDefault(definition.key(), usual);

@@ -141,9 +141,10 @@ final class DatasetChoice extends HBox {
   private void loadDefaults() {
     selection.changed();
     Optional<DatasetView> dataset = chosen();
-    form.additional().setDataset(dataset.orElse(null));
+
     if (dataset.isEmpty()) {
       useUsualDefaults();
+      loadPlanned(form.dataset().get());
       return;
     }
     awaitsDefaults = true;
@@ -155,6 +156,21 @@ final class DatasetChoice extends HBox {
                 .onSuccess(defaults -> useDefaults(dataset.get(), defaults))
                 // The master checks the settings again, so the usual ones are good enough.
                 .onFailure(failure -> useUsualDefaults())));
+  }
+
+  /** The master knows the settings that apply to MNIST before it has stored it. */
+  private void loadPlanned(String name) {
+    if (loaded && TaskRequest.DEFAULT_DATASET.equals(name)) {
+      context.start(
+          selection.guard(
+              BackgroundTask.unlisted(name, progress -> api.defaults(name))
+                  .onSuccess(
+                      defaults -> {
+                        form.useDefaults(ModelOptions.ofPlanned(defaults), 0);
+                        onChange.run();
+                      })
+                  .onFailure(failure -> useUsualDefaults())));
+    }
   }
 
   /** Whether the form may still have the model and the defaults of another dataset. */

@@ -3,10 +3,12 @@ package io.trainyard.desktop.page.training;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterType.Choice;
 import io.trainyard.contract.run.HyperparameterType.Switch;
-import io.trainyard.desktop.control.FormField;
+import io.trainyard.desktop.control.ErrorMark;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.text.HyperparameterTexts;
+import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.Property;
@@ -16,56 +18,62 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Control;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
+import javafx.util.Duration;
 import javafx.util.StringConverter;
 
-/** The control for one additional hyperparameter, with its explanation on the right. */
+/** The control for one additional hyperparameter, in one line with its name and a hint. */
 final class HyperparameterField extends HBox {
-  private static final double WIDTH = 392;
-  private static final double CONTROL_WIDTH = 150;
-  private static final double CONTROL_HEIGHT = 34;
+  private static final double NAME_WIDTH = 130;
+  private static final double CONTROL_WIDTH = 170;
+  private static final double HELP_WIDTH = 420;
 
   private final HyperparameterDefinition<?> hyperparameter;
   private final ModelOption model;
   private final AdditionalSettings settings;
   private final HyperparameterTexts texts;
   private final Control control;
-  private final FormField field;
+  private final Label note = LabelFactory.wrapped("", "field-hint");
 
   HyperparameterField(
       HyperparameterDefinition<?> hyperparameter,
       ModelOption model,
       AdditionalSettings settings,
       HyperparameterTexts texts) {
-    super(14);
+    super(12);
     this.hyperparameter = hyperparameter;
     this.model = model;
     this.settings = settings;
     this.texts = texts;
-    String label = texts.label(hyperparameter);
     control = control();
-    field = new FormField("setting-" + hyperparameter.key(), label, control);
-    field.setMinWidth(CONTROL_WIDTH);
-    field.setPrefWidth(CONTROL_WIDTH);
-    Label help = LabelFactory.wrapped(texts.help(hyperparameter), "field-hint", "field-help");
-    HBox.setHgrow(help, Priority.ALWAYS);
-    getChildren().addAll(field, help);
-    setPrefWidth(WIDTH);
+    control.setId("setting-" + hyperparameter.key());
+    Nodes.fixWidth(control, CONTROL_WIDTH);
+    Label name = LabelFactory.of(texts.label(hyperparameter), "field-label");
+    name.setLabelFor(control);
+    Nodes.fixWidth(name, NAME_WIDTH);
+    Nodes.fillWidth(note);
+    Tooltip help = new Tooltip(texts.help(hyperparameter));
+    help.setWrapText(true);
+    help.setMaxWidth(HELP_WIDTH);
+    help.setShowDuration(Duration.INDEFINITE);
+    Tooltip.install(this, help);
+    getChildren().addAll(name, control, note);
+    getStyleClass().add("setting");
     showFault();
   }
 
   private Control control() {
     StringProperty typed = settings.typed(hyperparameter, model);
     Object usual = settings.usual(hyperparameter, model);
-    if (hyperparameter.type() instanceof Choice choice) {
+    if (hyperparameter.type() instanceof Choice) {
       ComboBox<String> box = new ComboBox<>();
-      box.getItems().setAll(settings.options(hyperparameter, choice));
+      box.getItems().setAll(settings.options(hyperparameter, model));
       bind(typed, box.valueProperty(), new DefaultAsEmpty<>((String) usual, Function.identity()));
       return box;
     } else if (hyperparameter.type() instanceof Switch) {
       CheckBox box = new CheckBox();
-      box.setMinHeight(CONTROL_HEIGHT);
+
       bind(typed, box.selectedProperty(), new DefaultAsEmpty<>((Boolean) usual, Boolean::valueOf));
       return box;
     }
@@ -102,15 +110,11 @@ final class HyperparameterField extends HBox {
     }
   }
 
-  /** Shows what is wrong with the input, or else the allowed values. */
+  /** Shows what is wrong with the input, or else the hint. */
   void showFault() {
-    field.show(
-        settings.error(hyperparameter, model).map(fault -> fault.text(texts.texts())),
-        isTyped() ? texts.allowed(hyperparameter.type()) : "");
-    control.setAccessibleHelp(texts.help(hyperparameter) + " " + control.getAccessibleHelp());
-  }
-
-  private boolean isTyped() {
-    return !(hyperparameter.type() instanceof Choice || hyperparameter.type() instanceof Switch);
+    Optional<String> error =
+        settings.error(hyperparameter, model).map(fault -> fault.text(texts.texts()));
+    ErrorMark.show(control, note, error, texts.hint(hyperparameter));
+    control.setAccessibleHelp(error.orElseGet(() -> texts.help(hyperparameter)));
   }
 }

@@ -44,6 +44,7 @@ public final class NewTrainingPage extends Page {
   private final AdditionalSettingsSection more;
   private final StartColumn startColumn;
   private final MasterCheck check;
+  private final ScrollPane scroll;
 
   private final ChangeListener<Object> clusterListener = (o, before, now) -> refresh();
   private final ChangeListener<ConnectionState> connectionListener =
@@ -62,7 +63,8 @@ public final class NewTrainingPage extends Page {
     basics = new BasicFieldsGrid(texts, form);
     more = new AdditionalSettingsSection(names, form.additional(), context.preferences());
     startColumn = new StartColumn(texts, this::start, this::race);
-    setContent(build());
+    scroll = build();
+    setContent(scroll);
     bind();
     refresh();
   }
@@ -79,10 +81,10 @@ public final class NewTrainingPage extends Page {
     VBox.setVgrow(below, Priority.ALWAYS);
     VBox page = new VBox(datasetCard(), models, below);
     page.getStyleClass().add("page");
-    ScrollPane scroll = Nodes.scrolling(page);
-    scroll.setFitToHeight(true);
-    side.follow(scroll, page, below);
-    return scroll;
+    ScrollPane pane = Nodes.scrolling(page);
+    pane.setFitToHeight(true);
+    side.follow(pane, page, below);
+    return pane;
   }
 
   private Node datasetCard() {
@@ -267,6 +269,7 @@ public final class NewTrainingPage extends Page {
   @Override
   public void onShown() {
     context.connection().state().addListener(connectionListener);
+    scroll.setVvalue(0);
     dataset.load();
     refresh();
   }

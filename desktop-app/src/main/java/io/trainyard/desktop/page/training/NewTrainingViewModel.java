@@ -83,7 +83,7 @@ final class NewTrainingViewModel {
   void useDefaults(ModelOptions fitting, long trainingItems) {
     items = trainingItems;
     options = fitting;
-    additional.setEncoders(encoders(), parent);
+    additional.use(options, encoders(), parent);
     if (!suitsDataset(model.get()) || (!modelChosen && !fitting.models().isEmpty())) {
       modelChosen = false;
       model.set(fitting.best());
@@ -213,7 +213,7 @@ final class NewTrainingViewModel {
     model.set(ModelOption.of(run.model(), run.hyperparameters()));
     dataset.set(datasetName);
     basic.fix(run.hyperparameters());
-    additional.setEncoders(encoders(), parent);
+    additional.use(options, encoders(), parent);
     additional.fill(run.hyperparameters().additional(), model.get());
     name.set("");
     tags.set(String.join(", ", run.tags()));

@@ -2,15 +2,21 @@ package io.trainyard.desktop.shared.choice;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.layers.LayerText;
+import io.trainyard.contract.run.ApplicableSettings;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ExpectedTimes;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.run.HyperparameterType.Choice;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
-import io.trainyard.desktop.kind.all.KindViews;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,22 +28,39 @@ import org.jspecify.annotations.Nullable;
  * @param models the best model type from scratch comes first
  * @param recommendation null from a master that has no encoders
  * @param expected null from an older master
+ * @param applicable empty from an older master
  */
 public record ModelOptions(
     @Nullable DatasetView dataset,
     List<ModelDefaultsView> models,
     @Nullable Recommendation recommendation,
-    @Nullable ExpectedTimes expected) {
+    @Nullable ExpectedTimes expected,
+    List<ApplicableSettings> applicable) {
   /** The options for a dataset that is not stored yet. */
-  public static final ModelOptions UNKNOWN = new ModelOptions(null, List.of(), null, null);
+  public static final ModelOptions UNKNOWN =
+      new ModelOptions(null, List.of(), null, null, List.of());
 
   public ModelOptions {
     models = List.copyOf(models);
+    applicable = List.copyOf(applicable);
   }
 
   public static ModelOptions of(DatasetView dataset, DatasetDefaultsView defaults) {
     return new ModelOptions(
-        dataset, defaults.models(), defaults.recommended(), defaults.expected());
+        dataset,
+        defaults.models(),
+        defaults.recommended(),
+        defaults.expected(),
+        applicableOf(defaults));
+  }
+
+  /** For a dataset that is not stored yet, only the settings that apply are certain. */
+  public static ModelOptions ofPlanned(DatasetDefaultsView defaults) {
+    return new ModelOptions(null, List.of(), null, null, applicableOf(defaults));
+  }
+
+  private static List<ApplicableSettings> applicableOf(DatasetDefaultsView defaults) {
+    return Objects.requireNonNullElse(defaults.applicable(), List.of());
   }
 
   /** The option to select for a user who has chosen none. */
@@ -56,7 +79,44 @@ public record ModelOptions(
   private boolean fits(Encoder encoder) {
     return dataset != null
         && recommendation != null
-        && KindViews.of(dataset.kind()).suits(encoder.input(), dataset);
+        && (Encoder.of(recommendation.hyperparameters()).equals(Optional.of(encoder))
+            || applicable.stream().anyMatch(way -> way.encoder().equals(encoder.key())));
+  }
+
+  /**
+   * The additional hyperparameters that matter to a run with these settings. If the master does not
+   * say which, they are all that the option has.
+   */
+  public List<HyperparameterDefinition<?>> applicableTo(
+      ModelOption option, Hyperparameters settings) {
+    Optional<ApplicableSettings> known = find(option, settings);
+    return HyperparameterCatalog.additional().stream()
+        .filter(option::has)
+        .filter(setting -> known.map(way -> way.keys().contains(setting.key())).orElse(true))
+        .filter(setting -> !isReplacedByLayers(setting, settings.additional()))
+        .toList();
+  }
+
+  /** Whether these values have layers of their own, which take the place of the setting. */
+  public static boolean isReplacedByLayers(
+      HyperparameterDefinition<?> setting, Map<String, Object> values) {
+    return (setting == HyperparameterCatalog.UNITS || setting == HyperparameterCatalog.FILTERS)
+        && !values.getOrDefault(LayerText.KEY, LayerText.AUTO).equals(LayerText.AUTO);
+  }
+
+  /** The options of a choice that the master accepts with these settings. */
+  public List<String> optionsOf(
+      HyperparameterDefinition<?> setting, ModelOption option, Hyperparameters settings) {
+    if (setting == HyperparameterCatalog.ENCODER) {
+      return encoders().stream().map(Encoder::key).toList();
+    }
+    return find(option, settings)
+        .map(way -> way.options().get(setting.key()))
+        .orElse(setting.type() instanceof Choice choice ? choice.options() : List.of());
+  }
+
+  private Optional<ApplicableSettings> find(ModelOption option, Hyperparameters settings) {
+    return applicable.stream().filter(way -> way.describes(option.type(), settings)).findFirst();
   }
 
   /** Whether a form lists the option. It lists an unsuitable model type with its reason. */

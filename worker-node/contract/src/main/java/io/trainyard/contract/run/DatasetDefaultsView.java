@@ -11,15 +11,28 @@ import org.jspecify.annotations.Nullable;
  * @param models one entry for each model type; the best one from scratch comes first
  * @param recommended what a run without a model type gets; null from older nodes
  * @param expected null from older nodes
+ * @param applicable one entry for each model type and encoder that can train on the dataset, and
+ *     one more for each encoder that can be fine-tuned on it; null from older nodes
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DatasetDefaultsView(
     String dataset,
     List<ModelDefaultsView> models,
     @Nullable Recommendation recommended,
-    @Nullable ExpectedTimes expected) {
+    @Nullable ExpectedTimes expected,
+    @Nullable List<ApplicableSettings> applicable) {
   public DatasetDefaultsView {
     models = List.copyOf(models);
+    applicable = applicable == null ? null : List.copyOf(applicable);
+  }
+
+  /** Defaults that do not say which settings apply. */
+  public DatasetDefaultsView(
+      String dataset,
+      List<ModelDefaultsView> models,
+      @Nullable Recommendation recommended,
+      @Nullable ExpectedTimes expected) {
+    this(dataset, models, recommended, expected, null);
   }
 
   /** Defaults without times. */

@@ -25,7 +25,11 @@ public record RunSettings(ClusterResources cluster) {
         new FoldChoice(data).addTo(chosen, GivenSettings.NONE, chosen.hyperparameters());
     List<ModelDefaultsView> models = ModelSuitability.of(data);
     return new DatasetDefaultsView(
-        data.view().id(), models, best, new TrainingTime(data, cluster).of(best, models));
+        data.view().id(),
+        models,
+        best,
+        new TrainingTime(data, cluster).of(best, models),
+        SettingApplicability.of(data));
   }
 
   /**
