@@ -1,6 +1,7 @@
 package io.trainyard.desktop.chart;
 
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.text.HyperparameterTexts;
 import java.util.List;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -35,7 +36,7 @@ public final class ReadingBox extends VBox {
 
   private static HBox row(Reading reading) {
     Label name = LabelFactory.of(reading.name(), "cursor-name");
-    Label value = LabelFactory.of(reading.value(), "cursor-value");
+    Label value = LabelFactory.of(HyperparameterTexts.brief(reading.value()), "cursor-value");
     HBox row = new HBox(name, LabelFactory.spacer(), value);
     if (reading.colour() != null) {
       row.getChildren().add(0, new Circle(4, reading.colour()));

@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 
 /** Names, explanations and values of hyperparameters in the language of the window. */
 public record HyperparameterTexts(Translations texts) {
+  private static final int BRIEF_LENGTH = 48;
+
   public String label(HyperparameterDefinition<?> hyperparameter) {
     return hyperparameter.label(texts.locale());
   }
@@ -35,13 +37,21 @@ public record HyperparameterTexts(Translations texts) {
     return RunFacts.settingValue(value, texts.sentences());
   }
 
+  /** Takes the middle out of a long value, such as layers, so that it fits an axis or a line. */
+  public static String brief(String text) {
+    int end = BRIEF_LENGTH / 2;
+    return text.length() <= BRIEF_LENGTH
+        ? text
+        : text.substring(0, end) + "…" + text.substring(text.length() - end);
+  }
+
   /** Names and values in one line, such as "Units 64, 32 · Dropout 0.2". */
   public String summary(Map<String, Object> values) {
     return HyperparameterCatalog.additional().stream()
         .flatMap(
             definition ->
                 Optional.ofNullable(values.get(definition.key())).stream()
-                    .map(value -> label(definition) + " " + value(value)))
+                    .map(value -> label(definition) + " " + brief(value(value))))
         .collect(Collectors.joining(" · "));
   }
 

@@ -8,10 +8,12 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.ApplicableSettings;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.QuickRun;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.desktop.shared.choice.ModelOptions;
@@ -20,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** What a master answers about datasets for which it recommends an encoder. */
 public final class SampleOptions {
@@ -55,7 +58,20 @@ public final class SampleOptions {
         table,
         List.of(),
         new Recommendation(ModelType.MLP, TabularRecipe.defaultsFor(table), CHOICE),
-        null);
+        null,
+        List.of(applicable(ModelType.MLP, Encoder.NONE, false, "recipe trees patience folds")));
+  }
+
+  /** A CNN that takes minutes and mirrors, and its quick run, which does not mirror. */
+  public static Recommendation longTraining() {
+    return new Recommendation(
+        ModelType.CNN,
+        new Hyperparameters(9, 16, 0.001, 42, Map.of("layers", "convnet-large", "mirror", true)),
+        ModelChoice.of(
+            List.of(
+                CodedReason.of(ReasonCode.MIRRORS),
+                CodedReason.of(ReasonCode.TRAINING_MINUTES, 5, 1, "--epochs 2"))),
+        new QuickRun(new Hyperparameters(2, 16, 0.001, 42, Map.of("layers", "convnet-small")), 60));
   }
 
   private static ModelOptions options(DatasetView dataset, Encoder best, ModelDefaultsView cnn) {
@@ -63,7 +79,31 @@ public final class SampleOptions {
         dataset,
         List.of(cnn),
         new Recommendation(ModelType.MLP, Hyperparameters.defaultsOf(best, dataset), CHOICE),
-        null);
+        null,
+        withEncoders(best.input()));
+  }
+
+  private static List<ApplicableSettings> withEncoders(Encoder.Input input) {
+    return Stream.of(Encoder.values())
+        .filter(encoder -> encoder.input() == input)
+        .map(Encoder::key)
+        .flatMap(
+            key ->
+                Stream.of(
+                    applicable(ModelType.MLP, key, false, "encoder fineTune folds"),
+                    applicable(ModelType.MLP, key, true, "encoder fineTune gradient")))
+        .toList();
+  }
+
+  private static ApplicableSettings applicable(
+      ModelType model, String encoder, boolean fineTune, String further) {
+    String keys = "units layers dropout optimizer weightDecay schedule warmupEpochs " + further;
+    return new ApplicableSettings(
+        model,
+        encoder,
+        fineTune,
+        List.of(keys.split(" ", -1)),
+        fineTune ? Map.of("optimizer", List.of("adam", "adamw")) : Map.of());
   }
 
   private static DatasetView dataset(String kind, List<Integer> shape, List<String> texts) {

@@ -2,6 +2,9 @@ package io.trainyard.desktop.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.error.Problem;
+import io.trainyard.contract.internal.layers.LayerFault;
+import io.trainyard.contract.internal.layers.LayerPreset;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterType;
@@ -37,7 +40,32 @@ class HyperparameterTextsTest {
     assertThat(german.allowed(HyperparameterCatalog.UNITS.type()))
         .isEqualTo("1 bis 8 ganze Zahlen von 1 bis 4.096");
     assertThat(german.allowed(HyperparameterCatalog.OPTIMIZER.type()))
-        .isEqualTo("eines von adam, adamw, sgd");
+        .isEqualTo("eines von adam, adamw, sgd, muon");
+  }
+
+  @Test
+  void hasAShortHintForEachLineOfTheForm() {
+    assertThat(HyperparameterCatalog.additional())
+        .filteredOn(setting -> setting != HyperparameterCatalog.LAYERS)
+        .map(german::hint)
+        .allMatch(hint -> hint.length() <= 60 && !hint.contains("hint."));
+  }
+
+  @Test
+  void shortensOnlyLongLayers() {
+    assertThat(HyperparameterTexts.brief("lenet-5")).isEqualTo("lenet-5");
+    assertThat(HyperparameterTexts.brief(LayerPreset.RESNET_8.text()))
+        .hasSizeLessThan(50)
+        .startsWith("conv 16")
+        .endsWith("globalavgpool");
+  }
+
+  @Test
+  void wordsAFaultOfALayerInTheLanguageOfTheWindow() {
+    Problem refusal = LayerFault.MUST_BE_FIRST.at(3, "whiten").problem();
+
+    assertThat(FailureMessage.happened(german.texts(), refusal))
+        .isEqualTo("Schicht 3, „whiten“, muss die erste Schicht sein.");
   }
 
   @ParameterizedTest
@@ -66,6 +94,8 @@ class HyperparameterTextsTest {
     } else if (type instanceof Choice choice) {
       return choice.options().get(random.nextInt(choice.options().size()));
     }
-    return random.nextBoolean();
+    return type instanceof HyperparameterType.Layers
+        ? LayerPreset.values()[random.nextInt(LayerPreset.values().length)].key()
+        : random.nextBoolean();
   }
 }

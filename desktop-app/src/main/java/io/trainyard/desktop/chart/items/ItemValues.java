@@ -1,6 +1,7 @@
 package io.trainyard.desktop.chart.items;
 
 import io.trainyard.desktop.chart.ItemAxis;
+import io.trainyard.desktop.text.HyperparameterTexts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
@@ -37,7 +38,7 @@ public record ItemValues(ItemAxis axis, List<Double> values) {
             .sorted(Comparator.comparingInt(String::length).thenComparing(word -> word))
             .toList();
     return new ItemValues(
-        ItemAxis.ofWords(title, distinct),
+        ItemAxis.ofWords(title, distinct.stream().map(HyperparameterTexts::brief).toList()),
         words.stream().map(word -> (double) distinct.indexOf(word)).toList());
   }
 }

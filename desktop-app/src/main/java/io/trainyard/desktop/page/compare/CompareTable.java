@@ -246,6 +246,7 @@ final class CompareTable extends GridPane {
     for (String value : values) {
       Label cell = LabelFactory.of(value, "compare-value");
       cell.setWrapText(true);
+      cell.setMinHeight(Label.USE_PREF_SIZE);
       cell.setTextAlignment(TextAlignment.RIGHT);
       add(cell, column++, row);
     }

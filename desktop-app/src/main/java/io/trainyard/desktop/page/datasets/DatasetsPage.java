@@ -183,6 +183,7 @@ public final class DatasetsPage extends Page {
   }
 
   private void refresh() {
+    trainBar.retry();
     viewModel.refresh();
     showSelected();
   }

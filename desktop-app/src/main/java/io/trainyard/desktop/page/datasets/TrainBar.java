@@ -10,6 +10,7 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel.ControlError;
+import io.trainyard.desktop.shared.choice.QuickTraining;
 import io.trainyard.desktop.shared.dataset.DatasetApi;
 import io.trainyard.desktop.shared.dataset.DatasetEntry;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -43,11 +44,13 @@ final class TrainBar extends VBox {
   private final Hyperlink why = new Hyperlink();
   private final Label reason = LabelFactory.wrapped("", "caption");
   private final Label error = LabelFactory.optional("danger-text");
+  private final Button quick = Buttons.withId("quick-run", "", this::trainQuickly);
   private final BooleanProperty submitting = new SimpleBooleanProperty();
   private final Selection selection = new Selection();
   private @Nullable DatasetEntry entry;
   private @Nullable Object askedFor;
   private @Nullable TrainingPlan answer;
+  private @Nullable String failedFor;
 
   TrainBar(PageContext context, UploadPreviewViewModel preview) {
     this.context = context;
@@ -61,14 +64,15 @@ final class TrainBar extends VBox {
             "other-model",
             texts.get("datasets.otherModel"),
             () -> whenSaved(TrainBar::nameInForm, context.navigation()::trainOn));
-    Stream.of(train, other)
+    Nodes.collapseIfHidden(quick);
+    Stream.of(train, quick, other)
         .forEach(button -> button.disableProperty().bind(preview.saving().or(submitting)));
     model.setId("recommended-model");
     Nodes.fillWidth(model);
     VBox sentences = new VBox(6, model, explanation(), reason);
     Nodes.fillWidth(sentences);
     // The bar grows upwards with its sentences, so only its lower edge stays under the pointer.
-    HBox line = new HBox(8, sentences, other, train);
+    HBox line = new HBox(8, sentences, other, quick, train);
     line.setAlignment(Pos.BOTTOM_LEFT);
     sentences.setAlignment(Pos.CENTER_LEFT);
     getChildren().addAll(error, line);
@@ -125,21 +129,34 @@ final class TrainBar extends VBox {
     selection.changed();
     askedFor = content;
     showUnknown("datasets.choosing");
+    fetch(id);
+  }
+
+  /** Asks again for a recommendation that has failed, as it does while the cluster starts. */
+  void retry() {
+    if (failedFor != null && isVisible()) {
+      fetch(failedFor);
+    }
+  }
+
+  private void fetch(String id) {
+    failedFor = null;
     context.start(
         selection.guard(
             BackgroundTask.unlisted(id, progress -> TrainingPlan.fetch(context, id))
                 .onSuccess(this::showAnswer)
                 // Training needs no recommendation, and reports what is wrong.
-                .onFailure(failure -> failed())));
+                .onFailure(failure -> failed(id))));
   }
 
-  private void failed() {
-    askedFor = null;
+  private void failed(String id) {
+    failedFor = id;
     showUnknown("datasets.chosenLater");
   }
 
   private void showUnknown(String key) {
     answer = null;
+    quick.setVisible(false);
     model.setText(texts.get(key));
     plan.setText("");
     reason.setVisible(false);
@@ -156,6 +173,8 @@ final class TrainBar extends VBox {
       model.setText(texts.get("datasets.recommended", name(answer.best().model()), answer.time()));
       plan.setText(answer.sentences(entry));
       reason.setText(ReasonTexts.of(texts, answer.best().choice()));
+      quickTraining().ifPresent(offer -> quick.setText(offer.title(texts)));
+      quick.setVisible(quickTraining().isPresent());
     }
   }
 
@@ -186,16 +205,29 @@ final class TrainBar extends VBox {
   }
 
   private void train() {
-    whenSaved(DatasetView::id, this::submit);
+    whenSaved(DatasetView::id, dataset -> submit(api -> api.train(dataset)));
   }
 
-  private void submit(String dataset) {
+  private Optional<QuickTraining> quickTraining() {
+    return Optional.ofNullable(answer).flatMap(known -> QuickTraining.of(known.best()));
+  }
+
+  private void trainQuickly() {
+    quickTraining()
+        .ifPresent(
+            offer ->
+                whenSaved(
+                    DatasetView::id,
+                    dataset -> submit(api -> api.train(offer.model(), offer.request(dataset)))));
+  }
+
+  private void submit(Function<DatasetApi, String> training) {
 
     submitting.set(true);
     context
         .run(
             texts.get("training.starting"),
-            progress -> new DatasetApi(context.connection()).train(dataset),
+            progress -> training.apply(new DatasetApi(context.connection())),
             runId -> {
               // The run may download what the plan has announced.
               askedFor = null;

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,13 @@ import org.jspecify.annotations.Nullable;
  */
 record TrainingPlan(
     Translations texts, Recommendation best, @Nullable EncoderView weights, Duration training) {
+  /** The reasons that a user should read before the start. The time is in the heading. */
+  private static final Set<String> NOTICES =
+      Set.of(
+          ReasonCode.PICTURES_SMALL_FOR_ENCODER.name(),
+          ReasonCode.MIRRORS.name(),
+          ReasonCode.DOES_NOT_MIRROR.name());
+
   /** Asks the master, and blocks. Returns nothing if the master recommends nothing. */
   static Optional<TrainingPlan> fetch(PageContext context, String dataset) {
     TrainyardClient client = context.client();
@@ -57,7 +65,7 @@ record TrainingPlan(
     }
     all.add(download());
     best.choice().codedReasons().stream()
-        .filter(reason -> reason.code().equals(ReasonCode.PICTURES_SMALL_FOR_ENCODER.name()))
+        .filter(reason -> NOTICES.contains(reason.code()))
         .forEach(reason -> ReasonTexts.text(texts, reason).ifPresent(all::add));
     return String.join(" ", all);
   }

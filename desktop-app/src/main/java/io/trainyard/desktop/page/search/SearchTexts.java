@@ -7,6 +7,7 @@ import io.trainyard.contract.search.TrialView;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.page.search.RowColumns.State;
 import io.trainyard.desktop.text.DisplayedState;
+import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
@@ -60,7 +61,11 @@ record SearchTexts(Translations texts) {
   /** The values of all varied hyperparameters in one line. */
   String settings(Map<String, Object> settings) {
     return settings.entrySet().stream()
-        .map(setting -> hyperparameter(setting.getKey()) + " " + value(setting.getValue()))
+        .map(
+            setting ->
+                hyperparameter(setting.getKey())
+                    + " "
+                    + HyperparameterTexts.brief(value(setting.getValue())))
         .map(setting -> setting.replace(' ', NO_BREAK_SPACE))
         .collect(Collectors.joining("  ·  "));
   }

@@ -54,6 +54,15 @@ final class BasicSettings {
     }
   }
 
+  /** Whether epochs, batch size and learning rate are unedited. */
+  boolean hasDefaults() {
+    Hyperparameters usual = defaults;
+    return usual != null
+        && epochs.get().equals(Integer.toString(usual.epochs()))
+        && batchSize.get().equals(Integer.toString(usual.batchSize()))
+        && learningRate.get().equals(formats.shortest(usual.learningRate()));
+  }
+
   private static void update(StringProperty field, String old, String fresh) {
     if (field.get().equals(old)) {
       field.set(fresh);

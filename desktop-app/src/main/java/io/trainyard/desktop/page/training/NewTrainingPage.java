@@ -12,8 +12,10 @@ import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.control.hyperparameter.SettingCheck.Fault;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.shared.choice.ModelOption;
+import io.trainyard.desktop.shared.choice.QuickTraining;
 import io.trainyard.desktop.shared.dataset.DataChooser;
 import io.trainyard.desktop.task.BackgroundTask;
+import io.trainyard.desktop.task.BlockingWork;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import java.util.Collection;
@@ -62,7 +64,9 @@ public final class NewTrainingPage extends Page {
     HyperparameterTexts names = new HyperparameterTexts(texts);
     basics = new BasicFieldsGrid(texts, form);
     more = new AdditionalSettingsSection(names, form.additional(), context.preferences());
-    startColumn = new StartColumn(texts, this::start, this::race);
+    startColumn =
+        new StartColumn(
+            texts, this::start, () -> form.quick().ifPresent(this::startQuick), this::race);
     scroll = build();
     setContent(scroll);
     bind();
@@ -139,6 +143,7 @@ public final class NewTrainingPage extends Page {
     basics.showHints(outlook, suggestedName(form.model().get(), List.of()));
     more.refresh(form.model().get());
     startColumn.showSteps(outlook);
+    startColumn.showQuick(form.quick());
     updateButtons();
   }
 
@@ -189,11 +194,24 @@ public final class NewTrainingPage extends Page {
     TaskRequest request =
         open ? form.requests().openRequest(suggested) : form.requests().request(suggested);
     RunView parent = form.parent().orElse(null);
+    startRun(
+        progress -> open ? starter.submit(request) : starter.submit(model.type(), request, parent));
+  }
+
+  private void startQuick(QuickTraining quick) {
+    TaskRequest typed = form.requests().request(suggestedName(form.model().get(), List.of()));
+    TaskRequest request =
+        quick
+            .request(typed.datasetOrDefault())
+            .withSeed(typed.seed())
+            .withName(typed.name())
+            .withTags(form.tagList());
+    startRun(progress -> starter.submit(quick.model(), request, null));
+  }
+
+  private void startRun(BlockingWork<String> submission) {
     send(
-        BackgroundTask.of(
-                texts.get("training.starting"),
-                progress ->
-                    open ? starter.submit(request) : starter.submit(model.type(), request, parent))
+        BackgroundTask.of(texts.get("training.starting"), submission)
             .onSuccess(
                 runId -> {
                   resetForm();

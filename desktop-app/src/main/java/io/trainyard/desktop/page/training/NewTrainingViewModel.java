@@ -1,11 +1,12 @@
 package io.trainyard.desktop.page.training;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.FineTuningRecipe;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
-import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunFieldLimits;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TabularRecipe;
@@ -14,9 +15,11 @@ import io.trainyard.desktop.control.hyperparameter.SettingCheck;
 import io.trainyard.desktop.control.hyperparameter.SettingCheck.Fault;
 import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.shared.choice.ModelOptions;
+import io.trainyard.desktop.shared.choice.QuickTraining;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -141,7 +144,31 @@ final class NewTrainingViewModel {
         .filter(best -> parent == null && isRecommended(model.get()))
         .filter(best -> Encoder.of(best.hyperparameters()).equals(additional.encoder(model.get())))
         .filter(best -> !changesTheMethod())
-        .map(Recommendation::choice);
+        .map(best -> withoutOutdated(best.choice()));
+  }
+
+  /** Leaves out the sentences on the time and on mirroring once the user has changed these. */
+  private ModelChoice withoutOutdated(ModelChoice choice) {
+    Set<String> outdated = new HashSet<>();
+    if (!hasDefaultSettings()) {
+      outdated.add(ReasonCode.TRAINING_MINUTES.name());
+    }
+    if (additional.changed(model.get()).containsKey(HyperparameterCatalog.MIRROR.key())) {
+      outdated.addAll(List.of(ReasonCode.MIRRORS.name(), ReasonCode.DOES_NOT_MIRROR.name()));
+    }
+    List<CodedReason> valid =
+        choice.codedReasons().stream().filter(why -> !outdated.contains(why.code())).toList();
+    return valid.equals(choice.codedReasons()) ? choice : ModelChoice.of(valid);
+  }
+
+  private boolean hasDefaultSettings() {
+    return basic.hasDefaults() && additional.changed(model.get()).isEmpty();
+  }
+
+  /** The quick run has settings of its own, so it is offered only until the user enters any. */
+  Optional<QuickTraining> quick() {
+    return QuickTraining.of(options.recommendation())
+        .filter(offer -> choice().isPresent() && hasDefaultSettings());
   }
 
   /** Whether the user has changed something that the sentence about the recommendation names. */
@@ -149,6 +176,7 @@ final class NewTrainingViewModel {
     Set<String> changed = additional.changed(model.get()).keySet();
     return changed.contains(HyperparameterCatalog.RECIPE.key())
         || changed.contains(HyperparameterCatalog.FINE_TUNE.key())
+        || changed.contains(HyperparameterCatalog.LAYERS.key())
         || changed.contains(HyperparameterCatalog.TREES.key())
         || changed.contains(HyperparameterCatalog.FOLDS.key());
   }

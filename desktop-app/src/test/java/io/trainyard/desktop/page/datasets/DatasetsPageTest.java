@@ -13,6 +13,7 @@ import io.trainyard.contract.dataset.Storing;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ExpectedTimes;
@@ -35,6 +36,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
@@ -121,6 +123,54 @@ class DatasetsPageTest {
     inPage(Language.ENGLISH, () -> fire("#train"));
 
     assertThat(master.body("/send_task/")).isEqualTo("{\"dataset\":\"titanic-2\"}");
+  }
+
+  @Test
+  void showsMirroringAndOffersAQuickRunBesideALongDefault() throws Exception {
+    master
+        .on(
+            "/api/v1/datasets/",
+            new DatasetDefaultsView(
+                "d", List.of(), SampleOptions.longTraining(), new ExpectedTimes(300, Map.of())))
+        .on("/send_task/", new SubmitAnswer("c", "accepted", RunState.QUEUED, "", ""));
+
+    String shown =
+        inPage(
+            Language.ENGLISH,
+            () -> {
+              String text = barText();
+              fire("#quick-run");
+              return text;
+            });
+
+    assertThat(shown).contains("about 5 minutes", "mirrors the pictures");
+    assertThat(master.body("/send_task/")).contains("\"epochs\":2", "convnet-small");
+  }
+
+  @Test
+  void asksAgainForARecommendationThatHasFailed() throws Exception {
+    AtomicReference<Object> answer =
+        new AtomicReference<>(Problem.of(ErrorCode.NOT_FOUND, "Not yet."));
+    master.onEach("/api/v1/datasets/", answer::get);
+
+    List<String> shown =
+        inPage(
+            Language.ENGLISH,
+            () -> {
+              String before = barText();
+              answer.set(
+                  new DatasetDefaultsView(
+                      "d",
+                      List.of(),
+                      SampleOptions.longTraining(),
+                      new ExpectedTimes(300, Map.of())));
+              ((TrainBar) root.lookup(".train-bar")).retry();
+              layOut();
+              return List.of(before, barText());
+            });
+
+    assertThat(shown.get(0)).contains("when you start");
+    assertThat(shown.get(1)).contains("about 5 minutes");
   }
 
   private void recommend(EncoderView.State weights) {

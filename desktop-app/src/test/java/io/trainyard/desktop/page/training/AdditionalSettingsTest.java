@@ -2,18 +2,16 @@ package io.trainyard.desktop.page.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.shared.choice.ModelOptions;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -62,12 +60,20 @@ class AdditionalSettingsTest {
     type(HyperparameterCatalog.ROTATION, "wrong");
     type(HyperparameterCatalog.PATIENCE, "3");
 
-    settings.setDataset(dataset(DatasetManifest.TABULAR_CLASSIFICATION, 10));
+    settings.use(SampleOptions.table(), List.of(), null);
     assertThat(settings.firstError(ModelOption.of(ModelType.MLP))).isEmpty();
     assertThat(settings.request(ModelOption.of(ModelType.MLP))).isEqualTo(Map.of("patience", 3L));
+  }
 
-    settings.setDataset(dataset(DatasetManifest.TABULAR_CLASSIFICATION, 0));
-    assertThat(settings.request(ModelOption.of(ModelType.MLP))).isEmpty();
+  @Test
+  void ownLayersTakeThePlaceOfUnits() {
+    type(HyperparameterCatalog.UNITS, "64");
+
+    type(HyperparameterCatalog.LAYERS, "dense 8");
+
+    assertThat(settings.offered(ModelOption.of(ModelType.MLP)))
+        .doesNotContain(HyperparameterCatalog.UNITS);
+    assertThat(settings.request(ModelOption.of(ModelType.MLP))).containsOnlyKeys("layers");
   }
 
   @Test
@@ -99,7 +105,7 @@ class AdditionalSettingsTest {
   @Test
   void suggestsAugmentationForPhotosUntilItIsEntered() {
     assertThat(settings.suggestions(ModelOption.of(ModelType.CNN))).isEmpty();
-    settings.setDataset(dataset(DatasetManifest.IMAGE_CLASSIFICATION, 10));
+    settings.use(SampleOptions.photos(), List.of(), null);
     Map<String, Object> suggested = settings.suggestions(ModelOption.of(ModelType.CNN));
     assertThat(suggested).containsEntry("shift", 0.1);
     settings.typed(HyperparameterCatalog.DROPOUT, ModelOption.of(ModelType.CNN)).set("0.5");
@@ -110,27 +116,5 @@ class AdditionalSettingsTest {
         .containsAllEntriesOf(suggested)
         .containsKey("dropout");
     assertThat(settings.suggestions(ModelOption.of(ModelType.CNN))).isEmpty();
-  }
-
-  private static DatasetView dataset(String kind, long validationItems) {
-    return new DatasetView(
-        "id",
-        "flowers",
-        "upload",
-        false,
-        Instant.EPOCH,
-        List.of(28, 28, 3),
-        2,
-        List.of("a", "b"),
-        100,
-        validationItems,
-        10,
-        1,
-        1,
-        1,
-        1,
-        List.of(),
-        kind,
-        List.of());
   }
 }

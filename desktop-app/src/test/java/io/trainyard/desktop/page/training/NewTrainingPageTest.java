@@ -134,7 +134,7 @@ class NewTrainingPageTest {
               assertThat(start(page).isDisabled()).isTrue();
 
               dropout.setText("0,5");
-              assertThat(texts(page)).contains("a number from 0 to 0.9", "Dropout 0.5");
+              assertThat(texts(page)).contains("against overfitting; try 0.2", "Dropout 0.5");
               assertThat(start(page).isDisabled()).isFalse();
             })
         .get();
@@ -156,6 +156,57 @@ class NewTrainingPageTest {
               assertThat(texts(page)).contains("Mirror on");
             })
         .get();
+  }
+
+  @Test
+  void opensAtItsTop() throws Exception {
+    double position =
+        WindowThread.get(
+            () -> {
+              NewTrainingPage page = page();
+              ScrollPane scroll = (ScrollPane) page.node();
+              scroll.setVvalue(1);
+              page.onShown();
+              return scroll.getVvalue();
+            });
+
+    assertThat(position).isZero();
+  }
+
+  @Test
+  void offersAQuickRunBesideALongDefaultUntilASettingIsChanged() throws Exception {
+    master
+        .on("/api/v1/datasets", Map.of("datasets", List.of(stored("own", 1))))
+        .on(
+            "/api/v1/datasets/own/defaults",
+            new DatasetDefaultsView("own", List.of(), SampleOptions.longTraining()))
+        .on("/send_task/", new SubmitAnswer("c", "accepted", RunState.QUEUED, "", ""));
+
+    WaitForAsyncUtils.asyncFx(
+            () -> {
+              NewTrainingPage page = page();
+              page.trainOn("own");
+              page.onShown();
+              window.tasks().doAll();
+              Button quick = (Button) find(page, "#quick-run");
+              Label choice = (Label) find(page, "#choice");
+              CheckBox mirror = (CheckBox) find(page, "#setting-mirror");
+              assertThat(choice.getText()).contains("about 5 minutes", "mirrors the pictures");
+              assertThat(find(page, "#setting-filters")).isNull();
+
+              mirror.setSelected(false);
+              assertThat(quick.isVisible()).isFalse();
+              assertThat(choice.getText()).isEmpty();
+
+              mirror.setSelected(true);
+              assertThat(quick.isVisible()).isTrue();
+              quick.fire();
+              window.tasks().doAll();
+            })
+        .get();
+
+    assertThat(master.body("/send_task/"))
+        .contains("\"epochs\":2", "convnet-small", "\"mirror\":false");
   }
 
   @Test
@@ -322,7 +373,8 @@ class NewTrainingPageTest {
         .on("/api/v1/datasets", Map.of("datasets", Stream.ofNullable(photos.dataset()).toList()))
         .on(
             "/api/v1/datasets/id/defaults",
-            new DatasetDefaultsView("id", photos.models(), photos.recommendation()))
+            new DatasetDefaultsView(
+                "id", photos.models(), photos.recommendation(), null, photos.applicable()))
         .on("/send_task/", new SubmitAnswer("c", "accepted", RunState.QUEUED, "", ""));
     WaitForAsyncUtils.asyncFx(
             () -> {

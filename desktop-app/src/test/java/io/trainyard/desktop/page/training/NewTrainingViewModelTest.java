@@ -103,7 +103,8 @@ class NewTrainingViewModelTest {
             new ModelDefaultsView(ModelType.MLP, new Hyperparameters(72, 8, 0.001, 42), null),
             new ModelDefaultsView(ModelType.CNN, null, "CNN needs images.")),
         null,
-        null);
+        null,
+        List.of());
   }
 
   @Test
@@ -226,6 +227,8 @@ class NewTrainingViewModelTest {
         .doesNotContain(HyperparameterCatalog.GRADIENT);
     settings.typed(HyperparameterCatalog.FINE_TUNE, ModelOption.PRETRAINED).set("true");
     assertThat(settings.offered(ModelOption.PRETRAINED)).contains(HyperparameterCatalog.GRADIENT);
+    assertThat(settings.options(HyperparameterCatalog.OPTIMIZER, ModelOption.PRETRAINED))
+        .containsExactly("adam", "adamw");
   }
 
   @Test
