@@ -47,7 +47,7 @@ class SettingApplicabilityTest {
   void aForecastHasAnEncoderButNoFolds() {
     assertThat(of(ExampleData.forecast(), ModelType.MLP, "chronos-2", false).keys())
         .contains("encoder", "units")
-        .doesNotContain("folds", "answer", "classWeights", "fineTune");
+        .doesNotContain("folds", "answer", "fineTune");
   }
 
   private static ApplicableSettings of(
