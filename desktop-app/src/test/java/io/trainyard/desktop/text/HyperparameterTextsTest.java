@@ -95,7 +95,7 @@ class HyperparameterTextsTest {
       return choice.options().get(random.nextInt(choice.options().size()));
     }
     return type instanceof HyperparameterType.Layers
-        ? LayerPreset.values()[random.nextInt(LayerPreset.values().length)].key()
+        ? "dense " + (1 + random.nextInt(100)) + ", relu"
         : random.nextBoolean();
   }
 }

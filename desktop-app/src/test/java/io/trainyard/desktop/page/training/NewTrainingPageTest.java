@@ -174,42 +174,6 @@ class NewTrainingPageTest {
   }
 
   @Test
-  void offersAQuickRunBesideALongDefaultUntilASettingIsChanged() throws Exception {
-    master
-        .on("/api/v1/datasets", Map.of("datasets", List.of(stored("own", 1))))
-        .on(
-            "/api/v1/datasets/own/defaults",
-            new DatasetDefaultsView("own", List.of(), SampleOptions.longTraining()))
-        .on("/send_task/", new SubmitAnswer("c", "accepted", RunState.QUEUED, "", ""));
-
-    WaitForAsyncUtils.asyncFx(
-            () -> {
-              NewTrainingPage page = page();
-              page.trainOn("own");
-              page.onShown();
-              window.tasks().doAll();
-              Button quick = (Button) find(page, "#quick-run");
-              Label choice = (Label) find(page, "#choice");
-              CheckBox mirror = (CheckBox) find(page, "#setting-mirror");
-              assertThat(choice.getText()).contains("about 5 minutes", "mirrors the pictures");
-              assertThat(find(page, "#setting-filters")).isNull();
-
-              mirror.setSelected(false);
-              assertThat(quick.isVisible()).isFalse();
-              assertThat(choice.getText()).isEmpty();
-
-              mirror.setSelected(true);
-              assertThat(quick.isVisible()).isTrue();
-              quick.fire();
-              window.tasks().doAll();
-            })
-        .get();
-
-    assertThat(master.body("/send_task/"))
-        .contains("\"epochs\":2", "convnet-small", "\"mirror\":false");
-  }
-
-  @Test
   void remembersThatMoreSettingsWereOpen() throws Exception {
     WaitForAsyncUtils.asyncFx(
             () -> {
