@@ -22,6 +22,8 @@ public enum LayerFault {
   OUT_OF_RANGE,
   /** A residual block is empty, lies in another or lacks a bracket. */
   BLOCK,
+  /** It belongs to the output layer, which users do not write. */
+  OUTPUT,
   /** There are too many layers (the most). */
   TOO_MANY,
   /** It needs a picture (the shape that it gets). */
@@ -56,7 +58,7 @@ public enum LayerFault {
     return PREFIX + name();
   }
 
-  /** Returns INVALID_HYPERPARAMETER for the field {@code layers}. */
+  /** Returns INVALID_HYPERPARAMETER for the field {@link LayerText#KEY}. */
   public TrainyardException at(int number, String layer, Object... values) {
     List<Object> all =
         Stream.concat(Stream.of(number, Words.printable(layer)), Stream.of(values)).toList();

@@ -48,7 +48,7 @@ public enum LayerPreset {
 
   /** Finds a preset by its name, in any case and with or without the hyphen. */
   public static Optional<LayerPreset> named(String name) {
-    String wanted = name.strip().toUpperCase(Locale.ROOT).replace("-", "").replace("_", "");
+    String wanted = name.toUpperCase(Locale.ROOT).replaceAll("[-_\\s\\h]", "");
     return Stream.of(values())
         .filter(preset -> preset.name().replace("_", "").equals(wanted))
         .findFirst();

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * Reads and writes a list of layers. Commas, semicolons or line breaks separate them, and the
- * layers of a residual block stand in brackets. A preset's name stands for its layers.
+ * layers of a residual block stand in brackets. The values of a layer may do so too, as in {@code
+ * dense(128)}. A preset's name stands for its layers.
  */
 public final class LayerText {
   public static final String KEY = "layers";
@@ -20,8 +21,15 @@ public final class LayerText {
 
   public static final int MAX_LAYERS = 200;
 
-  /** A piece of text between two separators, or one of the brackets. */
-  private static final Pattern PIECE = Pattern.compile("[^,;()\\r\\n]+|[()]");
+  /**
+   * A layer with its values in brackets, the start of a residual block, the text between two
+   * separators, or a single bracket.
+   */
+  private static final Pattern PIECE =
+      Pattern.compile(
+          "(?<block>residual\\s*+\\()|[^,;()\\s\\h][^,;()\\r\\n]*?(?=residual\\s*+\\()"
+              + "|[^,;()\\s\\h][^,;()\\r\\n]*+(?:\\([^()]*+\\))?|[()]",
+          Pattern.CASE_INSENSITIVE);
 
   private final Matcher pieces;
   private int count;
@@ -65,11 +73,11 @@ public final class LayerText {
       String piece = pieces.group().strip();
       if (piece.equals(")") && block > 0 && !layers.isEmpty()) {
         return layers;
-      } else if (piece.equalsIgnoreCase("residual")) {
+      } else if (pieces.group("block") != null) {
         layers.add(residual(block));
       } else if (piece.equals("(") || piece.equals(")")) {
         throw LayerFault.BLOCK.at(block > 0 ? block : Math.max(1, count), piece);
-      } else if (!piece.isEmpty()) {
+      } else {
         layers.addAll(counted(piece, block));
       }
     }
@@ -81,7 +89,7 @@ public final class LayerText {
 
   private LayerSpec residual(int outerBlock) {
     int number = countOne("residual");
-    if (outerBlock > 0 || !pieces.find() || !pieces.group().equals("(")) {
+    if (outerBlock > 0) {
       throw LayerFault.BLOCK.at(number, "residual");
     }
     return new LayerSpec.Residual(sequence(number));

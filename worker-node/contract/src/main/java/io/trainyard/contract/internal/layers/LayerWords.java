@@ -8,14 +8,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Reads the words of one layer, such as {@code conv 32 5x5 stride 2}. Batch norm and an activation
- * may follow without a comma, as in {@code dense 128 relu}.
+ * Reads the words between two separators, such as {@code conv 32 5x5 stride 2}. Further layers may
+ * follow without a comma, as in {@code dense 128 relu}.
  */
 public final class LayerWords {
   public static final int MAX_UNITS = 4096;
@@ -47,33 +49,39 @@ public final class LayerWords {
           "whiten",
           "flatten");
 
-  /** The names that PyTorch and Keras have for the same layers, without a final "2d". */
+  /** The names that PyTorch and Keras have for the same layers and values, in their plain form. */
   private static final Map<String, String> ALIASES =
-      Map.of(
-          "linear",
-          "dense",
-          "maxpooling",
-          "maxpool",
-          "averagepooling",
-          "avgpool",
-          "globalmaxpooling",
-          "globalmaxpool",
-          "globalaveragepooling",
-          "globalavgpool",
-          "batchnormalization",
-          "batchnorm",
-          "batchnorm1d",
-          "batchnorm",
-          "bn",
-          "batchnorm");
+      Map.ofEntries(
+          Map.entry("linear", "dense"),
+          Map.entry("fc", "dense"),
+          Map.entry("convolution", "conv"),
+          Map.entry("maxpooling", "maxpool"),
+          Map.entry("averagepool", "avgpool"),
+          Map.entry("averagepooling", "avgpool"),
+          Map.entry("globalmaxpooling", "globalmaxpool"),
+          Map.entry("globalaveragepool", "globalavgpool"),
+          Map.entry("globalaveragepooling", "globalavgpool"),
+          Map.entry("batchnormalization", "batchnorm"),
+          Map.entry("batchnorm1d", "batchnorm"),
+          Map.entry("bn", "batchnorm"),
+          Map.entry("kernel", "size"),
+          Map.entry("kernelsize", "size"),
+          Map.entry("poolsize", "size"),
+          Map.entry("strides", "stride"),
+          Map.entry("pad", "padding"));
 
-  private static final int MAX_LENGTH = 200;
+  private static final List<String> KEYWORDS =
+      EXAMPLES.stream().map(known -> known.split("[ (]", 2)[0]).toList();
+  private static final Set<String> OUTPUTS = Set.of("softmax", "logsoftmax", "output");
+
+  private static final int MAX_LENGTH = 1000;
+  private static final Pattern WORD = Pattern.compile("[^\\s\\h='\"(),]+");
   private static final Pattern SIZE = Pattern.compile("(\\d{1,9})(?:[x×]\\1)?");
-  private static final Pattern DECIMAL = Pattern.compile("\\d{1,9}|\\d?\\.\\d{1,9}");
+  private static final Pattern DECIMAL = Pattern.compile("\\d{1,9}|\\d?\\.\\d+");
 
-  private final int number;
   private final String text;
   private final Deque<String> words = new ArrayDeque<>();
+  private int number;
   private String example = "";
 
   LayerWords(int number, String text) {
@@ -85,7 +93,7 @@ public final class LayerWords {
     return LayerFault.UNKNOWN.at(
         number,
         text,
-        EXAMPLES.stream().map(known -> known.split("[ (]", 2)[0]).collect(Collectors.joining(", ")),
+        String.join(", ", KEYWORDS),
         Stream.of(LayerPreset.values()).map(LayerPreset::key).collect(Collectors.joining(", ")));
   }
 
@@ -93,28 +101,46 @@ public final class LayerWords {
     if (text.length() > MAX_LENGTH) {
       throw unknown(number, text);
     }
-    words.addAll(List.of(text.toLowerCase(Locale.ROOT).split("[\\s\\h=]+", -1)));
-    List<LayerSpec> layers = new ArrayList<>(List.of(layer(words.remove())));
+    WORD.matcher(text.toLowerCase(Locale.ROOT)).results().forEach(word -> words.add(word.group()));
+    List<LayerSpec> layers = new ArrayList<>();
+    layers.add(layer(takeKeyword().orElseThrow(() -> unknown(number, text))));
     while (!words.isEmpty()) {
-      layers.add(withoutValues(keyword(words.remove())).orElseThrow(this::unreadable));
+      // After Keras's "activation", "linear" is no dense layer.
+      if (takes("activation") && takes("dense")) {
+        continue;
+      }
+      String keyword = takeKeyword().orElseThrow(this::unreadable);
+      number++;
+      layers.add(layer(keyword));
     }
     return layers;
   }
 
-  private static String keyword(String word) {
-    String plain = word.endsWith("2d") ? word.substring(0, word.length() - 2) : word;
+  /** Takes the name of a layer, which may have several words, as in {@code batch norm}. */
+  private Optional<String> takeKeyword() {
+    for (int count = 1; count <= Math.min(3, words.size()); count++) {
+      String keyword = plain(words.stream().limit(count).collect(Collectors.joining()));
+      if (KEYWORDS.contains(keyword) || OUTPUTS.contains(keyword)) {
+        IntStream.range(0, count).forEach(word -> words.remove());
+        return Optional.of(keyword);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String plain(String word) {
+    String plain = word.replaceAll("[-_]|2d$", "");
     return ALIASES.getOrDefault(plain, plain);
   }
 
-  private LayerSpec layer(String word) {
-    String keyword = keyword(word);
+  private LayerSpec layer(String keyword) {
+    if (OUTPUTS.contains(keyword)) {
+      throw LayerFault.OUTPUT.at(number, text);
+    }
     example =
         keyword.equals("conv")
             ? "conv 32 5x5 stride 2 padding 0"
-            : EXAMPLES.stream()
-                .filter(known -> known.startsWith(keyword))
-                .findFirst()
-                .orElse(keyword);
+            : EXAMPLES.get(KEYWORDS.indexOf(keyword));
     return switch (keyword) {
       case "dense" -> new LayerSpec.Dense(whole(1, MAX_UNITS));
       case "lstm" -> new LayerSpec.Lstm(whole(1, MAX_UNITS));
@@ -126,15 +152,9 @@ public final class LayerWords {
       case "whiten" -> new LayerSpec.Whiten(takes("stride") ? whole(1, LayerSpec.Whiten.SIZE) : 1);
       case "flatten" -> new LayerSpec.Flatten();
       case "residual" -> throw LayerFault.BLOCK.at(number, text);
-      default -> withoutValues(keyword).orElseThrow(() -> unknown(number, text));
+      case "batchnorm" -> new LayerSpec.BatchNorm();
+      default -> LayerSpec.Activation.valueOf(keyword.toUpperCase(Locale.ROOT));
     };
-  }
-
-  private static Optional<LayerSpec> withoutValues(String keyword) {
-    return Stream.<LayerSpec>concat(
-            Stream.of(new LayerSpec.BatchNorm()), Stream.of(LayerSpec.Activation.values()))
-        .filter(layer -> layer.keyword().equals(keyword))
-        .findFirst();
   }
 
   private LayerSpec convolution() {
@@ -172,8 +192,12 @@ public final class LayerWords {
   }
 
   private int size(int usual) {
+    boolean named = takes("size");
     Matcher size = SIZE.matcher(words.isEmpty() ? "" : words.element());
     if (!size.matches()) {
+      if (named) {
+        throw unreadable();
+      }
       return usual;
     }
     words.remove();
@@ -195,7 +219,11 @@ public final class LayerWords {
   }
 
   private boolean takes(String word) {
-    return word.equals(words.peek()) && words.remove(word);
+    boolean isNext = !words.isEmpty() && word.equals(plain(words.element()));
+    if (isNext) {
+      words.remove();
+    }
+    return isNext;
   }
 
   private TrainyardException unreadable() {
