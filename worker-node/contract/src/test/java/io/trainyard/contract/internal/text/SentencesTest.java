@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.layers.LayerFault;
 import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.score.FindingCode;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.PropertyResourceBundle;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SentencesTest {
@@ -45,7 +47,11 @@ class SentencesTest {
   void eachCodeHasATextAndEachTextACode() throws IOException {
     assertKeysAre("note.", ImportNote.values());
     assertKeysAre("finding.", FindingCode.values());
-    assertKeysAre("reason.", ReasonCode.values());
+    assertKeysAre(
+        "reason.",
+        Stream.concat(
+            Stream.of(ReasonCode.values()).map(Enum::name),
+            Stream.of(LayerFault.values()).map(LayerFault::code)));
     assertKeysAre("error.", ErrorCode.values());
   }
 
@@ -98,10 +104,13 @@ class SentencesTest {
   }
 
   private static void assertKeysAre(String prefix, Enum<?>[] codes) throws IOException {
+    assertKeysAre(prefix, Arrays.stream(codes).map(Enum::name));
+  }
+
+  private static void assertKeysAre(String prefix, Stream<String> codes) throws IOException {
     assertThat(keys(""))
         .filteredOn(key -> key.startsWith(prefix))
-        .containsExactlyInAnyOrderElementsOf(
-            Arrays.stream(codes).map(code -> prefix + code.name()).toList());
+        .containsExactlyInAnyOrderElementsOf(codes.map(code -> prefix + code).toList());
   }
 
   private static Set<String> arguments(Sentences sentences, String key) {
