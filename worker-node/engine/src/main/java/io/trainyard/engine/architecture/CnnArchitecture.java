@@ -2,13 +2,13 @@ package io.trainyard.engine.architecture;
 
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.network.DescriptionBuilder;
+import io.trainyard.engine.network.LayerTraining;
 import java.util.List;
 import java.util.Optional;
-import org.deeplearning4j.nn.conf.layers.ConvolutionLayer;
-import org.deeplearning4j.nn.conf.layers.SubsamplingLayer;
-import org.deeplearning4j.nn.weights.WeightInit;
 
 /**
  * A CNN: blocks of a 3x3 convolution without padding, ReLU and 2x2 max pooling, followed by dense
@@ -43,39 +43,14 @@ record CnnArchitecture(List<Integer> filters, List<Integer> units) implements Ne
   }
 
   @Override
-  public long parameterCount(ItemShape item, int outputSize) {
-    return count(item, outputSize, false);
-  }
-
-  @Override
-  public long multiplyAdds(ItemShape item, int outputSize) {
-    return count(item, outputSize, true);
-  }
-
-  private long count(ItemShape item, int outputSize, boolean perPosition) {
-    long sum = 0;
-    long inChannels = inputFormat().shape(item).get(0);
-    long height = item.length(0);
-    long width = item.length(1);
+  public void addHiddenLayers(DescriptionBuilder layers, ItemShape item) {
     for (int outChannels : filters) {
-      sum += (9 * inChannels + 1) * outChannels * (perPosition ? (height - 2) * (width - 2) : 1);
-      inChannels = outChannels;
-      height = (height - 2) / 2;
-      width = (width - 2) / 2;
+      layers.addAll(
+          List.of(
+              new LayerSpec.Conv(outChannels, 3, 1, 0),
+              LayerSpec.Activation.RELU,
+              new LayerSpec.Pool(true, 2, 2)));
     }
-    return sum + MlpArchitecture.parameterCount(inChannels * height * width, units, outputSize);
-  }
-
-  @Override
-  public void addTo(HiddenLayers layers, ItemShape item) {
-    int[] poolSize = {2, 2};
-    for (int outChannels : filters) {
-      layers.add(
-          layers.withWeightDecay(new ConvolutionLayer.Builder(3, 3)).nOut(outChannels).build());
-      layers.add(
-          new SubsamplingLayer.Builder(SubsamplingLayer.PoolingType.MAX, poolSize, poolSize)
-              .build());
-    }
-    layers.addDense(units, WeightInit.RELU);
+    MlpArchitecture.addDense(layers, units, LayerTraining.HE);
   }
 }

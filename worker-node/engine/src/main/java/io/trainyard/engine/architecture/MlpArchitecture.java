@@ -1,44 +1,35 @@
 package io.trainyard.engine.architecture;
 
+import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.data.item.ItemShape;
-import io.trainyard.simd.SimdNetworkBuilder;
+import io.trainyard.engine.network.DescriptionBuilder;
+import io.trainyard.engine.network.LayerTraining;
 import java.util.List;
-import org.deeplearning4j.nn.weights.WeightInit;
 
 /**
  * A multilayer perceptron: dense layers with ReLU on a (batch, feature) input.
  *
  * @param units the size of each hidden layer
  */
-record MlpArchitecture(List<Integer> units) implements DenseArchitecture {
-
+record MlpArchitecture(List<Integer> units) implements NetworkArchitecture {
   @Override
-  public long parameterCount(ItemShape item, int outputSize) {
-    return parameterCount(item.size(), units, outputSize);
-  }
-
-  /** Counts the weights and biases of the dense layers and of the output layer. */
-  static long parameterCount(long inputSize, List<Integer> units, int outputSize) {
-    long sum = 0;
-    long layerInputSize = inputSize;
-    for (int size : units) {
-      sum += (layerInputSize + 1) * size;
-      layerInputSize = size;
-    }
-    return sum + (layerInputSize + 1) * outputSize;
+  public InputFormat inputFormat() {
+    return InputFormat.FLAT;
   }
 
   /**
-   * For tables, the first layer has Xavier initialisation. He initialisation (DL4J's RELU) gives
-   * large weights to few inputs, and the network would then fit noise between the rows.
+   * For tables, the first layer has Xavier initialisation. He initialisation gives large weights to
+   * few inputs, and the network would then fit noise between the rows.
    */
   @Override
-  public void addTo(HiddenLayers layers, ItemShape item) {
-    layers.addDense(units, item.rank() == 1 ? WeightInit.XAVIER : WeightInit.RELU);
+  public void addHiddenLayers(DescriptionBuilder layers, ItemShape item) {
+    addDense(layers, units, item.rank() == 1 ? LayerTraining.XAVIER : LayerTraining.HE);
   }
 
-  @Override
-  public void addForPrediction(SimdNetworkBuilder layers, ItemShape item) {
-    units.forEach(size -> layers.addDense(size, true));
+  static void addDense(DescriptionBuilder layers, List<Integer> units, LayerTraining ofFirst) {
+    for (int i = 0; i < units.size(); i++) {
+      layers.add(new LayerSpec.Dense(units.get(i)), i == 0 ? ofFirst : LayerTraining.HE);
+      layers.add(LayerSpec.Activation.RELU);
+    }
   }
 }

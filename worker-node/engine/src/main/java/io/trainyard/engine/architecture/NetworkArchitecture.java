@@ -8,16 +8,26 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.network.DescriptionBuilder;
+import io.trainyard.engine.network.LayerTraining;
+import io.trainyard.engine.network.NetworkDescription;
+import io.trainyard.engine.network.TensorShape;
 import io.trainyard.engine.targets.Target;
 import java.util.Optional;
-import org.deeplearning4j.nn.conf.layers.OutputLayer;
+import org.deeplearning4j.nn.conf.layers.LSTM;
 import org.nd4j.linalg.learning.config.Adam;
 
 /**
- * The hidden layers of a network. Each model type implements it as a record of the layers' sizes.
+ * A recipe for a {@link NetworkDescription}, with what its training needs besides. Each model type
+ * implements it as a record of the layers' sizes, and {@link OwnLayersArchitecture} for a user's
+ * own layers.
  */
 public interface NetworkArchitecture {
   static NetworkArchitecture of(ModelType model, Hyperparameters hyperparameters) {
+    return OwnLayersArchitecture.orElse(fromSizes(model, hyperparameters), model, hyperparameters);
+  }
+
+  private static NetworkArchitecture fromSizes(ModelType model, Hyperparameters hyperparameters) {
     return switch (model) {
       case MLP ->
           TabularRecipe.isUsedBy(hyperparameters)
@@ -36,15 +46,18 @@ public interface NetworkArchitecture {
    */
   static Optional<NetworkArchitecture> forRecordings(
       ModelType model, Hyperparameters hyperparameters) {
-    return switch (model) {
-      case MLP ->
-          Optional.of(
-              TabularRecipe.isUsedBy(hyperparameters)
-                  ? of(model, hyperparameters)
-                  : new RecordingHeadArchitecture(hyperparameters.get(UNITS, model)));
-      case LSTM -> Optional.of(new RecordingLstmArchitecture(hyperparameters.get(UNITS, model)));
-      case CNN -> Optional.empty();
-    };
+    Optional<NetworkArchitecture> usual =
+        switch (model) {
+          case MLP ->
+              Optional.of(
+                  TabularRecipe.isUsedBy(hyperparameters)
+                      ? fromSizes(model, hyperparameters)
+                      : new RecordingHeadArchitecture(hyperparameters.get(UNITS, model)));
+          case LSTM ->
+              Optional.of(new RecordingLstmArchitecture(hyperparameters.get(UNITS, model)));
+          case CNN -> Optional.empty();
+        };
+    return usual.map(sizes -> OwnLayersArchitecture.orElse(sizes, model, hyperparameters));
   }
 
   InputFormat inputFormat();
@@ -54,19 +67,23 @@ public interface NetworkArchitecture {
     return inputFormat().obstacle(item);
   }
 
-  /** Counts the parameters, including those of the output layer. */
-  long parameterCount(ItemShape item, int outputSize);
+  /** Adds the layers that prepare the input. They stay if a user replaces the hidden layers. */
+  default void addFrontLayers(DescriptionBuilder layers, ItemShape item) {}
 
-  /** Estimates the multiply-adds of the forward pass for one item. */
-  default long multiplyAdds(ItemShape item, int outputSize) {
-    return parameterCount(item, outputSize);
+  void addHiddenLayers(DescriptionBuilder layers, ItemShape item);
+
+  default LayerTraining outputTraining() {
+    return LayerTraining.of(LayerTraining.Init.OF_TARGET);
   }
 
-  void addTo(HiddenLayers layers, ItemShape item);
-
-  /** Configures the target's output layer, which follows the hidden layers. */
-  default OutputLayer.Builder outputLayer(HiddenLayers layers, OutputLayer.Builder targetLayer) {
-    return layers.withDecayAndDropout(targetLayer);
+  /** Returns the whole network, with the hyperparameter {@code dropout} as layers. */
+  default NetworkDescription describe(ItemShape item, int outputSize, double dropout) {
+    DescriptionBuilder layers =
+        new DescriptionBuilder(new TensorShape(inputFormat().shape(item)), dropout);
+    addFrontLayers(layers, item);
+    layers.beginHiddenLayers();
+    addHiddenLayers(layers, item);
+    return layers.build(outputSize, outputTraining());
   }
 
   /** Returns whether the first layers are initialised from the training items. */
@@ -94,6 +111,6 @@ public interface NetworkArchitecture {
    * time of the exchange against accuracy; see docs/decisions/0011-helpers.md.
    */
   default int iterationsPerRound() {
-    return 20;
+    return inputFormat() == InputFormat.FLAT ? 50 : 20;
   }
 }

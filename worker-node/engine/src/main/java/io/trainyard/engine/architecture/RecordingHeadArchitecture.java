@@ -1,13 +1,12 @@
 package io.trainyard.engine.architecture;
 
+import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.network.DescriptionBuilder;
+import io.trainyard.engine.network.LayerTraining;
 import io.trainyard.engine.targets.Target;
 import java.util.List;
-import org.deeplearning4j.nn.conf.distribution.NormalDistribution;
-import org.deeplearning4j.nn.conf.layers.DenseLayer;
-import org.deeplearning4j.nn.weights.WeightInit;
-import org.nd4j.linalg.activations.Activation;
 
 /**
  * The MLP that follows the random convolutions of recordings: a frozen layer that standardises each
@@ -32,23 +31,15 @@ record RecordingHeadArchitecture(List<Integer> units) implements NetworkArchitec
   }
 
   @Override
-  public long parameterCount(ItemShape item, int outputSize) {
-    return 2L * item.size() + MlpArchitecture.parameterCount(item.size(), units, outputSize);
+  public void addFrontLayers(DescriptionBuilder layers, ItemShape item) {
+    layers.add(new LayerSpec.Scale(), LayerTraining.fixed());
+    layers.add(LayerSpec.Activation.TANH);
   }
 
   @Override
-  public void addTo(HiddenLayers layers, ItemShape item) {
-    layers.add(
-        layers
-            .withRateFactors(TabularArchitecture.scales(item.size(), Activation.TANH), 0, 0)
-            .build());
-    layers.add(
-        layers
-            .withDecayAndDropout(new DenseLayer.Builder())
-            .nOut(units.get(0))
-            .weightInit(new NormalDistribution(0, FIRST_LAYER_INIT_SCALE / Math.sqrt(item.size())))
-            .build());
-    layers.addDense(units.subList(1, units.size()), WeightInit.RELU);
+  public void addHiddenLayers(DescriptionBuilder layers, ItemShape item) {
+    MlpArchitecture.addDense(
+        layers, units, LayerTraining.normal(FIRST_LAYER_INIT_SCALE / Math.sqrt(item.size())));
   }
 
   /**
@@ -58,11 +49,6 @@ record RecordingHeadArchitecture(List<Integer> units) implements NetworkArchitec
   @Override
   public float labelSmoothing() {
     return 0.2f;
-  }
-
-  @Override
-  public int iterationsPerRound() {
-    return 50;
   }
 
   @Override

@@ -1,14 +1,14 @@
 package io.trainyard.engine.architecture;
 
+import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.network.DescriptionBuilder;
+import io.trainyard.engine.network.LayerTraining;
 import io.trainyard.engine.targets.Target;
 import java.util.List;
 import java.util.Random;
-import org.deeplearning4j.nn.conf.ConvolutionMode;
-import org.deeplearning4j.nn.conf.layers.Convolution1DLayer;
-import org.deeplearning4j.nn.conf.layers.GlobalPoolingLayer;
-import org.deeplearning4j.nn.conf.layers.PoolingType;
+import java.util.stream.Stream;
 
 /**
  * The LSTM for recordings, whose input is (batch, channel, time step). Two strided convolutions
@@ -23,8 +23,8 @@ record RecordingLstmArchitecture(List<Integer> units) implements NetworkArchitec
   /** The LSTM sees about this many time steps, unless the recordings are shorter. */
   private static final double TARGET_STEPS = 32;
 
-  /** A 1D convolution without padding, for an input of (inChannels, steps). */
-  private record Convolution(int inChannels, int steps, int filters, int stride) {
+  /** A 1D convolution without padding, for an input of so many steps. */
+  private record Convolution(int steps, int filters, int stride) {
     /** The kernel is wide enough that neighbouring outputs share half of their input. */
     int kernelSize() {
       return Math.min(steps / 3, Math.max(MIN_KERNEL_SIZE, 2 * stride + 1));
@@ -32,10 +32,6 @@ record RecordingLstmArchitecture(List<Integer> units) implements NetworkArchitec
 
     int outputSteps() {
       return (steps - kernelSize()) / stride + 1;
-    }
-
-    long parameters() {
-      return ((long) inChannels * kernelSize() + 1) * filters;
     }
   }
 
@@ -45,34 +41,22 @@ record RecordingLstmArchitecture(List<Integer> units) implements NetworkArchitec
   }
 
   @Override
-  public long parameterCount(ItemShape item, int outputSize) {
-    return convolutions(item).stream().mapToLong(Convolution::parameters).sum()
-        + LstmArchitecture.parameterCount(SECOND_FILTERS, units, outputSize);
-  }
-
-  @Override
-  public long multiplyAdds(ItemShape item, int outputSize) {
-    List<Convolution> both = convolutions(item);
-    return both.stream()
-            .mapToLong(convolution -> convolution.parameters() * convolution.outputSteps())
-            .sum()
-        + LstmArchitecture.parameterCount(SECOND_FILTERS, units, outputSize)
-            * both.get(1).outputSteps();
-  }
-
-  @Override
-  public void addTo(HiddenLayers layers, ItemShape item) {
+  public void addFrontLayers(DescriptionBuilder layers, ItemShape item) {
     for (Convolution convolution : convolutions(item)) {
       layers.add(
-          layers
-              .withWeightDecay(
-                  new Convolution1DLayer.Builder(convolution.kernelSize(), convolution.stride()))
-              .convolutionMode(ConvolutionMode.Truncate)
-              .nOut(convolution.filters())
-              .build());
+          new LayerSpec.Conv(
+              convolution.filters(), convolution.kernelSize(), convolution.stride(), 0),
+          LayerTraining.HE);
+      layers.add(LayerSpec.Activation.RELU);
     }
-    units.forEach(size -> layers.add(LstmArchitecture.layer(layers, size)));
-    layers.add(new GlobalPoolingLayer.Builder(PoolingType.MAX).build());
+  }
+
+  @Override
+  public void addHiddenLayers(DescriptionBuilder layers, ItemShape item) {
+    layers.addAll(
+        Stream.<LayerSpec>concat(
+                units.stream().map(LayerSpec.Lstm::new), Stream.of(new LayerSpec.GlobalPool(true)))
+            .toList());
   }
 
   @Override
@@ -94,15 +78,11 @@ record RecordingLstmArchitecture(List<Integer> units) implements NetworkArchitec
   private static List<Convolution> convolutions(ItemShape item) {
     double downsampling = item.length(1) / TARGET_STEPS;
     Convolution first =
-        new Convolution(
-            item.length(0), item.length(1), FIRST_FILTERS, stride(Math.sqrt(downsampling)));
+        new Convolution(item.length(1), FIRST_FILTERS, stride(Math.sqrt(downsampling)));
     return List.of(
         first,
         new Convolution(
-            FIRST_FILTERS,
-            first.outputSteps(),
-            SECOND_FILTERS,
-            stride(downsampling / first.stride())));
+            first.outputSteps(), SECOND_FILTERS, stride(downsampling / first.stride())));
   }
 
   private static int stride(double wanted) {

@@ -1,19 +1,12 @@
 package io.trainyard.engine.architecture;
 
+import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.network.DescriptionBuilder;
+import io.trainyard.engine.network.LayerTraining;
 import io.trainyard.engine.targets.Target;
-import io.trainyard.simd.SimdNetworkBuilder;
 import java.util.List;
-import org.deeplearning4j.nn.conf.distribution.NormalDistribution;
-import org.deeplearning4j.nn.conf.layers.BaseLayer;
-import org.deeplearning4j.nn.conf.layers.DenseLayer;
-import org.deeplearning4j.nn.conf.layers.OutputLayer;
-import org.deeplearning4j.nn.conf.layers.Upsampling2D;
-import org.deeplearning4j.nn.conf.layers.misc.ElementWiseMultiplicationLayer;
-import org.deeplearning4j.nn.conf.preprocessor.FeedForwardToCnnPreProcessor;
-import org.deeplearning4j.nn.weights.WeightInit;
-import org.nd4j.linalg.activations.Activation;
 
 /**
  * The MLP for tables, after RealMLP (Holzmüller et al., 2024; see
@@ -22,7 +15,7 @@ import org.nd4j.linalg.activations.Activation;
  * learning rates depend on their fan-in. Stored models depend on the sizes and activations of these
  * layers.
  */
-public record TabularArchitecture(List<Integer> units) implements DenseArchitecture {
+public record TabularArchitecture(List<Integer> units) implements NetworkArchitecture {
   private static final int MAX_FEATURES_PER_COLUMN = 8;
 
   /** Wider tables get fewer features for each column, and at least one. */
@@ -40,65 +33,38 @@ public record TabularArchitecture(List<Integer> units) implements DenseArchitect
   private static final double BIAS_RATE_FACTOR = 1.6;
 
   @Override
-  public long parameterCount(ItemShape item, int outputSize) {
-    long features = (long) item.size() * featuresPerColumn(item);
-    return 6 * features + MlpArchitecture.parameterCount(features, units, outputSize);
+  public InputFormat inputFormat() {
+    return InputFormat.FLAT;
   }
 
   @Override
-  public void addTo(HiddenLayers layers, ItemShape item) {
-    addFeatures(layers, item);
+  public void addFrontLayers(DescriptionBuilder layers, ItemShape item) {
+    if (featuresPerColumn(item) > 1) {
+      layers.add(new LayerSpec.Repeat(featuresPerColumn(item)));
+    }
+    layers.add(new LayerSpec.Scale(), LayerTraining.fixed());
+    layers.add(LayerSpec.Activation.TANH);
+    layers.add(new LayerSpec.Scale(), LayerTraining.fixed());
+    layers.add(
+        new LayerSpec.Scale(),
+        LayerTraining.of(LayerTraining.Init.ONES).withRates(SCALE_RATE_FACTOR, BIAS_RATE_FACTOR));
+  }
+
+  @Override
+  public void addHiddenLayers(DescriptionBuilder layers, ItemShape item) {
     // All features of a column count as one input, and dividing by CLIP has shrunk its variance.
     double fanIn = item.size() / (ColumnFeatures.CLIP * ColumnFeatures.CLIP);
     for (int size : units) {
       layers.add(
-          dense(layers, new DenseLayer.Builder(), fanIn)
-              .nOut(size)
-              .weightInit(new NormalDistribution(0, 1 / Math.sqrt(fanIn)))
-              .activation(Activation.SELU)
-              .build());
+          new LayerSpec.Dense(size), withRates(LayerTraining.normal(1 / Math.sqrt(fanIn)), fanIn));
+      layers.add(LayerSpec.Activation.SELU);
       fanIn = size;
     }
   }
 
-  private static void addFeatures(HiddenLayers layers, ItemShape item) {
-    int copies = featuresPerColumn(item);
-    if (copies > 1) {
-      // DL4J can repeat only pixels, so each column is a channel with one pixel.
-      layers.add(
-          new FeedForwardToCnnPreProcessor(1, 1, item.size()),
-          new Upsampling2D.Builder().size(new int[] {1, copies}).build());
-    }
-    int features = item.size() * copies;
-    layers.add(layers.withRateFactors(scales(features, Activation.TANH), 0, 0).build());
-    layers.add(layers.withRateFactors(scales(features, Activation.IDENTITY), 0, 0).build());
-    layers.add(
-        layers
-            .withRateFactors(
-                layers.withWeightDecay(scales(features, Activation.IDENTITY)),
-                SCALE_RATE_FACTOR,
-                BIAS_RATE_FACTOR)
-            .build());
-  }
-
   @Override
-  public void addForPrediction(SimdNetworkBuilder layers, ItemShape item) {
-    if (featuresPerColumn(item) > 1) {
-      layers.addRepeat(featuresPerColumn(item));
-    }
-    layers.addScale(false);
-    layers.addActivation(io.trainyard.simd.Activation.TANH);
-    layers.addScale(false);
-    layers.addScale(false);
-    for (int size : units) {
-      layers.addDense(size, false);
-      layers.addActivation(io.trainyard.simd.Activation.SELU);
-    }
-  }
-
-  @Override
-  public OutputLayer.Builder outputLayer(HiddenLayers layers, OutputLayer.Builder targetLayer) {
-    return dense(layers, targetLayer, units.get(units.size() - 1)).weightInit(WeightInit.ZERO);
+  public LayerTraining outputTraining() {
+    return withRates(LayerTraining.of(LayerTraining.Init.ZEROS), units.get(units.size() - 1));
   }
 
   @Override
@@ -120,17 +86,7 @@ public record TabularArchitecture(List<Integer> units) implements DenseArchitect
     return Math.max(1, Math.min(MAX_FEATURES_PER_COLUMN, MAX_FEATURES / item.size()));
   }
 
-  static ElementWiseMultiplicationLayer.Builder scales(int features, Activation function) {
-    return new ElementWiseMultiplicationLayer.Builder()
-        .nIn(features)
-        .nOut(features)
-        .weightInit(WeightInit.ONES)
-        .activation(function);
-  }
-
-  private static <B extends BaseLayer.Builder<B>> B dense(
-      HiddenLayers layers, B layer, double fanIn) {
-    return layers.withRateFactors(
-        layers.withDecayAndDropout(layer), Math.sqrt(REFERENCE_FAN_IN / fanIn), BIAS_RATE_FACTOR);
+  private static LayerTraining withRates(LayerTraining dense, double fanIn) {
+    return dense.withRates(Math.sqrt(REFERENCE_FAN_IN / fanIn), BIAS_RATE_FACTOR);
   }
 }

@@ -4,6 +4,8 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
+import io.trainyard.simd.optimizer.OptimizerStep;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,9 @@ sealed interface Computation permits SimdComputation, Dl4jComputation, LoraCompu
    * them in place, so call this again after each step.
    */
   ParameterStore parameterStore();
+
+  /** Returns the optimizer's groups. The first call allocates its state. */
+  List<OptimizerStep.Group> parameterGroups();
 
   /** Runs the forward pass with the last layer's activation. The result is (batch, output). */
   float[] predict(Batch batch);

@@ -1,16 +1,26 @@
 package io.trainyard.engine.model;
 
+import io.trainyard.contract.internal.layers.LayerSpec;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
+import io.trainyard.engine.dl4j.Dl4jModel;
+import io.trainyard.engine.dl4j.Dl4jUpdate;
+import io.trainyard.engine.network.LayerMemory;
+import io.trainyard.engine.network.NetworkLayer;
 import io.trainyard.engine.targets.ClassificationTarget;
 import io.trainyard.engine.targets.Dl4jTweedieLoss;
 import io.trainyard.engine.targets.Target;
-import org.deeplearning4j.nn.api.Model;
-import org.deeplearning4j.nn.conf.layers.BaseOutputLayer;
-import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
-import org.deeplearning4j.optimize.api.BaseTrainingListener;
+import io.trainyard.simd.SimdNetwork;
+import io.trainyard.simd.featuremap.BatchNormLayer;
+import io.trainyard.simd.optimizer.OptimizerStep;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.nd4j.linalg.api.ndarray.INDArray;
 import org.nd4j.linalg.factory.Nd4j;
+import org.nd4j.linalg.indexing.NDArrayIndex;
 
 /**
  * Computes with DL4J's own layers. It is the reference for tests, and the fallback where {@link
@@ -21,36 +31,33 @@ final class Dl4jComputation implements Computation {
   /** DL4J returns no outputs from a step. A score takes another forward pass, so it is rare. */
   private static final int SCORE_INTERVAL = 10;
 
-  private final MultiLayerNetwork network;
+  private final Dl4jModel network;
+  private final NetworkLayout layout;
   private final ParameterStore store;
   private final ParameterGroups groups;
   private final Target target;
   private final NativeBatchArrays arrays;
+  private final Dl4jUpdate update;
+  private final Optimizer optimizer;
+  private final double weightDecay;
+  private final int normalizedItems;
   private float @Nullable [] appliedClassWeights;
-  private double batchWeight = 1;
 
-  Dl4jComputation(MultiLayerNetwork network, NetworkLayout layout, double learningRate) {
-    this.groups = new ParameterGroups(network, learningRate);
+  Dl4jComputation(Dl4jModel network, NetworkLayout layout, Hyperparameters settings) {
     this.network = network;
+    this.layout = layout;
+    this.groups = new ParameterGroups(network, settings.learningRate());
     this.store = new ParameterStore(network, /* fast= */ false);
     this.target = layout.target();
     this.arrays = new NativeBatchArrays(layout);
-    target.deviance().ifPresent(loss -> outputLayer().setLossFn(new Dl4jTweedieLoss(loss)));
-    network.setListeners(new GradientScaler());
-  }
-
-  /** Scales the gradient between DL4J's backward pass and its optimizer. */
-  private final class GradientScaler extends BaseTrainingListener {
-    @Override
-    public void onGradientCalculation(Model model) {
-      if (batchWeight != 1) {
-        network.getFlattenedGradients().muli(batchWeight);
-      }
-    }
-  }
-
-  private BaseOutputLayer outputLayer() {
-    return (BaseOutputLayer) network.getOutputLayer().conf().getLayer();
+    this.update = new Dl4jUpdate(network, NetworkConfiguration.update(layout, settings));
+    this.optimizer = Optimizer.of(settings, layout.model());
+    this.weightDecay = settings.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model());
+    this.normalizedItems =
+        layout.description().has(LayerSpec.BatchNorm.class)
+            ? LayerMemory.normalizedItems(layout.description())
+            : Hyperparameters.LARGEST_BATCH;
+    target.deviance().ifPresent(loss -> network.outputLayer().setLossFn(new Dl4jTweedieLoss(loss)));
   }
 
   @Override
@@ -59,8 +66,13 @@ final class Dl4jComputation implements Computation {
   }
 
   @Override
+  public List<OptimizerStep.Group> parameterGroups() {
+    return groups.all();
+  }
+
+  @Override
   public float[] predict(Batch batch) {
-    return network.output(arrays.features(batch), false).dup('c').data().asFloat();
+    return network.output(arrays.features(batch)).dup('c').data().asFloat();
   }
 
   @Override
@@ -69,18 +81,73 @@ final class Dl4jComputation implements Computation {
     if (classWeights != null
         && classWeights != appliedClassWeights
         && target instanceof ClassificationTarget classes) {
-      outputLayer().setLossFn(classes.weightedLoss(classWeights));
+      network.outputLayer().setLossFn(classes.weightedLoss(classWeights));
       appliedClassWeights = classWeights;
     }
     groups.setDl4jRate(settings.learningRate());
-    batchWeight = settings.batchWeight();
-    boolean scored = network.getIterationCount() % SCORE_INTERVAL == 0;
-    Score score = scored ? target.score(batch, predict(batch)) : null;
-    // DL4J's loss includes the weight decay's penalty, which no loss that users see does.
-    double penalty = network.calcRegularizationScore(true);
+    Score score =
+        network.iteration() % SCORE_INTERVAL == 0 ? target.score(batch, predict(batch)) : null;
     Nd4j.getRandom().setSeed(settings.seed());
-    network.fit(arrays.features(batch), arrays.targets(batch));
-    return new StepResult(network.score() - penalty, score);
+    double loss = backpropagate(arrays.features(batch), arrays.targets(batch), batch.items());
+    update.apply(
+        optimizer.step(
+            settings,
+            layout.architecture().adamBeta2(),
+            network.iteration(),
+            weightDecay,
+            groups.all()),
+        batch.items());
+    network.setIteration(network.iteration() + 1);
+    return new StepResult(loss, score);
+  }
+
+  /** Sums the gradients of the same groups of items in which the fast path applies batch norm. */
+  private double backpropagate(INDArray features, INDArray targets, int items) {
+    int[] starts = SimdNetwork.normalizationGroups(items, normalizedItems);
+    int count = starts.length - 1;
+    if (count == 1) {
+      return backpropagateGroup(features, targets, network.iteration());
+    }
+    INDArray gradient = Objects.requireNonNull(network.gradients());
+    double loss = 0;
+    try (INDArray sum = Nd4j.zerosLike(gradient)) {
+      for (int i = 0; i < count; i++) {
+        var rows = NDArrayIndex.interval(starts[i], starts[i + 1]);
+        loss +=
+            (starts[i + 1] - starts[i])
+                * backpropagateGroup(
+                    features.get(rows).dup('c'),
+                    targets.get(rows).dup('c'),
+                    (long) network.iteration() * count + i);
+        sum.addi(gradient);
+      }
+      gradient.assign(sum);
+    }
+    return loss / items;
+  }
+
+  /** DL4J gives the change of a running statistic as its gradient. This applies it at once. */
+  private double backpropagateGroup(INDArray features, INDArray targets, long earlierGroups) {
+    double loss = network.backpropagate(features, targets);
+    double rate = BatchNormLayer.momentum(earlierGroups) / Dl4jModel.statisticsRate();
+    for (NetworkLayer layer : layout.description().allLayers().toList()) {
+      layer
+          .parameter("mean")
+          .ifPresent(
+              mean -> {
+                INDArray change =
+                    Dl4jUpdate.range(
+                        Objects.requireNonNull(network.gradients()),
+                        mean.offset(),
+                        2 * mean.size());
+                if (features.size(0) * layer.input().positions() > 1) {
+                  Dl4jUpdate.range(network.model().params(), mean.offset(), 2 * mean.size())
+                      .subi(change.muli(rate));
+                }
+                change.assign(0);
+              });
+    }
+    return loss;
   }
 
   @Override

@@ -2,14 +2,12 @@ package io.trainyard.engine.model;
 
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.threads.ComputeThreads;
-import io.trainyard.engine.architecture.DenseArchitecture;
 import io.trainyard.engine.encoder.LoraAdapters;
 import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.trees.BlendedTrees;
 import io.trainyard.engine.vectors.SharedThreads;
 import io.trainyard.simd.SimdAvailability;
 import io.trainyard.simd.SimdNetwork;
-import io.trainyard.simd.SimdNetworkBuilder;
 import java.lang.ref.SoftReference;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
@@ -73,7 +71,7 @@ public final class HeapModel implements PredictingModel {
   }
 
   static boolean supports(ModelProvenance provenance) {
-    return provenance.layout().architecture() instanceof DenseArchitecture
+    return provenance.layout().description().input().isVector()
         && provenance.totalParameterCount() <= MAX_PARAMETERS
         && SimdAvailability.isAvailable();
   }
@@ -164,10 +162,7 @@ public final class HeapModel implements PredictingModel {
   }
 
   private SimdNetwork network(float[] weights) {
-    SimdNetworkBuilder layers =
-        new SimdNetworkBuilder(FloatBuffer.wrap(weights), layout.networkShape());
-    ((DenseArchitecture) layout.architecture()).addForPrediction(layers, layout.itemShape());
-    layers.addDense(layout.target().outputSize(), false);
-    return layers.build(SharedThreads.INSTANCE);
+    return SimdLayers.of(layout.description(), FloatBuffer.wrap(weights))
+        .build(SharedThreads.INSTANCE);
   }
 }

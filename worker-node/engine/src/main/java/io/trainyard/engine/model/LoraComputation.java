@@ -4,6 +4,7 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.SeedMixer;
+import io.trainyard.engine.dl4j.Dl4jModel;
 import io.trainyard.engine.graph.Parameter;
 import io.trainyard.engine.tuning.ImportanceSampling;
 import io.trainyard.engine.tuning.TunableEncoder;
@@ -12,7 +13,6 @@ import io.trainyard.simd.optimizer.OptimizerStep;
 import java.nio.FloatBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 
 /**
  * Trains and predicts during fine-tuning. The DL4J network is only the head, and the LoRA adapters
@@ -23,7 +23,7 @@ final class LoraComputation implements Computation {
   /** The mean gradient of a batch is clipped to this norm. */
   private static final double MAX_GRADIENT_NORM = 1;
 
-  private final MultiLayerNetwork head;
+  private final Dl4jModel head;
   private final NetworkLayout layout;
   private final TunableEncoder encoder;
   private final Optimizer optimizer;
@@ -32,10 +32,7 @@ final class LoraComputation implements Computation {
   private final ParameterStore store;
 
   LoraComputation(
-      MultiLayerNetwork head,
-      NetworkLayout layout,
-      Hyperparameters settings,
-      TunableEncoder encoder) {
+      Dl4jModel head, NetworkLayout layout, Hyperparameters settings, TunableEncoder encoder) {
     this.head = head;
     this.layout = layout;
     this.encoder = encoder;
@@ -49,6 +46,11 @@ final class LoraComputation implements Computation {
   @Override
   public ParameterStore parameterStore() {
     return store;
+  }
+
+  @Override
+  public List<OptimizerStep.Group> parameterGroups() {
+    return List.of(new OptimizerStep.Group(0, store.parameters().length(), 1));
   }
 
   @Override
@@ -81,14 +83,14 @@ final class LoraComputation implements Computation {
         optimizer.step(
             settings,
             layout.architecture().adamBeta2(),
-            head.getIterationCount(),
+            head.iteration(),
             weightDecay,
-            List.of(new OptimizerStep.Group(0, gradient.length, 1)));
+            parameterGroups());
     // The head's biases decay too, as in the PyTorch reference infra/benchmarks/fine_tuning.py.
     new ParameterUpdate(
             store.parameters().buffer(), store.optimizerState().buffer(), step, batch.items())
         .accept(0, gradient, 0, gradient.length, /* decays= */ true);
-    head.setIterationCount(head.getIterationCount() + 1);
+    head.setIteration(head.iteration() + 1);
     return loss.result();
   }
 

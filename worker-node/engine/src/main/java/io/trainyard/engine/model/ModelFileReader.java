@@ -264,7 +264,7 @@ final class ModelFileReader {
    */
   private static void checkClasses(
       JsonNode configuration, NetworkLayout layout, ModelProvenance provenance) throws IOException {
-    String own = NetworkConfiguration.of(layout, provenance.hyperparameters()).toJson();
+    String own = NetworkConfiguration.of(layout, provenance.hyperparameters()).toJson(0, 0);
     Set<String> known = classes(Json.tree(own.getBytes(StandardCharsets.UTF_8)));
     for (String named : classes(configuration)) {
       if (!known.contains(named)) {

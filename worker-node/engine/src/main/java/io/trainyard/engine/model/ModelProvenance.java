@@ -245,7 +245,7 @@ public record ModelProvenance(
   /** Returns the number of floats in the optimizer's state for one network. */
   public int optimizerStateSize() {
     long size =
-        (layout().parameterCount() + adapterParameterCount())
+        (layout().description().trainedParameterCount() + adapterParameterCount())
             * Optimizer.of(hyperparameters, model).momentCount();
     return Math.toIntExact(size);
   }

@@ -1,6 +1,7 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.dl4j.Dl4jConfiguration;
 import io.trainyard.engine.export.Templates;
 import io.trainyard.engine.targets.TemperatureScaling;
 import java.util.List;
@@ -26,6 +27,7 @@ public final class ModelReadme {
    */
   public static Templates templates(ModelProvenance model, @Nullable Double threshold) {
     NetworkLayout layout = model.layout();
+    boolean graph = Dl4jConfiguration.isGraph(layout.description());
     boolean plain =
         model.networkCount() == 1
             && model.temperature() == null
@@ -38,7 +40,11 @@ public final class ModelReadme {
         .with("inputSize", layout.itemShape().size())
         .with("order", reorderCode(layout))
         .with("plain", plain)
-        .with("method", plain ? "network.output" : "respond.apply")
+        .with("graph", graph)
+        .with("output", graph ? "outputSingle" : "output")
+        .with("restore", graph ? "restoreComputationGraph" : "restoreMultiLayerNetwork")
+        .with(
+            "method", !plain ? "respond.apply" : graph ? "network.outputSingle" : "network.output")
         .with("several", model.networkCount() > 1)
         .with("trees", model.hyperparameters().trees())
         .with("networks", model.networkCount())

@@ -5,20 +5,21 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.dl4j.Dl4jModel;
 import io.trainyard.engine.tuning.TunableEncoder;
+import io.trainyard.simd.optimizer.OptimizerStep;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import org.deeplearning4j.nn.api.Updater;
-import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
-import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 import org.jspecify.annotations.Nullable;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
 /**
- * A neural network with its parameters and its optimizer's state. DL4J defines the layers and
- * initialises the parameters, and a {@link Computation} runs them. With the same layout, seed and
- * batches, the parameters are the same to the bit. Not thread-safe.
+ * A neural network with its parameters and its optimizer's state. Its layout describes the layers,
+ * DL4J initialises the parameters, and a {@link Computation} runs them. With the same layout, seed
+ * and batches, the parameters are the same to the bit. Not thread-safe.
  */
 public final class Network implements TrainableNetwork {
   /** The gradient of a batch below this fraction of the full size is scaled down. */
@@ -27,7 +28,7 @@ public final class Network implements TrainableNetwork {
   private final NetworkLayout layout;
   private final Hyperparameters hyperparameters;
   private double learningRate;
-  private final MultiLayerNetwork dl4j;
+  private final Dl4jModel dl4j;
   private final Computation computation;
   private float @Nullable [] classWeights;
   private @Nullable Score trainingScore;
@@ -41,15 +42,14 @@ public final class Network implements TrainableNetwork {
   private Network(
       NetworkLayout layout,
       Hyperparameters hyperparameters,
-      Function<MultiLayerNetwork, Optional<? extends Computation>> chooseComputation) {
+      Function<Dl4jModel, Optional<? extends Computation>> chooseComputation) {
     this.layout = layout;
     this.hyperparameters = hyperparameters;
     this.learningRate = hyperparameters.learningRate();
-    this.dl4j = new MultiLayerNetwork(NetworkConfiguration.of(layout, hyperparameters));
-    dl4j.init();
+    this.dl4j = NetworkConfiguration.of(layout, hyperparameters).initialise();
     Optional<? extends Computation> own = chooseComputation.apply(dl4j);
     this.computation =
-        own.isPresent() ? own.get() : new Dl4jComputation(dl4j, layout, learningRate);
+        own.isPresent() ? own.get() : new Dl4jComputation(dl4j, layout, hyperparameters);
   }
 
   /**
@@ -139,12 +139,22 @@ public final class Network implements TrainableNetwork {
   }
 
   public long parameterCount() {
-    return dl4j.numParams();
+    return dl4j.model().numParams();
+  }
+
+  /** Returns the optimizer's groups, which tell where a parameter's moments are in its state. */
+  public List<OptimizerStep.Group> parameterGroups() {
+    return computation.parameterGroups();
+  }
+
+  /** Returns the number of floats that the optimizer's state has for each trained parameter. */
+  public int momentCount() {
+    return Optimizer.of(hyperparameters, layout.model()).momentCount();
   }
 
   /** Returns the number of batches trained on so far. */
   public long iteration() {
-    return dl4j.getIterationCount();
+    return dl4j.iteration();
   }
 
   /**
@@ -202,7 +212,7 @@ public final class Network implements TrainableNetwork {
 
   /** Counts an iteration in which this worker's shard had no items. */
   public void skipIteration() {
-    dl4j.setIterationCount(dl4j.getIterationCount() + 1);
+    dl4j.setIteration(dl4j.iteration() + 1);
   }
 
   /**
@@ -239,8 +249,7 @@ public final class Network implements TrainableNetwork {
   @Override
   public NetworkState liveState() {
     FloatArray optimizerState = computation.parameterStore().optimizerState();
-    return new NetworkState(
-        liveParameters(), optimizerState, dl4j.getIterationCount(), dl4j.getEpochCount());
+    return new NetworkState(liveParameters(), optimizerState, dl4j.iteration(), dl4j.epoch());
   }
 
   /**
@@ -256,8 +265,8 @@ public final class Network implements TrainableNetwork {
       checkLength("updater state", state.optimizerState().length(), optimizerState.length());
       optimizerState.set(state.optimizerState());
     }
-    dl4j.setIterationCount(state.iteration());
-    dl4j.setEpochCount(state.epoch());
+    dl4j.setIteration(state.iteration());
+    dl4j.setEpoch(state.epoch());
   }
 
   /**
@@ -275,12 +284,12 @@ public final class Network implements TrainableNetwork {
    * afterwards.
    */
   public void release() {
-    if (dl4j.params().wasClosed()) {
+    if (dl4j.model().params().wasClosed()) {
       return;
     }
-    close(dl4j.params());
-    close(dl4j.getFlattenedGradients());
-    Updater optimizerState = dl4j.getUpdater(false);
+    close(dl4j.model().params());
+    close(dl4j.gradients());
+    Updater optimizerState = dl4j.updater(false);
     if (optimizerState != null) {
       close(optimizerState.getStateViewArray());
     }
@@ -295,20 +304,17 @@ public final class Network implements TrainableNetwork {
 
   /** Must be called after each epoch. */
   public void epochDone() {
-    dl4j.setEpochCount(dl4j.getEpochCount() + 1);
+    dl4j.setEpoch(dl4j.epoch() + 1);
   }
 
   /** Returns the configuration from which plain DL4J builds the same network. */
   String dl4jConfigurationJson() {
-    MultiLayerConfiguration stock =
-        NetworkConfiguration.of(layout, hyperparameters.withLearningRate(learningRate));
-    stock.setIterationCount(dl4j.getIterationCount());
-    stock.setEpochCount(dl4j.getEpochCount());
-    return stock.toJson();
+    return NetworkConfiguration.of(layout, hyperparameters.withLearningRate(learningRate))
+        .toJson(dl4j.iteration(), dl4j.epoch());
   }
 
   /** Returns the DL4J network, whose arrays may be out of date; see {@link ParameterStore}. */
-  MultiLayerNetwork dl4j() {
+  Dl4jModel dl4j() {
     return dl4j;
   }
 

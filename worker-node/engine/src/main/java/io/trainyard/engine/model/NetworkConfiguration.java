@@ -1,64 +1,79 @@
 package io.trainyard.engine.model;
 
+import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.SeedMixer;
-import io.trainyard.engine.architecture.HiddenLayers;
-import java.util.List;
-import java.util.function.DoubleFunction;
-import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
-import org.deeplearning4j.nn.conf.NeuralNetConfiguration;
-import org.deeplearning4j.nn.conf.inputs.InputType;
-import org.deeplearning4j.nn.weights.WeightInit;
-import org.nd4j.linalg.activations.Activation;
-import org.nd4j.linalg.api.buffer.DataType;
-import org.nd4j.linalg.learning.config.IUpdater;
+import io.trainyard.engine.dl4j.Dl4jConfiguration;
+import io.trainyard.engine.dl4j.Dl4jSettings;
+import io.trainyard.engine.network.NamedParameter;
+import io.trainyard.engine.network.NetworkLayer;
+import io.trainyard.simd.optimizer.ParameterTensor;
+import io.trainyard.simd.optimizer.WholeGradientUpdate;
 
-/** Builds the DL4J configuration of a network from its layout. All values are float32. */
-public final class NetworkConfiguration {
+/** Combines the description of a network with the hyperparameters of its optimizer. */
+final class NetworkConfiguration {
+  /** Muon needs several copies of a weight, and its time grows faster than the weight's size. */
+  private static final long MAX_MUON_WEIGHTS = 2_500_000;
+
   private NetworkConfiguration() {}
 
   /** The hyperparameters must be those from which the layout was made. */
-  public static MultiLayerConfiguration of(NetworkLayout layout, Hyperparameters hyperparameters) {
+  static Dl4jConfiguration of(NetworkLayout layout, Hyperparameters hyperparameters) {
     Optimizer optimizer = Optimizer.of(hyperparameters, layout.model());
-    DoubleFunction<IUpdater> updaters =
-        rateFactor ->
-            optimizer.updater(
-                hyperparameters.learningRate(), rateFactor, layout.architecture().adamBeta2());
-    NeuralNetConfiguration.ListBuilder layers =
-        new NeuralNetConfiguration.Builder()
-            .seed(nativeSeed(hyperparameters.seed()))
-            .dataType(DataType.FLOAT)
-            .updater(updaters.apply(1))
-            .weightInit(WeightInit.RELU)
-            .activation(Activation.RELU)
-            .list();
-    HiddenLayers hidden =
-        new HiddenLayers(
-            layers,
-            hyperparameters.get(HyperparameterCatalog.DROPOUT, layout.model()),
+    return new Dl4jConfiguration(
+        layout.withDropout(hyperparameters),
+        new Dl4jSettings(
+            nativeSeed(hyperparameters.seed()),
+            rateFactor ->
+                optimizer.updater(
+                    hyperparameters.learningRate(), rateFactor, layout.architecture().adamBeta2()),
             optimizer.regularization(
                 hyperparameters.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model())),
-            updaters);
-    layout.architecture().addTo(hidden, layout.itemShape());
-    return layers
-        .layer(layout.architecture().outputLayer(hidden, layout.target().outputLayer()).build())
-        .setInputType(inputType(layout))
-        .build();
+            layout.target().outputLayer()));
+  }
+
+  /** Returns the tensors that are trained, each with its formula, and the limit of the gradient. */
+  static WholeGradientUpdate.Settings update(
+      NetworkLayout layout, Hyperparameters hyperparameters) {
+    boolean muon = Optimizer.of(hyperparameters, layout.model()) == Optimizer.MUON;
+    return new WholeGradientUpdate.Settings(
+        layout
+            .description()
+            .allLayers()
+            .flatMap(
+                layer ->
+                    layer.parameters().stream()
+                        .filter(NamedParameter::isTrained)
+                        .map(parameter -> tensor(layer, parameter, muon)))
+            .toList(),
+        hyperparameters.get(HyperparameterCatalog.CLIP_NORM, layout.model()));
+  }
+
+  /** Muon trains the weights of hidden dense layers and of convolutions over pictures. */
+  private static ParameterTensor tensor(
+      NetworkLayer layer, NamedParameter parameter, boolean muon) {
+    boolean weight = parameter.role() == NamedParameter.Role.WEIGHT;
+    boolean hiddenMatrix =
+        layer.spec() instanceof LayerSpec.Dense ? !layer.isOutput() : layer.input().isPicture();
+    ParameterTensor.Update update =
+        !muon || !weight || !hiddenMatrix || parameter.size() > MAX_MUON_WEIGHTS
+            ? ParameterTensor.Update.RULE
+            : layer.normalized()
+                ? ParameterTensor.Update.MUON_WITH_FIXED_NORM
+                : ParameterTensor.Update.MUON;
+    int rows = parameter.shape().get(0);
+    return new ParameterTensor(
+        (int) parameter.offset(),
+        rows,
+        (int) (parameter.size() / rows),
+        weight && layer.training().decays(),
+        update);
   }
 
   /** Never returns 0, which ND4J would replace by a random seed. */
   static long nativeSeed(long seed) {
     long mixed = SeedMixer.mix(seed);
     return mixed == 0 ? 1 : mixed;
-  }
-
-  private static InputType inputType(NetworkLayout layout) {
-    List<Integer> shape = layout.networkShape();
-    return switch (layout.architecture().inputFormat()) {
-      case FLAT -> InputType.feedForward(shape.get(0));
-      case CHANNELS_FIRST -> InputType.convolutional(shape.get(1), shape.get(2), shape.get(0));
-      case ROWS_AS_STEPS, CHANNELS_BY_STEPS -> InputType.recurrent(shape.get(0), shape.get(1));
-    };
   }
 }

@@ -11,8 +11,11 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.architecture.InputFormat;
 import io.trainyard.engine.architecture.NetworkArchitecture;
+import io.trainyard.engine.architecture.OwnLayersArchitecture;
 import io.trainyard.engine.architecture.ShapeObstacle;
 import io.trainyard.engine.kind.ModelKind;
+import io.trainyard.engine.network.LayerMemory;
+import io.trainyard.engine.network.NetworkDescription;
 import io.trainyard.engine.tags.MultiLabelTarget;
 import io.trainyard.engine.targets.ClassificationTarget;
 import io.trainyard.engine.targets.RegressionTarget;
@@ -25,9 +28,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The shape of a network: its input, its layers and what it predicts. It needs no native library.
+ *
+ * @param description follows from the other components; see also {@link #withDropout}
  */
 public record NetworkLayout(
-    ModelType model, ItemShape itemShape, Target target, NetworkArchitecture architecture) {
+    ModelType model,
+    ItemShape itemShape,
+    Target target,
+    NetworkArchitecture architecture,
+    NetworkDescription description) {
   public static final int MAX_CLASSES = 1000;
 
   /** The largest network that a file may describe. */
@@ -41,6 +50,17 @@ public record NetworkLayout(
    * not overlap with the copy of the last weights. The master needs 4 bytes to predict.
    */
   public static final long MAX_TRAINABLE_PARAMETERS = 32_000_000;
+
+  /** Throws the {@link LayerFault} of own layers that do not fit the items. */
+  public NetworkLayout(
+      ModelType model, ItemShape itemShape, Target target, NetworkArchitecture architecture) {
+    this(
+        model,
+        itemShape,
+        target,
+        architecture,
+        architecture.describe(itemShape, target.outputSize(), 0));
+  }
 
   /**
    * Returns the layout of a classifier.
@@ -73,7 +93,12 @@ public record NetworkLayout(
     refuse(model, item, architecture.obstacle(item));
     Target target =
         switch (label) {
-          case CLASSES -> new ClassificationTarget(classes, architecture.labelSmoothing());
+          case CLASSES ->
+              new ClassificationTarget(
+                  classes,
+                  labelSmoothing(
+                      architecture,
+                      hyperparameters.get(HyperparameterCatalog.LABEL_SMOOTHING, model)));
           case TAGS -> new MultiLabelTarget(classes);
           case NUMBER ->
               RegressionTarget.of(
@@ -81,7 +106,10 @@ public record NetworkLayout(
                   hyperparameters.get(HyperparameterCatalog.ANSWER, model));
         };
     NetworkLayout layout = new NetworkLayout(model, item, target, architecture);
-    if (layout.parameterCount() > MAX_PARAMETERS) {
+    if (layout.hasOwnLayers()) {
+      // A file must not describe layers that would fill the heap of a master either.
+      layout.checkTrainable();
+    } else if (layout.parameterCount() > MAX_PARAMETERS) {
       throw new UnsupportedShapeException(
           model,
           item,
@@ -98,6 +126,10 @@ public record NetworkLayout(
     return layout;
   }
 
+  private static float labelSmoothing(NetworkArchitecture architecture, double chosen) {
+    return chosen > 0 ? (float) chosen : architecture.labelSmoothing();
+  }
+
   private static void refuse(ModelType model, ItemShape item, Optional<ShapeObstacle> obstacle) {
     if (obstacle.isPresent()) {
       throw new UnsupportedShapeException(model, item, obstacle.get());
@@ -107,9 +139,13 @@ public record NetworkLayout(
   /**
    * Checks that the workers have enough memory for this network.
    *
-   * @throws UnsupportedShapeException if not; the message says what to do
+   * @throws UnsupportedShapeException if not; the message says what to do. Own layers throw a
+   *     {@link LayerFault} instead
    */
   public void checkTrainable() {
+    if (hasOwnLayers()) {
+      LayerMemory.check(description, MAX_TRAINABLE_PARAMETERS);
+    }
     if (parameterCount() <= MAX_TRAINABLE_PARAMETERS) {
       return;
     }
@@ -149,7 +185,30 @@ public record NetworkLayout(
   }
 
   public long parameterCount() {
-    return architecture.parameterCount(itemShape, target.outputSize());
+    return description.parameterCount();
+  }
+
+  /**
+   * Returns whether the parameters of the other network mean the same. Its label smoothing may
+   * differ.
+   */
+  public boolean hasSameNetworkAs(NetworkLayout other) {
+    Target comparable =
+        target instanceof ClassificationTarget classes
+                && other.target instanceof ClassificationTarget others
+            ? new ClassificationTarget(classes.classCount(), others.labelSmoothing())
+            : target;
+    return other.equals(new NetworkLayout(model, itemShape, comparable, architecture, description));
+  }
+
+  public boolean hasOwnLayers() {
+    return architecture instanceof OwnLayersArchitecture;
+  }
+
+  /** Returns the description with the hyperparameter {@code dropout}, which only training needs. */
+  NetworkDescription withDropout(Hyperparameters settings) {
+    return architecture.describe(
+        itemShape, target.outputSize(), settings.get(HyperparameterCatalog.DROPOUT, model));
   }
 
   /** Returns, for each input of the network, the index of its value in the stored item. */

@@ -16,13 +16,20 @@ import org.nd4j.linalg.learning.regularization.Regularization;
 import org.nd4j.linalg.learning.regularization.WeightDecay;
 
 /**
- * The options of {@link HyperparameterCatalog#OPTIMIZER}: Adam, AdamW, and SGD with Nesterov
+ * The options of {@link HyperparameterCatalog#OPTIMIZER}: Adam, AdamW, Muon, and SGD with Nesterov
  * momentum. This enum only configures them, for DL4J and for the fast path, where {@link
  * OptimizerStep} describes the update.
  */
 enum Optimizer {
   ADAM(2),
   ADAMW(2),
+
+  /**
+   * It is AdamW for DL4J, and for the parameters that {@link NetworkConfiguration#update} does not
+   * give to Muon.
+   */
+  MUON(2),
+
   SGD(1);
 
   private static final double MOMENTUM = 0.9;
@@ -84,7 +91,7 @@ enum Optimizer {
   }
 
   private boolean decouplesDecay() {
-    return this == ADAMW;
+    return this == ADAMW || this == MUON;
   }
 
   /**

@@ -1,9 +1,9 @@
 package io.trainyard.engine.model;
 
+import io.trainyard.engine.dl4j.Dl4jModel;
 import io.trainyard.simd.optimizer.OptimizerStep.Group;
+import java.util.ArrayList;
 import java.util.List;
-import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
-import org.deeplearning4j.nn.updater.BaseMultiLayerUpdater;
 import org.deeplearning4j.nn.updater.UpdaterBlock;
 import org.jspecify.annotations.Nullable;
 import org.nd4j.linalg.learning.config.IUpdater;
@@ -14,19 +14,25 @@ import org.nd4j.linalg.learning.config.IUpdater;
  * the optimizer's state.
  */
 final class ParameterGroups {
-  private final MultiLayerNetwork network;
+  private final Dl4jModel network;
   private final double configuredRate;
   private @Nullable List<Group> groups;
 
   /** The configured rate is the learning rate from which the network's configuration was made. */
-  ParameterGroups(MultiLayerNetwork network, double configuredRate) {
+  ParameterGroups(Dl4jModel network, double configuredRate) {
     this.network = network;
     this.configuredRate = configuredRate;
   }
 
   List<Group> all() {
     if (groups == null) {
-      groups = blocks().stream().map(this::group).toList();
+      List<Group> all = new ArrayList<>();
+      int trained = 0;
+      for (UpdaterBlock block : blocks()) {
+        all.add(group(block, trained));
+        trained += all.get(all.size() - 1).size();
+      }
+      groups = List.copyOf(all);
     }
     return groups;
   }
@@ -37,21 +43,26 @@ final class ParameterGroups {
    */
   void setDl4jRate(double learningRate) {
     List<Group> known = all();
+    List<UpdaterBlock> blocks = blocks();
     for (int i = 0; i < known.size(); i++) {
-      updater(blocks().get(i)).setLrAndSchedule(learningRate * known.get(i).rateFactor(), null);
+      updater(blocks.get(i)).setLrAndSchedule(learningRate * known.get(i).rateFactor(), null);
     }
   }
 
-  private Group group(UpdaterBlock block) {
+  private Group group(UpdaterBlock block, int trainedBefore) {
     // Rounding to a float gives the same factor if the network resumes at another learning rate.
     return new Group(
         Math.toIntExact(block.getParamOffsetStart()),
         Math.toIntExact(block.getParamOffsetEnd()),
-        (float) (updater(block).getLearningRate(0, 0) / configuredRate));
+        (float) (updater(block).getLearningRate(0, 0) / configuredRate),
+        Math.toIntExact(block.getParamOffsetStart()) - trainedBefore);
   }
 
+  /** Running statistics and frozen filters have no state, and are in no group. */
   private List<UpdaterBlock> blocks() {
-    return ((BaseMultiLayerUpdater<?>) network.getUpdater()).getUpdaterBlocks();
+    return network.updater().getUpdaterBlocks().stream()
+        .filter(block -> block.getUpdaterViewOffsetEnd() > block.getUpdaterViewOffsetStart())
+        .toList();
   }
 
   private static IUpdater updater(UpdaterBlock block) {

@@ -1,9 +1,9 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.dl4j.Dl4jModel;
 import java.util.Arrays;
 import org.bytedeco.javacpp.FloatPointer;
-import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 import org.jspecify.annotations.Nullable;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
@@ -17,25 +17,26 @@ final class ParameterStore {
   /** With Adam's two moments, these parameters take 12 MB. */
   private static final int MAX_PARAMETERS_IN_HEAP = 1_000_000;
 
-  private final MultiLayerNetwork network;
+  private final Dl4jModel network;
   private final boolean movesToHeap;
   private FloatArray parameters;
   private @Nullable FloatArray optimizerState;
 
   /** If the network is not on the fast path, DL4J computes with its arrays, so they never move. */
-  ParameterStore(MultiLayerNetwork network, boolean fast) {
+  ParameterStore(Dl4jModel network, boolean fast) {
     this.network = network;
-    this.movesToHeap = fast && network.numParams() <= MAX_PARAMETERS_IN_HEAP;
-    this.parameters = of(network.params());
+    this.movesToHeap = fast && network.model().numParams() <= MAX_PARAMETERS_IN_HEAP;
+    this.parameters = of(network.model().params());
   }
 
   /**
    * Creates a store in the heap that has the network's parameters, followed by room for adapters.
    */
-  ParameterStore(MultiLayerNetwork network, int parameterCount, int momentCount) {
+  ParameterStore(Dl4jModel network, int parameterCount, int momentCount) {
     this.network = network;
     this.movesToHeap = false;
-    this.parameters = FloatArray.of(Arrays.copyOf(of(network.params()).toArray(), parameterCount));
+    this.parameters =
+        FloatArray.of(Arrays.copyOf(of(network.model().params()).toArray(), parameterCount));
     this.optimizerState = FloatArray.zeros(parameterCount * momentCount);
   }
 
@@ -49,7 +50,7 @@ final class ParameterStore {
   FloatArray optimizerState() {
     checkNotReleased();
     if (optimizerState == null) {
-      optimizerState = of(network.getUpdater().getStateViewArray());
+      optimizerState = of(network.updater().getStateViewArray());
       if (movesToHeap) {
         optimizerState = FloatArray.of(optimizerState.toArray());
         parameters = FloatArray.of(parameters.toArray());
@@ -60,7 +61,7 @@ final class ParameterStore {
 
   /** This class keeps raw addresses, so ND4J cannot notice a use of freed memory. */
   private void checkNotReleased() {
-    if (network.params().wasClosed()) {
+    if (network.model().params().wasClosed()) {
       throw new IllegalStateException("the network was released");
     }
   }

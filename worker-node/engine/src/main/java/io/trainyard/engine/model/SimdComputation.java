@@ -3,25 +3,33 @@ package io.trainyard.engine.model;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.Batch;
+import io.trainyard.engine.dl4j.Dl4jModel;
+import io.trainyard.engine.network.NetworkDescription;
 import io.trainyard.engine.targets.Target;
+import io.trainyard.engine.vectors.SharedThreads;
 import io.trainyard.simd.SimdAvailability;
 import io.trainyard.simd.SimdNetwork;
 import io.trainyard.simd.SimdNetwork.TrainingBuffers;
+import io.trainyard.simd.SimdNetworkBuilder;
 import io.trainyard.simd.optimizer.OptimizerStep;
+import io.trainyard.simd.optimizer.WholeGradientUpdate;
 import java.lang.ref.SoftReference;
 import java.nio.FloatBuffer;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 import org.jspecify.annotations.Nullable;
 
 /** The fast path: it computes with a {@link SimdNetwork} on the parameters of a DL4J network. */
 final class SimdComputation implements Computation {
-  private final MultiLayerNetwork network;
+  private final Dl4jModel network;
   private final NetworkLayout layout;
   private final Target target;
   private final Optimizer optimizer;
   private final double weightDecay;
   private final boolean importanceSampling;
+  private final NetworkDescription description;
+  private final WholeGradientUpdate.Settings update;
   private final ParameterStore store;
   private final ParameterGroups groups;
 
@@ -39,12 +47,13 @@ final class SimdComputation implements Computation {
 
   private @Nullable FloatBuffer gradient;
 
-  private SimdComputation(
-      MultiLayerNetwork network, NetworkLayout layout, Hyperparameters settings) {
+  private SimdComputation(Dl4jModel network, NetworkLayout layout, Hyperparameters settings) {
     this.network = network;
     this.store = new ParameterStore(network, /* fast= */ true);
     this.layout = layout;
     this.target = layout.target();
+    this.description = layout.withDropout(settings);
+    this.update = NetworkConfiguration.update(layout, settings);
     this.groups = new ParameterGroups(network, settings.learningRate());
     this.optimizer = Optimizer.of(settings, layout.model());
     this.weightDecay = settings.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model());
@@ -55,14 +64,15 @@ final class SimdComputation implements Computation {
   }
 
   /**
-   * Returns nothing if this JVM lacks fast vectors, a layer is unknown, or the layers need too much
-   * heap.
+   * Returns nothing if this JVM lacks fast vectors, or the layers need too much heap. For a user's
+   * own layers, {@link NetworkLayout#checkTrainable} has a higher limit.
    */
   static Optional<SimdComputation> of(
-      MultiLayerNetwork network, NetworkLayout layout, Hyperparameters settings) {
+      Dl4jModel network, NetworkLayout layout, Hyperparameters settings) {
     SimdComputation computation = new SimdComputation(network, layout, settings);
     return SimdAvailability.isAvailable()
-        ? computation.newLayers().filter(SimdNetwork::fitsIntoHeap).map(fitting -> computation)
+            && (layout.hasOwnLayers() || computation.newLayers().fitsIntoHeap())
+        ? Optional.of(computation)
         : Optional.empty();
   }
 
@@ -73,6 +83,11 @@ final class SimdComputation implements Computation {
       trainedLayers = null;
     }
     return store;
+  }
+
+  @Override
+  public List<OptimizerStep.Group> parameterGroups() {
+    return groups.all();
   }
 
   @Override
@@ -98,7 +113,7 @@ final class SimdComputation implements Computation {
         loss::backward,
         nextStep(settings),
         buffers);
-    network.setIterationCount(network.getIterationCount() + 1);
+    network.setIteration(network.iteration() + 1);
     return loss.result();
   }
 
@@ -110,7 +125,7 @@ final class SimdComputation implements Computation {
     return optimizer.step(
         settings,
         layout.architecture().adamBeta2(),
-        network.getIterationCount(),
+        network.iteration(),
         weightDecay,
         groups.all());
   }
@@ -118,7 +133,7 @@ final class SimdComputation implements Computation {
   private TrainingBuffers trainingBuffers() {
     FloatBuffer state = store.optimizerState().buffer();
     if (gradient == null) {
-      gradient = ParameterStore.of(network.getFlattenedGradients()).buffer();
+      gradient = ParameterStore.of(Objects.requireNonNull(network.gradients())).buffer();
     }
     return new TrainingBuffers(state, gradient);
   }
@@ -126,17 +141,18 @@ final class SimdComputation implements Computation {
   private SimdNetwork layers() {
     SimdNetwork cached = layers.get();
     if (cached == null || !cached.uses(store.parameters().buffer())) {
-      cached = newLayers().orElseThrow();
+      cached = newLayers();
       layers = new SoftReference<>(cached);
     }
     return cached;
   }
 
-  private Optional<SimdNetwork> newLayers() {
-    return SimdLayers.of(
-        network.getLayerWiseConfigurations(),
-        layout.networkShape(),
-        store.parameters().buffer(),
-        importanceSampling);
+  private SimdNetwork newLayers() {
+    SimdNetworkBuilder builder = SimdLayers.of(description, store.parameters().buffer());
+    if (importanceSampling) {
+      builder.useImportanceSampling();
+    }
+    builder.updateWith(update);
+    return builder.build(SharedThreads.INSTANCE);
   }
 }

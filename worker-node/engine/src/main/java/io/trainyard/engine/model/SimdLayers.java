@@ -1,123 +1,170 @@
 package io.trainyard.engine.model;
 
-import io.trainyard.engine.vectors.SharedThreads;
-import io.trainyard.simd.SimdNetwork;
+import io.trainyard.contract.internal.layers.LayerSpec;
+import io.trainyard.engine.network.LayerMemory;
+import io.trainyard.engine.network.NetworkDescription;
+import io.trainyard.engine.network.NetworkLayer;
+import io.trainyard.engine.network.TensorShape;
+import io.trainyard.simd.Activation;
 import io.trainyard.simd.SimdNetworkBuilder;
+import io.trainyard.simd.featuremap.Pool2d;
+import io.trainyard.simd.featuremap.convolution.Conv2d;
 import java.nio.FloatBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
-import org.deeplearning4j.nn.conf.NeuralNetConfiguration;
-import org.deeplearning4j.nn.conf.dropout.Dropout;
-import org.deeplearning4j.nn.conf.layers.Convolution1DLayer;
-import org.deeplearning4j.nn.conf.layers.ConvolutionLayer;
-import org.deeplearning4j.nn.conf.layers.DenseLayer;
-import org.deeplearning4j.nn.conf.layers.GlobalPoolingLayer;
-import org.deeplearning4j.nn.conf.layers.LSTM;
-import org.deeplearning4j.nn.conf.layers.Layer;
-import org.deeplearning4j.nn.conf.layers.OutputLayer;
-import org.deeplearning4j.nn.conf.layers.PoolingType;
-import org.deeplearning4j.nn.conf.layers.SubsamplingLayer;
-import org.deeplearning4j.nn.conf.layers.Upsampling2D;
-import org.deeplearning4j.nn.conf.layers.misc.ElementWiseMultiplicationLayer;
-import org.deeplearning4j.nn.conf.layers.recurrent.LastTimeStep;
-import org.nd4j.linalg.activations.IActivation;
-import org.nd4j.linalg.activations.impl.ActivationIdentity;
-import org.nd4j.linalg.activations.impl.ActivationReLU;
-import org.nd4j.linalg.activations.impl.ActivationSELU;
-import org.nd4j.linalg.activations.impl.ActivationTanH;
 
 /**
- * Translates the layers of a DL4J network into those of module simd. It supports only the options
- * that the model types use; {@code FastPathTest} compares the results for each type.
+ * Turns the description of a network into the layers of module simd. It fuses a layer with the
+ * pooling and the ReLU after it where the fast path can.
  */
 final class SimdLayers {
-  private static final int[] KERNEL_SIZE = {3, 3};
-  private static final Map<Class<?>, io.trainyard.simd.Activation> SMOOTH =
-      Map.of(
-          ActivationTanH.class, io.trainyard.simd.Activation.TANH,
-          ActivationSELU.class, io.trainyard.simd.Activation.SELU);
+  private final SimdNetworkBuilder builder;
+  private final int normalizedItems;
+  private final Deque<NetworkLayer> remaining;
 
-  private SimdLayers() {}
+  private SimdLayers(SimdNetworkBuilder builder, int normalizedItems, List<NetworkLayer> layers) {
+    this.builder = builder;
+    this.normalizedItems = normalizedItems;
+    this.remaining = new ArrayDeque<>(layers);
+  }
 
-  /** Returns nothing if there is a layer that only DL4J has. */
-  static Optional<SimdNetwork> of(
-      MultiLayerConfiguration network,
-      List<Integer> itemShape,
-      FloatBuffer parameters,
-      boolean importanceSampling) {
-    List<Layer> layers = network.getConfs().stream().map(NeuralNetConfiguration::getLayer).toList();
-    SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, itemShape);
-    List<Integer> outChannels = conv2dOutChannels(layers);
-    if (!outChannels.isEmpty()) {
-      builder.addFusedConv2dBlocks(outChannels);
+  /** Returns a builder that has all layers. The target applies the activation of the last. */
+  static SimdNetworkBuilder of(NetworkDescription network, FloatBuffer parameters) {
+    SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, network.input().dimensions());
+    List<NetworkLayer> layers = network.layers();
+    List<Integer> blocks = fusedBlocks(layers);
+    if (!blocks.isEmpty()) {
+      builder.addFusedConv2dBlocks(blocks);
     }
-    for (Layer layer : layers.subList(2 * outChannels.size(), layers.size())) {
-      if (!add(layer, builder)) {
-        return Optional.empty();
+    new SimdLayers(
+            builder,
+            LayerMemory.normalizedItems(network),
+            layers.subList(3 * blocks.size(), layers.size()))
+        .addAll();
+    return builder;
+  }
+
+  /**
+   * Returns the filters of each convolution, if all are 3x3 without padding and have a ReLU and 2x2
+   * max pooling. Such a network has a faster backward pass.
+   */
+  private static List<Integer> fusedBlocks(List<NetworkLayer> layers) {
+    List<LayerSpec> specs = layers.stream().map(NetworkLayer::spec).toList();
+    List<Integer> filters = new ArrayList<>();
+    int next = 0;
+    while (next + 3 < specs.size() && layers.get(next).input().isPicture()) {
+      int count = layers.get(next).output().channels();
+      if (!specs
+          .subList(next, next + 3)
+          .equals(
+              List.of(
+                  new LayerSpec.Conv(count, 3, 1, 0),
+                  LayerSpec.Activation.RELU,
+                  new LayerSpec.Pool(true, 2, 2)))) {
+        break;
       }
+      filters.add(count);
+      next += 3;
     }
-    if (importanceSampling) {
-      builder.useImportanceSampling();
-    }
-    return Optional.of(builder.build(SharedThreads.INSTANCE));
+    boolean flattens =
+        specs.stream()
+            .skip(next)
+            .dropWhile(LayerSpec.Dropout.class::isInstance)
+            .findFirst()
+            .filter(spec -> spec instanceof LayerSpec.Dense || spec instanceof LayerSpec.Flatten)
+            .isPresent();
+    return flattens ? filters : List.of();
   }
 
-  /** Returns the output channels of each pair of convolution and pooling at the network's start. */
-  private static List<Integer> conv2dOutChannels(List<Layer> layers) {
-    List<Integer> outChannels = new ArrayList<>();
-    while (layers.get(2 * outChannels.size()) instanceof ConvolutionLayer convolution
-        && Arrays.equals(convolution.getKernelSize(), KERNEL_SIZE)
-        && layers.get(2 * outChannels.size() + 1) instanceof SubsamplingLayer) {
-      outChannels.add(Math.toIntExact(convolution.getNOut()));
+  private void addAll() {
+    while (!remaining.isEmpty()) {
+      NetworkLayer layer = remaining.remove();
+      layer.convolution().ifPresentOrElse(convolution -> add(layer, convolution), () -> add(layer));
     }
-    return outChannels;
   }
 
-  /** Adds a layer with its dropout, and returns whether module simd supports it. */
-  private static boolean add(Layer outer, SimdNetworkBuilder builder) {
-    Layer layer = outer instanceof LastTimeStep last ? last.getUnderlying() : outer;
-    if (layer.getIDropout() instanceof Dropout dropout) {
-      builder.addDropout(dropout.getP());
-    }
-    if (layer instanceof LSTM lstm) {
-      builder.addLstm(Math.toIntExact(lstm.getNOut()), outer instanceof LastTimeStep);
-    } else if (layer instanceof Convolution1DLayer convolution) {
-      builder.addConv1d(
-          Math.toIntExact(convolution.getNOut()),
-          convolution.getKernelSize()[0],
-          convolution.getStride()[0]);
-    } else if (layer instanceof GlobalPoolingLayer pooling
-        && pooling.getPoolingType() == PoolingType.MAX) {
-      builder.addGlobalMaxPool1d();
-    } else if (layer instanceof DenseLayer dense
-        && dense.getActivationFn() instanceof ActivationReLU) {
-      builder.addDense(Math.toIntExact(dense.getNOut()), true);
-    } else if (layer instanceof DenseLayer dense) {
-      builder.addDense(Math.toIntExact(dense.getNOut()), false);
-      return addActivation(dense.getActivationFn(), builder);
-    } else if (layer instanceof ElementWiseMultiplicationLayer scales) {
-      builder.addScale(!scales.getRegularization().isEmpty());
-      return addActivation(scales.getActivationFn(), builder);
-    } else if (layer instanceof Upsampling2D repeat) {
-      builder.addRepeat(repeat.getSize()[1]);
-    } else if (layer instanceof OutputLayer output) {
-      // The target applies the activation.
-      builder.addDense(Math.toIntExact(output.getNOut()), false);
+  private void add(NetworkLayer layer) {
+    LayerSpec spec = layer.spec();
+    if (spec instanceof LayerSpec.Dense dense) {
+      builder.addDense(dense.units(), takesRelu());
+    } else if (spec instanceof LayerSpec.BatchNorm) {
+      builder.addBatchNorm(normalizedItems, takesRelu());
+    } else if (spec instanceof LayerSpec.Residual) {
+      builder.addResidual(
+          () -> addBranch(layer.body()), () -> addBranch(layer.shortcut()), takesRelu());
+    } else if (spec instanceof LayerSpec.Lstm lstm) {
+      builder.addLstm(lstm.units(), layer.output().isVector());
+    } else if (spec instanceof LayerSpec.Scale) {
+      builder.addScale(layer.training().decays());
     } else {
-      return false;
+      addWithoutParameters(spec, layer.input());
     }
-    return true;
   }
 
-  private static boolean addActivation(IActivation activation, SimdNetworkBuilder builder) {
-    io.trainyard.simd.Activation smooth = SMOOTH.get(activation.getClass());
-    if (smooth != null) {
-      builder.addActivation(smooth);
+  private void addWithoutParameters(LayerSpec spec, TensorShape input) {
+    if (spec instanceof LayerSpec.Activation activation) {
+      builder.addActivation(Activation.valueOf(activation.name()));
+    } else if (spec instanceof LayerSpec.Dropout dropout) {
+      builder.addDropout(1 - dropout.rate());
+    } else if (spec instanceof LayerSpec.Pool pool) {
+      builder.addPool2d(window(pool));
+    } else if (spec instanceof LayerSpec.GlobalPool pool && input.isPicture()) {
+      builder.addPool2d(new Pool2d(pool.max(), input.height(), input.width(), 1));
+      builder.flatten();
+    } else if (spec instanceof LayerSpec.GlobalPool) {
+      builder.addGlobalMaxPool1d();
+    } else if (spec instanceof LayerSpec.Repeat repeat) {
+      builder.addRepeat(repeat.copies());
+    } else if (spec instanceof LayerSpec.Flatten) {
+      builder.flatten();
+    } else {
+      throw new IllegalArgumentException("the fast path has no " + spec.keyword());
     }
-    return smooth != null || activation instanceof ActivationIdentity;
+  }
+
+  private void add(NetworkLayer layer, LayerSpec.Conv convolution) {
+    boolean relu = takesRelu();
+    if (layer.input().isSequence()) {
+      builder.addConv1d(convolution.filters(), convolution.size(), convolution.stride());
+      return;
+    }
+    Pool2d window = null;
+    // A ReLU gives the same before and after max pooling, but not average pooling.
+    if (!remaining.isEmpty()
+        && remaining.element().spec() instanceof LayerSpec.Pool pool
+        && (pool.max() || !relu)) {
+      window = window(pool);
+      remaining.remove();
+      relu |= takesRelu();
+    }
+    builder.addConv2d(
+        new Conv2d(
+            convolution.filters(),
+            convolution.size(),
+            convolution.stride(),
+            convolution.padding(),
+            layer.parameter("bias").isPresent()),
+        window,
+        relu,
+        layer.parameters().get(0).isTrained());
+  }
+
+  private void addBranch(List<NetworkLayer> layers) {
+    new SimdLayers(builder, normalizedItems, layers).addAll();
+  }
+
+  /** Removes the next layer if it is a ReLU. */
+  private boolean takesRelu() {
+    boolean relu = !remaining.isEmpty() && remaining.element().spec() == LayerSpec.Activation.RELU;
+    if (relu) {
+      remaining.remove();
+    }
+    return relu;
+  }
+
+  private static Pool2d window(LayerSpec.Pool pool) {
+    return new Pool2d(pool.max(), pool.size(), pool.size(), pool.stride());
   }
 }

@@ -9,7 +9,6 @@ import io.trainyard.engine.graph.TensorType;
 import io.trainyard.engine.model.ModelExports;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
-import io.trainyard.engine.model.NetworkConfiguration;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.targets.TemperatureScaling;
@@ -21,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import onnx.Onnx.ModelProto;
-import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
 
 /** Converts a trained model to the content of an ONNX file. */
 final class OnnxConverter {
@@ -60,17 +58,16 @@ final class OnnxConverter {
           graph.transpose(
               graph.reshape(items, -1, shape.get(1), shape.get(2), shape.get(0)), 0, 3, 1, 2);
       case ROWS_AS_STEPS ->
-          graph.transpose(graph.reshape(items, -1, shape.get(1), shape.get(0)), 1, 0, 2);
+          graph.transpose(graph.reshape(items, -1, shape.get(1), shape.get(0)), 0, 2, 1);
     };
   }
 
   private static String meanOutputs(OnnxGraph graph, ModelParameters model, String items) {
     ModelProvenance provenance = model.provenance();
-    MultiLayerConfiguration layers =
-        NetworkConfiguration.of(provenance.layout(), provenance.hyperparameters());
+
     List<String> outputs = new ArrayList<>();
     for (ByteBuffer network : model.networks()) {
-      String networkOutputs = OnnxLayers.add(graph, layers, network, items);
+      String networkOutputs = OnnxLayers.add(graph, provenance.layout(), network, items);
       outputs.add(OnnxTrees.blend(graph, model.trees().get(outputs.size()), items, networkOutputs));
     }
     return outputs.size() == 1 ? outputs.get(0) : graph.add("Mean", outputs);

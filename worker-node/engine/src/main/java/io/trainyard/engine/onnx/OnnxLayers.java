@@ -1,40 +1,26 @@
 package io.trainyard.engine.onnx;
 
+import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.network.NamedParameter;
+import io.trainyard.engine.network.NetworkLayer;
+import io.trainyard.simd.Activation;
+import io.trainyard.simd.featuremap.BatchNormLayer;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.LongStream;
 import onnx.Onnx.AttributeProto;
-import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
-import org.deeplearning4j.nn.conf.layers.BaseLayer;
-import org.deeplearning4j.nn.conf.layers.Convolution1DLayer;
-import org.deeplearning4j.nn.conf.layers.ConvolutionLayer;
-import org.deeplearning4j.nn.conf.layers.FeedForwardLayer;
-import org.deeplearning4j.nn.conf.layers.GlobalPoolingLayer;
-import org.deeplearning4j.nn.conf.layers.LSTM;
-import org.deeplearning4j.nn.conf.layers.Layer;
-import org.deeplearning4j.nn.conf.layers.PoolingType;
-import org.deeplearning4j.nn.conf.layers.SubsamplingLayer;
-import org.deeplearning4j.nn.conf.layers.Upsampling2D;
-import org.deeplearning4j.nn.conf.layers.misc.ElementWiseMultiplicationLayer;
-import org.deeplearning4j.nn.conf.layers.recurrent.LastTimeStep;
-import org.deeplearning4j.nn.conf.preprocessor.CnnToFeedForwardPreProcessor;
-import org.deeplearning4j.nn.conf.preprocessor.FeedForwardToCnnPreProcessor;
 import org.nd4j.linalg.activations.IActivation;
 import org.nd4j.linalg.activations.impl.ActivationIdentity;
-import org.nd4j.linalg.activations.impl.ActivationReLU;
-import org.nd4j.linalg.activations.impl.ActivationSELU;
-import org.nd4j.linalg.activations.impl.ActivationSigmoid;
 import org.nd4j.linalg.activations.impl.ActivationSoftmax;
-import org.nd4j.linalg.activations.impl.ActivationTanH;
 import org.nd4j.shade.protobuf.ByteString;
 import org.nd4j.shade.protobuf.UnsafeByteOperations;
 
 /**
- * Adds the layers of a DL4J network to an ONNX graph. DL4J stores all parameters in one vector,
- * layer by layer, with weight matrices in column-major order. ONNX reads the same floats as the
- * transposed matrices in row-major order.
+ * Adds the layers of a network to an ONNX graph. Between layers, a sequence has the shape (batch,
+ * channel, step), as in the description.
  */
 final class OnnxLayers {
   private static final int LSTM_GATES = 4;
@@ -44,209 +30,156 @@ final class OnnxLayers {
 
   private OnnxLayers(OnnxGraph graph, ByteBuffer parameters) {
     this.graph = graph;
-    this.parameters = parameters.duplicate();
+    this.parameters = parameters.slice();
   }
 
-  /** Returns the output of the last layer for a tensor of items in the network's input shape. */
-  static String add(
-      OnnxGraph graph, MultiLayerConfiguration network, ByteBuffer parameters, String items) {
-    OnnxLayers layers = new OnnxLayers(graph, parameters);
-    String tensor = items;
-    for (int i = 0; i < network.getConfs().size(); i++) {
-      if (network.getInputPreProcess(i) instanceof CnnToFeedForwardPreProcessor) {
-        tensor = graph.apply("Flatten", tensor);
-      }
-      Layer layer = network.getConf(i).getLayer();
-      if (layer instanceof LSTM
-          && i > 0
-          && network.getConf(i - 1).getLayer() instanceof Convolution1DLayer) {
-        // A convolution gives (batch, channel, step), and ONNX's LSTM takes (step, batch, channel).
-        tensor = graph.transpose(tensor, 2, 0, 1);
-      }
-      tensor =
-          layer instanceof Upsampling2D copies
-                  && network.getInputPreProcess(i) instanceof FeedForwardToCnnPreProcessor columns
-              ? layers.repeated(tensor, columns.getNumChannels(), copies.getSize()[1])
-              : layers.add(layer, tensor);
+  /**
+   * Returns the activated output of the last layer for a tensor of items in the network's input
+   * shape.
+   */
+  static String add(OnnxGraph graph, NetworkLayout layout, ByteBuffer parameters, String items) {
+    if (parameters.remaining() != layout.parameterCount() * Float.BYTES) {
+      throw new IllegalArgumentException("the network has other parameters than were given");
     }
-    if (layers.parameters.hasRemaining()) {
-      throw new IllegalArgumentException("the network has fewer parameters than were given");
+    String logits = new OnnxLayers(graph, parameters).addAll(layout.description().layers(), items);
+    IActivation activation = layout.target().outputLayer().getActivationFn();
+    return activation instanceof ActivationIdentity
+        ? logits
+        : graph.apply(activation instanceof ActivationSoftmax ? "Softmax" : "Sigmoid", logits);
+  }
+
+  private String addAll(List<NetworkLayer> layers, String input) {
+    String tensor = input;
+    for (NetworkLayer layer : layers) {
+      tensor =
+          layer.parameters().isEmpty()
+              ? withoutParameters(layer, tensor)
+              : withParameters(layer, tensor);
     }
     return tensor;
   }
 
-  private String add(Layer layer, String input) {
-    if (layer instanceof LastTimeStep last && last.getUnderlying() instanceof LSTM lstm) {
-      return lstmLastHiddenState(lstm, input);
-    }
-    if (layer instanceof LSTM lstm) {
-      return lstmAllHiddenStates(lstm, input);
-    }
-    if (layer instanceof Convolution1DLayer convolution1d) {
-      return activated(convolution1d, convolution1d(convolution1d, input));
-    }
-    if (layer instanceof ConvolutionLayer convolution) {
-      return activated(convolution, convolution2d(convolution, input));
-    }
-    if (layer instanceof GlobalPoolingLayer pooling
-        && pooling.getPoolingType() == PoolingType.MAX) {
+  private String withParameters(NetworkLayer layer, String input) {
+    LayerSpec spec = layer.spec();
+    if (spec instanceof LayerSpec.Dense) {
+      String rows = layer.input().isVector() ? input : graph.apply("Flatten", input);
       return graph.add(
-          "ReduceMax",
-          List.of(input),
-          OnnxAttribute.of("axes", new long[] {0}),
-          OnnxAttribute.of("keepdims", 0));
-    }
-    if (layer instanceof SubsamplingLayer pooling) {
+          "Gemm",
+          List.of(rows, tensor(layer, "weight"), tensor(layer, "bias")),
+          OnnxAttribute.of("transB", 1));
+    } else if (spec instanceof LayerSpec.BatchNorm) {
       return graph.add(
-          "MaxPool",
+          "BatchNormalization",
+          List.of(
+              input,
+              tensor(layer, "gamma"),
+              tensor(layer, "beta"),
+              tensor(layer, "mean"),
+              tensor(layer, "variance")),
+          OnnxAttribute.ofFloat("epsilon", BatchNormLayer.EPSILON));
+    } else if (spec instanceof LayerSpec.Scale) {
+      return graph.apply(
+          "Add", graph.apply("Mul", input, tensor(layer, "weight")), tensor(layer, "bias"));
+    }
+    return spec instanceof LayerSpec.Lstm ? lstm(layer, input) : convolution(layer, input);
+  }
+
+  private String withoutParameters(NetworkLayer layer, String input) {
+    LayerSpec spec = layer.spec();
+    if (spec instanceof LayerSpec.Residual) {
+      return graph.apply("Add", addAll(layer.body(), input), addAll(layer.shortcut(), input));
+    } else if (spec instanceof LayerSpec.Activation activation) {
+      return activated(activation, input);
+    } else if (spec instanceof LayerSpec.Pool pool) {
+      return graph.add(
+          pool.max() ? "MaxPool" : "AveragePool",
           List.of(input),
-          OnnxAttribute.of("kernel_shape", longs(pooling.getKernelSize())),
-          OnnxAttribute.of("strides", longs(pooling.getStride())));
+          repeated("kernel_shape", pool.size(), 2),
+          repeated("strides", pool.stride(), 2));
+    } else if (spec instanceof LayerSpec.GlobalPool pool) {
+      return graph.apply(
+          "Flatten", graph.apply(pool.max() ? "GlobalMaxPool" : "GlobalAveragePool", input));
+    } else if (spec instanceof LayerSpec.Repeat repeat) {
+      return graph.columns(
+          input,
+          LongStream.range(0, layer.output().size()).map(i -> i / repeat.copies()).toArray());
     }
-    if (layer instanceof ElementWiseMultiplicationLayer scales) {
-      return activated(scales, scaled(scales, input));
-    }
-    if (layer instanceof FeedForwardLayer dense) {
-      return activated(dense, dense(dense, input));
-    }
-    throw new IllegalArgumentException("no ONNX for " + layer.getClass().getSimpleName());
+    return spec instanceof LayerSpec.Flatten ? graph.apply("Flatten", input) : input;
   }
 
-  /** Repeats each column, with its copies next to each other. */
-  private String repeated(String input, long columns, int copies) {
-    long[] sources = LongStream.range(0, columns * copies).map(i -> i / copies).toArray();
-    return graph.columns(input, sources);
+  private String activated(LayerSpec.Activation activation, String input) {
+    return switch (activation) {
+      case RELU -> graph.apply("Relu", input);
+      case TANH -> graph.apply("Tanh", input);
+      case SIGMOID -> graph.apply("Sigmoid", input);
+      case SELU -> graph.apply("Selu", input);
+      case GELU ->
+          graph.apply(
+              "Mul",
+              input,
+              graph.apply(
+                  "Sigmoid", graph.apply("Mul", input, graph.scalar(Activation.GELU_SLOPE))));
+    };
   }
 
-  private String scaled(ElementWiseMultiplicationLayer layer, String input) {
-    int size = (int) layer.getNOut();
-    String product = graph.apply("Mul", input, graph.floats(List.of(size), next(size)));
-    return graph.apply("Add", product, graph.floats(List.of(size), next(size)));
-  }
-
-  private String dense(FeedForwardLayer layer, String input) {
-    int inputSize = (int) layer.getNIn();
-    int outputSize = (int) layer.getNOut();
-    String weights = graph.floats(List.of(outputSize, inputSize), next(outputSize * inputSize));
-    String biases = graph.floats(List.of(outputSize), next(outputSize));
-    return graph.add("Gemm", List.of(input, weights, biases), OnnxAttribute.of("transB", 1));
-  }
-
-  private String convolution2d(ConvolutionLayer layer, String input) {
-    int inputSize = (int) layer.getNIn();
-    int outputSize = (int) layer.getNOut();
-    int kernelHeight = layer.getKernelSize()[0];
-    int columns = layer.getKernelSize()[1];
-    String biases = graph.floats(List.of(outputSize), next(outputSize));
-    String weights =
-        graph.floats(
-            List.of(outputSize, inputSize, kernelHeight, columns),
-            next(outputSize * inputSize * kernelHeight * columns));
-
+  private String convolution(NetworkLayer layer, String input) {
+    LayerSpec.Conv convolution = layer.convolution().orElseThrow();
+    int axes = layer.input().isPicture() ? 2 : 1;
+    String weight =
+        axes == 2 ? tensor(layer, "weight") : graph.transpose(tensor(layer, "weight"), 2, 1, 0);
     return graph.add(
         "Conv",
-        List.of(input, weights, biases),
-        OnnxAttribute.of("strides", longs(layer.getStride())));
+        layer.parameter("bias").isPresent()
+            ? List.of(input, weight, tensor(layer, "bias"))
+            : List.of(input, weight),
+        repeated("strides", convolution.stride(), axes),
+        repeated("pads", convolution.padding(), 2 * axes));
   }
 
-  /**
-   * DL4J stores these weights as (kernel position, input channel, output channel), unlike those of
-   * a 2D convolution.
-   */
-  private String convolution1d(Convolution1DLayer layer, String input) {
-    int inputSize = (int) layer.getNIn();
-    int outputSize = (int) layer.getNOut();
-    int kernelSize = layer.getKernelSize()[0];
-    String biases = graph.floats(List.of(outputSize), next(outputSize));
-    String stored =
-        graph.floats(
-            List.of(kernelSize, inputSize, outputSize), next(kernelSize * inputSize * outputSize));
-    String weights = graph.transpose(stored, 2, 1, 0);
-    return graph.add(
-        "Conv",
-        List.of(input, weights, biases),
-        OnnxAttribute.of("strides", new long[] {layer.getStride()[0]}));
-  }
-
-  /** Takes (step, batch, input) and returns (batch, hidden). */
-  private String lstmLastHiddenState(LSTM layer, String input) {
-    String last = graph.addForSecondOutput("LSTM", lstmInputs(layer, input), size(layer));
-    return graph.reshape(last, -1, layer.getNOut());
-  }
-
-  /** Takes (step, batch, input) and returns (step, batch, hidden). */
-  private String lstmAllHiddenStates(LSTM layer, String input) {
-    String all = graph.add("LSTM", lstmInputs(layer, input), size(layer));
-    // ONNX gives (step, direction, batch, hidden). The 0 keeps the number of steps.
-    return graph.reshape(all, 0, -1, layer.getNOut());
-  }
-
-  private static AttributeProto size(LSTM layer) {
-    return OnnxAttribute.of("hidden_size", layer.getNOut());
-  }
-
-  /** Returns the inputs X, W, R and B of ONNX's LSTM operator. */
-  private List<String> lstmInputs(LSTM layer, String input) {
-    int inputSize = (int) layer.getNIn();
-    int hiddenSize = (int) layer.getNOut();
-    String inputWeights =
-        graph.floats(
-            List.of(1, LSTM_GATES * hiddenSize, inputSize), nextGates(hiddenSize * inputSize));
-    String recurrentWeights =
-        graph.floats(
-            List.of(1, LSTM_GATES * hiddenSize, hiddenSize), nextGates(hiddenSize * hiddenSize));
+  private String lstm(NetworkLayer layer, String input) {
+    int units = layer.output().channels();
+    int rows = LSTM_GATES * units;
     // ONNX adds a second row of biases, which DL4J does not have.
-    ByteString zeros = ByteString.copyFrom(new byte[LSTM_GATES * hiddenSize * Float.BYTES]);
-    String bothBiases =
-        graph.floats(List.of(1, 2 * LSTM_GATES * hiddenSize), nextGates(hiddenSize).concat(zeros));
-    return List.of(input, inputWeights, recurrentWeights, bothBiases);
+    ByteString zeros = ByteString.copyFrom(new byte[rows * Float.BYTES]);
+    List<String> inputs =
+        List.of(
+            graph.transpose(input, 2, 0, 1),
+            graph.floats(List.of(1, rows, layer.input().channels()), gates(layer, "weight")),
+            graph.floats(List.of(1, rows, units), gates(layer, "recurrentWeight")),
+            graph.floats(List.of(1, 2 * rows), gates(layer, "bias").concat(zeros)));
+    AttributeProto size = OnnxAttribute.of("hidden_size", units);
+    // All hidden states have the shape (step, direction, batch, unit). The 0 keeps the steps.
+    return layer.output().isVector()
+        ? graph.reshape(graph.addForSecondOutput("LSTM", inputs, size), -1, units)
+        : graph.transpose(graph.reshape(graph.add("LSTM", inputs, size), 0, -1, units), 1, 2, 0);
   }
 
   /** Reverses the gates, which DL4J stores in the order candidate, forget, output, input. */
-  private ByteString nextGates(int floatsPerGate) {
+  private ByteString gates(NetworkLayer layer, String name) {
+    ByteString stored = bytes(layer.parameter(name).orElseThrow());
+    int gateSize = stored.size() / LSTM_GATES;
     ByteString gates = ByteString.EMPTY;
     for (int gate = 0; gate < LSTM_GATES; gate++) {
-      gates = next(floatsPerGate).concat(gates);
+      gates = stored.substring(gate * gateSize, (gate + 1) * gateSize).concat(gates);
     }
     return gates;
   }
 
-  private String activated(BaseLayer layer, String input) {
-    IActivation activation = layer.getActivationFn();
-    return activation instanceof ActivationIdentity
-        ? input
-        : graph.apply(operator(activation), input);
-  }
-
-  private static String operator(IActivation activation) {
-    if (activation instanceof ActivationReLU) {
-      return "Relu";
-    }
-    if (activation instanceof ActivationTanH) {
-      return "Tanh";
-    }
-    if (activation instanceof ActivationSELU) {
-      return "Selu";
-    }
-    if (activation instanceof ActivationSigmoid) {
-      return "Sigmoid";
-    }
-    if (activation instanceof ActivationSoftmax) {
-      return "Softmax";
-    }
-    throw new IllegalArgumentException("no ONNX for " + activation);
+  private String tensor(NetworkLayer layer, String name) {
+    NamedParameter parameter = layer.parameter(name).orElseThrow();
+    return graph.floats(parameter.shape(), bytes(parameter));
   }
 
   /**
    * Returns a view and not a copy, because one layer can have more weights than fit in the heap.
    */
-  private ByteString next(int floats) {
-    ByteBuffer part = parameters.slice(parameters.position(), floats * Float.BYTES);
-    parameters.position(parameters.position() + part.capacity());
-    return UnsafeByteOperations.unsafeWrap(part);
+  private ByteString bytes(NamedParameter parameter) {
+    return UnsafeByteOperations.unsafeWrap(
+        parameters.slice(
+            (int) parameter.offset() * Float.BYTES, (int) parameter.size() * Float.BYTES));
   }
 
-  private static long[] longs(int[] values) {
-    return java.util.Arrays.stream(values).asLongStream().toArray();
+  private static AttributeProto repeated(String name, long value, int count) {
+    return OnnxAttribute.of(name, LongStream.generate(() -> value).limit(count).toArray());
   }
 }

@@ -45,7 +45,8 @@ class GradientTest {
     Network fast = Network.initialise(layout, settings);
     Batch batch = RandomBatches.batch(fast, 9, 1);
     MultiLayerNetwork exact =
-        Network.withDl4jLayers(layout, settings).dl4j().convertDataType(DataType.DOUBLE);
+        ((MultiLayerNetwork) Network.withDl4jLayers(layout, settings).dl4j().model())
+            .convertDataType(DataType.DOUBLE);
 
     fast.trainStep(batch);
 

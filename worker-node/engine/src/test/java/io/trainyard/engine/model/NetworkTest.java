@@ -97,9 +97,9 @@ class NetworkTest {
     hashAfter(network, 0, 1);
     List<INDArray> arrays =
         List.of(
-            network.dl4j().params(),
-            network.dl4j().getFlattenedGradients(),
-            network.dl4j().getUpdater().getStateViewArray());
+            network.dl4j().model().params(),
+            network.dl4j().gradients(),
+            network.dl4j().updater().getStateViewArray());
 
     network.release();
     network.release();

@@ -39,8 +39,8 @@ class ReadForPredictionTest {
     TrainedModel read = ModelFile.readForPrediction(file);
     TestModels.predict(read, ITEMS);
 
-    assertThat(read.network().dl4j().getFlattenedGradients()).isNull();
-    assertThat(read.network().dl4j().getUpdater(false)).isNull();
+    assertThat(read.network().dl4j().gradients()).isNull();
+    assertThat(read.network().dl4j().updater(false)).isNull();
   }
 
   @Test

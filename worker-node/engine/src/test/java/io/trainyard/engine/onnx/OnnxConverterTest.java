@@ -1,5 +1,8 @@
 package io.trainyard.engine.onnx;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
 import ai.onnxruntime.OnnxJavaType;
 import ai.onnxruntime.OnnxTensor;
 import ai.onnxruntime.OrtEnvironment;
@@ -9,6 +12,7 @@ import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.model.RandomNetwork;
 import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
 import java.nio.ByteBuffer;
@@ -64,6 +68,30 @@ class OnnxConverterTest {
             Map.of("pictures", pictures(shape, items)));
 
     answers.assertLike(TestModels.predict(model, items), model);
+  }
+
+  static Stream<RandomNetwork> ownLayers() {
+    return LongStream.range(0, Long.getLong("networks", 32)).mapToObj(RandomNetwork::of);
+  }
+
+  @ParameterizedTest
+  @MethodSource("ownLayers")
+  void predictsLikeARandomNetwork(RandomNetwork own) throws Exception {
+    TrainedModel model =
+        TrainedSamples.train(
+            own.model(), own.item(), 3, null, own.settings(Map.of("dropout", 0.1)));
+    List<byte[]> items = TrainedSamples.items(own.item(), 40, 1);
+
+    OnnxAnswers answers =
+        OnnxAnswers.of(
+            model,
+            new PicturePreparation(PicturePreparation.Fit.PAD),
+            Map.of("pictures", pictures(own.item(), items)));
+
+    float[][] expected = TestModels.predict(model, items);
+    for (int i = 0; i < expected.length; i++) {
+      assertThat(answers.probabilities()[i]).containsExactly(expected[i], within(1e-4f));
+    }
   }
 
   private static OnnxTensor pictures(ItemShape shape, List<byte[]> items) throws Exception {

@@ -132,8 +132,7 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
 
   private double operationsPerItem(ModelType model, Hyperparameters settings) {
     NetworkLayout layout = data.layout(model, settings);
-    double uses =
-        layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputSize());
+    double uses = layout.description().multiplyAdds();
     double updates = (double) layout.parameterCount() / settings.batchSize();
     return OPERATIONS_PER_USE * uses + OPERATIONS_PER_UPDATE * updates;
   }

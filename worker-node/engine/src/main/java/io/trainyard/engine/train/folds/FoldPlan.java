@@ -29,8 +29,7 @@ record FoldPlan(long items, int batchSize, long length) {
     NetworkLayout layout = job.layout();
     long items = folds.stream().mapToLong(fold -> fold.training().items()).max().orElseThrow();
     int batchSize = job.hyperparameters().batchSize();
-    double multiplyAdds =
-        layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputSize());
+    double multiplyAdds = layout.description().multiplyAdds();
     double iterationCost =
         multiplyAdds * items / Math.ceil((double) items / batchSize)
             + COST_OF_OPTIMIZER * layout.parameterCount()

@@ -38,8 +38,7 @@ public final class RoundLength {
     if (layout.parameterCount() <= LARGE_NETWORK_PARAMETERS) {
       return layout.architecture().iterationsPerRound();
     }
-    double multiplyAdds =
-        layout.architecture().multiplyAdds(layout.itemShape(), layout.target().outputSize());
+    double multiplyAdds = layout.description().multiplyAdds();
     double iterationCost =
         OPTIMIZER_COST + multiplyAdds / layout.parameterCount() * batchSize / shardCount;
     return (int)

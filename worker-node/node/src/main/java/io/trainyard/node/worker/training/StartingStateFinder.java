@@ -135,7 +135,7 @@ record StartingStateFinder(BlobStore blobs) {
     ModelProvenance model = ModelFile.check(file);
     requireSameEncoder(model, submitted);
     requireSameFolds(model, submitted);
-    if (!model.layout().equals(submitted.layout())) {
+    if (!model.layout().hasSameNetworkAs(submitted.layout())) {
       throw new InvalidCheckpointException("is a model with another network than the run's");
     }
     return model.networkCount() == 1 ? ModelFile.readState(file, 0) : readFolds(file, model);

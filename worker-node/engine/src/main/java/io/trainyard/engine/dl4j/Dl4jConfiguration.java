@@ -1,0 +1,135 @@
+package io.trainyard.engine.dl4j;
+
+import io.trainyard.contract.internal.layers.LayerSpec;
+import io.trainyard.engine.network.NetworkDescription;
+import io.trainyard.engine.network.NetworkLayer;
+import io.trainyard.engine.network.TensorShape;
+import java.util.List;
+import org.deeplearning4j.nn.conf.ComputationGraphConfiguration;
+import org.deeplearning4j.nn.conf.MultiLayerConfiguration;
+import org.deeplearning4j.nn.conf.NeuralNetConfiguration;
+import org.deeplearning4j.nn.conf.WorkspaceMode;
+import org.deeplearning4j.nn.conf.graph.ElementWiseVertex;
+import org.deeplearning4j.nn.conf.graph.ScaleVertex;
+import org.deeplearning4j.nn.conf.inputs.InputType;
+import org.deeplearning4j.nn.graph.ComputationGraph;
+import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
+import org.deeplearning4j.nn.weights.WeightInit;
+import org.nd4j.linalg.activations.Activation;
+import org.nd4j.linalg.api.buffer.DataType;
+
+/**
+ * DL4J's configuration of a network: a {@code ComputationGraph} if it has residual blocks, and
+ * otherwise a {@code MultiLayerNetwork}. All values are float32.
+ */
+public record Dl4jConfiguration(NetworkDescription network, Dl4jSettings settings) {
+  private static final String INPUT = "input";
+
+  public static boolean isGraph(NetworkDescription network) {
+    return network.has(LayerSpec.Residual.class);
+  }
+
+  /** Creates the network with random weights. */
+  public Dl4jModel initialise() {
+    Dl4jModel model =
+        isGraph(network)
+            ? new Dl4jModel.Graph(new ComputationGraph(graph()))
+            : new Dl4jModel.Sequential(new MultiLayerNetwork(sequential()));
+    model.model().init();
+    return model;
+  }
+
+  /** Returns the JSON of a model file, for a network that has trained for so long. */
+  public String toJson(int iteration, int epoch) {
+    if (isGraph(network)) {
+      ComputationGraphConfiguration graph = graph();
+      graph.setIterationCount(iteration);
+      graph.setEpochCount(epoch);
+      return graph.toJson();
+    }
+    MultiLayerConfiguration sequential = sequential();
+    sequential.setIterationCount(iteration);
+    sequential.setEpochCount(epoch);
+    return sequential.toJson();
+  }
+
+  private NeuralNetConfiguration.Builder defaults() {
+    // DL4J's check of its workspaces fails if a first layer passes on the array of the input.
+    NetworkLayer first = network.layers().get(0);
+    boolean passesInput =
+        first.parameters().isEmpty() && !(first.spec() instanceof LayerSpec.Repeat);
+    return new NeuralNetConfiguration.Builder()
+        .inferenceWorkspaceMode(passesInput ? WorkspaceMode.NONE : WorkspaceMode.ENABLED)
+        .seed(settings.seed())
+        .dataType(DataType.FLOAT)
+        .updater(settings.updaters().apply(1))
+        .weightInit(WeightInit.RELU)
+        .activation(Activation.RELU);
+  }
+
+  private MultiLayerConfiguration sequential() {
+    NeuralNetConfiguration.ListBuilder list = defaults().list();
+    for (Dl4jLayer layer : Dl4jLayer.of(network.layers())) {
+      layer
+          .reshaping()
+          .ifPresent(reshaping -> list.inputPreProcessor(list.getLayerwise().size(), reshaping));
+      list.layer(layer.build(settings));
+    }
+    return list.setInputType(inputType()).build();
+  }
+
+  private ComputationGraphConfiguration graph() {
+    ComputationGraphConfiguration.GraphBuilder builder = defaults().graphBuilder().addInputs(INPUT);
+    return builder
+        .setOutputs(add(network.layers(), INPUT, builder))
+        .setInputTypes(inputType())
+        .build();
+  }
+
+  /** Returns the name of the last vertex. */
+  private String add(
+      List<NetworkLayer> layers, String input, ComputationGraphConfiguration.GraphBuilder graph) {
+    String previous = input;
+    for (Dl4jLayer merged : Dl4jLayer.of(layers)) {
+      NetworkLayer layer = merged.layer();
+      if (layer.spec() instanceof LayerSpec.Residual) {
+        String body = add(layer.body(), previous, graph);
+        graph.addVertex(
+            layer.name(),
+            new ElementWiseVertex(ElementWiseVertex.Op.Add),
+            body,
+            add(layer.shortcut(), delayed(layer, previous, graph), graph));
+      } else {
+        graph.addLayer(
+            layer.name(), merged.build(settings), merged.reshaping().orElse(null), previous);
+      }
+      previous = layer.name();
+    }
+    return previous;
+  }
+
+  /**
+   * DL4J orders the parameters by each layer's distance from the input, and its {@code clone}
+   * forgets any other order. Vertices that multiply by 1 therefore move a projection behind the
+   * layers of its block.
+   */
+  private static String delayed(
+      NetworkLayer block, String input, ComputationGraphConfiguration.GraphBuilder graph) {
+    String previous = input;
+    for (int i = 1; !block.shortcut().isEmpty() && i <= block.body().size(); i++) {
+      String name = block.name() + "-skip" + i;
+      graph.addVertex(name, new ScaleVertex(1), previous);
+      previous = name;
+    }
+    return previous;
+  }
+
+  private InputType inputType() {
+    TensorShape input = network.input();
+    return input.isPicture()
+        ? InputType.convolutional(input.height(), input.width(), input.channels())
+        : input.isSequence()
+            ? InputType.recurrent(input.channels(), input.steps())
+            : InputType.feedForward(input.channels());
+  }
+}
