@@ -23,12 +23,12 @@ public final class LayerText {
 
   /**
    * A layer with its values in brackets, the start of a residual block, the text between two
-   * separators, or a single bracket.
+   * separators, or a single bracket. It ends where {@link LayerWords} would refuse its length.
    */
   private static final Pattern PIECE =
       Pattern.compile(
-          "(?<block>residual\\s*+\\()|[^,;()\\s\\h][^,;()\\r\\n]*?(?=residual\\s*+\\()"
-              + "|[^,;()\\s\\h][^,;()\\r\\n]*+(?:\\([^()]*+\\))?|[()]",
+          "(?<block>residual\\s*+\\()|[^,;()\\s\\h][^,;()\\r\\n]{0,1000}?(?=residual\\s*+\\()"
+              + "|[^,;()\\s\\h][^,;()\\r\\n]{0,1000}+(?:\\([^()]*+\\))?|[()]",
           Pattern.CASE_INSENSITIVE);
 
   private final Matcher pieces;
