@@ -48,6 +48,17 @@ def test_a_refusal_has_the_code_and_sentence_of_the_master(cluster, prices):
     assert "from 1 to" in error.detail
 
 
+def test_layers_are_previewed_from_a_list_and_refused_at_the_wrong_one(cluster, prices):
+    table = cluster.layers(dataset="python-houses", model="mlp", layers=["dense 7", "tanh"])
+
+    assert table.attrs["layers"] == "dense 7, tanh"
+    assert table.attrs["parameters"] == table.parameters.sum()
+    assert table.parameters.iloc[-1] == 7 + 1
+    with pytest.raises(trainyard.TrainyardError, match="Layer 2") as refusal:
+        cluster.layers(dataset="python-houses", model="mlp", layers="dense 7, conv 8")
+    assert refusal.value.field == "layers"
+
+
 def test_changed_data_gets_the_next_name(cluster, tmp_path):
     names = []
     for count in (60, 70, 70):

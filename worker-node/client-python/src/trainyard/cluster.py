@@ -70,7 +70,8 @@ class Cluster:
 
         The settings are the options of `trainyard train`, such as `label="price"`,
         `learning_rate=0.01` or `units=[64, 32]`. Without `model="mlp"`, `"cnn"` or `"lstm"`, the
-        cluster chooses.
+        cluster chooses. `layers` is a text such as `"conv 32, relu, maxpool 2"`, or a list with a
+        text for each layer.
         """
         model, request = self._request(data, settings)
         first = self._submit(model, request)
@@ -90,6 +91,21 @@ class Cluster:
     def submit(self, data: arrays.Trainable | None = None, **settings: Any) -> Run:
         """Like `train`, but returns as soon as the run is in the queue."""
         return self._submit(*self._request(data, settings))
+
+    def layers(self, data: arrays.Trainable | None = None, **settings: Any) -> pd.DataFrame:
+        """The layers that `train` would train with the same arguments. Nothing is trained.
+
+        `attrs` has the total `parameters`, the `expected_seconds` of the run, and the hidden
+        `layers` as a text. Settings that do not fit the data raise the same error as in `train`.
+        """
+        model, request = self._request(data, settings)
+        preview = self._rest.send("POST", path("networks", model, "preview"), json=request).json()
+        if problem := preview.get("problem"):
+            raise TrainyardError(problem["code"], problem["detail"], problem.get("field"))
+        table = frames.of_records(preview["table"])
+        for name in ("layers", "parameters", "expected_seconds"):
+            table.attrs[name] = preview[camel_case(name)]
+        return table
 
     def start_search(
         self, data: arrays.Trainable | None = None, *, space: Mapping[str, str], **settings: Any

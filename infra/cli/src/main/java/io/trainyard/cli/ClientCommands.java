@@ -24,6 +24,7 @@ import io.trainyard.cli.search.SearchCommand;
 import io.trainyard.cli.token.TokenCommand;
 import io.trainyard.cli.train.CloneCommand;
 import io.trainyard.cli.train.ContinueCommand;
+import io.trainyard.cli.train.LayersCommand;
 import io.trainyard.cli.train.RetryCommand;
 import io.trainyard.cli.train.TrainCommand;
 import io.trainyard.cli.transfer.ExportCommand;
@@ -47,6 +48,7 @@ public final class ClientCommands {
   static void addTo(Subcommands commands, CommandContext context) {
     commands.add("train", () -> TrainCommand.with(context));
     commands.add("search", () -> SearchCommand.with(context));
+    commands.add("layers", () -> LayersCommand.with(context));
     commands.add("audit", () -> new AuditCommand(context));
     commands.add("runs", () -> new RunListCommand(context));
     commands.add("show", () -> new RunShowCommand(context));

@@ -36,9 +36,10 @@ record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String
               train("cnn --epochs 8 --batch-size 8"),
               succeeded("CNN", 8)),
           new KindOfRun(
-              "LSTM on pictures",
+              "LSTM with own layers and newer options",
               PICTURES,
-              train("lstm --epochs 2 --units 8"),
+              train(
+                  "lstm --epochs 2 --layers lstm=8 --optimizer muon --schedule linear --label-smoothing 0.1 --clip-norm 1"),
               succeeded("LSTM", 2)),
           new KindOfRun("chosen by the master", TABLE, train("--epochs 2"), succeeded("MLP", 2)),
           new KindOfRun(

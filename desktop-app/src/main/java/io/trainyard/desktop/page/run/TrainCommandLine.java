@@ -1,13 +1,12 @@
 package io.trainyard.desktop.page.run;
 
-import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterDefinition.Group;
-import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TabularRecipe;
-import io.trainyard.contract.run.TaskRequest;
 import java.util.Locale;
 import java.util.Set;
 
@@ -22,6 +21,14 @@ final class TrainCommandLine {
 
   private static final Set<HyperparameterDefinition<?>> FOLLOW_RECIPE =
       Set.of(HyperparameterCatalog.WARMUP_EPOCHS, HyperparameterCatalog.KEEP);
+
+  private static final Set<HyperparameterDefinition<?>> FOLLOW_PICTURES =
+      Set.of(
+          HyperparameterCatalog.OPTIMIZER,
+          HyperparameterCatalog.WARMUP_EPOCHS,
+          HyperparameterCatalog.LABEL_SMOOTHING,
+          HyperparameterCatalog.SHIFT,
+          HyperparameterCatalog.MIRROR);
 
   private TrainCommandLine() {}
 
@@ -51,17 +58,13 @@ final class TrainCommandLine {
       // Recordings get a schedule and folds, also with a model type.
       return run.hyperparameters().additional().containsKey(HyperparameterCatalog.SCHEDULE.key());
     }
-    return FOLLOW_DATASET.contains(definition)
-        && definition.defaultOf(run.model()).isPresent()
-        && (Encoder.of(run.hyperparameters()).isPresent()
-            || !run.dataset().equals(TaskRequest.DEFAULT_DATASET));
+    return (FOLLOW_DATASET.contains(definition)
+            || (run.model() == ModelType.CNN && FOLLOW_PICTURES.contains(definition)))
+        && LayerSettings.applies(definition, run.model(), run.hyperparameters());
   }
 
   private static <T> String option(HyperparameterDefinition<T> definition, RunView run) {
-    Hyperparameters settings = run.hyperparameters();
-    return " "
-        + definition.option()
-        + " "
-        + definition.type().toText(settings.get(definition, run.model()));
+    String value = definition.type().toText(run.hyperparameters().get(definition, run.model()));
+    return " " + definition.option() + " " + (value.contains(" ") ? '"' + value + '"' : value);
   }
 }

@@ -24,6 +24,22 @@ class TrainCommandLineTest {
   }
 
   @Test
+  void quotesOwnLayersAndLeavesOutTheSizesThatTheyReplace() {
+    RunView run =
+        SampleRuns.run(
+            "a",
+            RunState.SUCCEEDED,
+            json ->
+                json.put("model", "CNN")
+                    .withObject("/hyperparameters")
+                    .put("layers", "conv 8 relu"));
+
+    assertThat(TrainCommandLine.of(run))
+        .contains(" --layers \"conv 8, relu\" ", "--optimizer adam", "--mirror false")
+        .doesNotContain("--units", "--filters");
+  }
+
+  @Test
   void containsTheOptionsThatDifferFromTheDefaults() {
     RunView run =
         SampleRuns.run(

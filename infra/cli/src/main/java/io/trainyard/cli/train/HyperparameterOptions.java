@@ -125,6 +125,9 @@ public final class HyperparameterOptions {
     if (type instanceof Choice choice) {
       return String.join("|", choice.options());
     }
+    if (type instanceof HyperparameterType.Layers) {
+      return "LAYERS";
+    }
     return type instanceof WholeNumbers ? "N[,N...]" : type instanceof WholeNumber ? "N" : "NUMBER";
   }
 

@@ -151,7 +151,7 @@ class SearchCommandTest {
         .contains("dropout must be a number from 0 to 0.9, not 2.")
         .contains("dropout is given twice.")
         .contains("The space has 2 combinations, not 3.")
-        .contains("optimizer must be adam, adamw or sgd, not none.")
+        .contains("optimizer must be adam, adamw, sgd or muon, not none.")
         .contains("--set must be KEY=VALUES, not \"dropout\".")
         .contains("A search needs at least one hyperparameter to vary")
         .contains("Give the model type: mlp, cnn");

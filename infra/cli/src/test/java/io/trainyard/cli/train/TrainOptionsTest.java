@@ -62,14 +62,14 @@ class TrainOptionsTest extends TrainCommandFixture {
     assertThat(cluster.run("train", "cnn", "--dropout", "1")).isEqualTo(2);
     assertThat(cluster.run("train", "cnn", "--dropout", "1", "--dropout", "0.1")).isEqualTo(2);
     assertThat(cluster.run("train", "mlp", "--filters", "8")).isEqualTo(2);
-    assertThat(cluster.run("train", "mlp", "--schedule", "linear")).isEqualTo(2);
+    assertThat(cluster.run("train", "mlp", "--schedule", "wavy")).isEqualTo(2);
 
     assertThat(cluster.out()).isEmpty();
     assertThat(cluster.err())
         .contains("dropout must be a number from 0 to 0.9, not 1.")
         .contains("'--dropout' should be specified only once")
         .contains("filters does not apply to MLP models.")
-        .contains("schedule must be constant, cosine or step, not linear.");
+        .contains("schedule must be constant, cosine, step or linear, not wavy.");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.trainyard.client.compare;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.RunView;
@@ -111,9 +112,9 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
   }
 
   private static <T> String value(HyperparameterDefinition<T> known, RunView run) {
-    return known.defaultOf(run.model()).isEmpty()
-        ? NONE
-        : known.type().toText(run.hyperparameters().get(known, run.model()));
+    return LayerSettings.applies(known, run.model(), run.hyperparameters())
+        ? known.type().toText(run.hyperparameters().get(known, run.model()))
+        : NONE;
   }
 
   /**

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +100,7 @@ public record CloneRequest(
         name == null ? parents.name() : name,
         tags == null ? parents.tags() : tags,
         priority == null ? parents.priority() : priority,
-        HyperparameterValidation.merged(parents.additional(), additional));
+        LayerSettings.merged(parents.additional(), additional));
   }
 
   /** A smaller batch can need fewer workers than the existing run had. */

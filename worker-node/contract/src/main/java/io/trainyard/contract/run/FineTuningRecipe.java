@@ -10,6 +10,7 @@ import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
 import static io.trainyard.contract.run.HyperparameterCatalog.WARMUP_EPOCHS;
 import static io.trainyard.contract.run.HyperparameterCatalog.WEIGHT_DECAY;
 
+import io.trainyard.contract.internal.layers.LayerSettings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -57,7 +58,7 @@ public final class FineTuningRecipe {
         usual.batchSize(),
         usual.learningRate(),
         tuned.seed(),
-        HyperparameterValidation.merged(usual.additional(), shared(tuned)));
+        LayerSettings.merged(usual.additional(), shared(tuned)));
   }
 
   /**

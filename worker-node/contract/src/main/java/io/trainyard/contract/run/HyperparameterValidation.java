@@ -3,6 +3,8 @@ package io.trainyard.contract.run;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.layers.LayerSettings;
+import io.trainyard.contract.internal.layers.LayerText;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -22,7 +24,7 @@ final class HyperparameterValidation {
     Map<String, Object> valid = new TreeMap<>();
     values.forEach(
         (field, value) -> {
-          String key = EncoderField.key(field);
+          String key = HyperparameterFields.key(field);
           if (value != null) {
             valid.put(key, find(key).<Object>map(known -> known.fromJson(value)).orElse(value));
           }
@@ -37,7 +39,7 @@ final class HyperparameterValidation {
       @Nullable Map<String, Object> values, Class<? extends Record> request) {
     if (values != null) {
       values.keySet().stream()
-          .filter(field -> find(EncoderField.key(field)).isEmpty())
+          .filter(field -> find(HyperparameterFields.key(field)).isEmpty())
           .findFirst()
           .ifPresent(
               key -> {
@@ -69,18 +71,17 @@ final class HyperparameterValidation {
             + ".");
   }
 
-  /** The parent's values with those given for a new run. */
-  static Map<String, Object> merged(Map<String, Object> parents, Map<String, Object> given) {
-    Map<String, Object> all = new LinkedHashMap<>(parents);
-    all.putAll(given);
-    return all;
-  }
-
-  /** Leaves out the values of hyperparameters that the model type does not have. */
+  /**
+   * Leaves out the hyperparameters that the model type does not have, and layers of another one.
+   */
   static Map<String, Object> applicable(Map<String, Object> values, ModelType model) {
     Map<String, Object> kept = new LinkedHashMap<>(values);
     kept.keySet()
         .removeIf(key -> find(key).filter(known -> known.defaultOf(model).isEmpty()).isPresent());
+    String layers = values.getOrDefault(LayerText.KEY, LayerText.AUTO).toString();
+    if (LayerSettings.modelOf(layers).orElse(model) != model) {
+      kept.remove(LayerText.KEY);
+    }
     return kept;
   }
 
@@ -90,7 +91,8 @@ final class HyperparameterValidation {
    */
   static Map<String, Object> chosen(
       Map<String, Object> given, Map<String, Object> defaults, ModelType model) {
-    Map<String, Object> chosen = merged(defaults, given);
+    LayerSettings.requireOneWay(given);
+    Map<String, Object> chosen = LayerSettings.merged(defaults, given);
     for (HyperparameterDefinition<?> known : HyperparameterCatalog.additional()) {
       Object value = chosen.get(known.key());
       Optional<?> usual = known.defaultOf(model);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ public record Hyperparameters(
     int batchSize,
     double learningRate,
     long seed,
-    @JsonAnySetter @JsonAnyGetter @JsonSerialize(using = EncoderField.class)
+    @JsonAnySetter @JsonAnyGetter @JsonSerialize(using = HyperparameterFields.class)
         Map<String, Object> additional) {
   public static final int MAX_EPOCHS = 10_000;
   public static final int LARGEST_BATCH = 65_536;
@@ -137,8 +138,7 @@ public record Hyperparameters(
 
   /** Returns a copy with another value of an additional hyperparameter. */
   public <T> Hyperparameters with(HyperparameterDefinition<T> hyperparameter, T value) {
-    Map<String, Object> all =
-        HyperparameterValidation.merged(additional, Map.of(hyperparameter.key(), value));
+    Map<String, Object> all = LayerSettings.merged(additional, Map.of(hyperparameter.key(), value));
     return new Hyperparameters(epochs, batchSize, learningRate, seed, all);
   }
 

@@ -142,7 +142,9 @@ public sealed interface SearchRange {
   }
 
   private static SearchRange options(HyperparameterDefinition<?> hyperparameter, String text) {
-    boolean lists = hyperparameter.type() instanceof HyperparameterType.WholeNumbers;
+    boolean lists =
+        hyperparameter.type() instanceof HyperparameterType.WholeNumbers
+            || hyperparameter.type() instanceof HyperparameterType.Layers;
     List<Object> values =
         Arrays.stream(text.split(lists ? "/" : ",", -1))
             .<Object>map(hyperparameter::fromText)
@@ -152,7 +154,7 @@ public sealed interface SearchRange {
       throw invalid(
           hyperparameter,
           CodedReason.of(ReasonCode.SETTING_NEEDS_VALUES, hyperparameter.key()),
-          lists ? 1 : 0);
+          hyperparameter.type() instanceof HyperparameterType.Layers ? 2 : lists ? 1 : 0);
     }
     return new Options(values);
   }

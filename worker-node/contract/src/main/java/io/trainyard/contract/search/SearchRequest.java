@@ -6,6 +6,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -21,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param model a {@link ModelType}, in upper or lower case, or {@value ModelType#AUTO}
  * @param space the hyperparameters to vary: by key, a range such as {@code 0.0001..0.01} or options
- *     such as {@code 0,0.2,0.5}; options that are lists are separated by a slash, such as {@code
- *     64,32/128}
+ *     such as {@code 0,0.2,0.5}; options that are lists or layers are separated by a slash, such as
+ *     {@code 64,32/128}
  * @param runs number of trials, 1 to 1000; default 20, or all combinations of a grid
  * @param minutes time since the start of the first trial after which no other starts and running
  *     ones finish their current epoch, 1 to 100,000; pauses do not count; default unlimited
@@ -110,6 +111,9 @@ public record SearchRequest(
       checkRange("minutes", minutes, MAX_MINUTES);
     }
     TaskRequest common = common();
+    Map<String, Object> given = new LinkedHashMap<>(common.additional());
+    given.putAll(parsed.ranges());
+    LayerSettings.requireOneWay(given);
     return new SearchSpec(
         chosen,
         space,

@@ -1,5 +1,6 @@
 package io.trainyard.contract.search;
 
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunSpec;
@@ -76,8 +77,7 @@ public final class TrialSettingsGenerator {
   public static RunSpec run(SearchSpec search, int number, Map<String, Object> values) {
     RunSpec common = search.run();
     Hyperparameters base = common.hyperparameters();
-    Map<String, Object> additional = new LinkedHashMap<>(base.additional());
-    additional.putAll(values);
+    Map<String, Object> additional = LayerSettings.merged(base.additional(), values);
     Long epochs = (Long) additional.remove(HyperparameterCatalog.EPOCHS.key());
     Long batchSize = (Long) additional.remove(HyperparameterCatalog.BATCH_SIZE.key());
     Double learningRate = (Double) additional.remove(HyperparameterCatalog.LEARNING_RATE.key());

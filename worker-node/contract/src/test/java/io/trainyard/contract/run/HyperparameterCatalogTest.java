@@ -104,7 +104,8 @@ class HyperparameterCatalogTest {
   void invalidValuesAreRefusedWithTheAllowedOnes() {
     assertRefused("{\"dropout\":1}", "dropout must be a number from 0 to 0.9, not 1.");
     assertRefused("{\"dropout\":\"0.5\"}", "dropout must be a number from 0 to 0.9, not 0.5.");
-    assertRefused("{\"optimizer\":\"rms\"}", "optimizer must be adam, adamw or sgd, not rms.");
+    assertRefused(
+        "{\"optimizer\":\"rms\"}", "optimizer must be adam, adamw, sgd or muon, not rms.");
     assertRefused("{\"units\":[]}", "units must be 1 to 8 whole numbers from 1 to 4096, not [].");
     assertRefused("{\"patience\":1.5}", "patience must be a whole number from 0 to 1000, not 1.5.");
     assertRefused("{\"filters\":[8]}", "filters does not apply to MLP models.");

@@ -29,7 +29,11 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
 
   private static final List<HyperparameterDefinition<?>> EXCLUDED =
       List.of(
-          HyperparameterCatalog.FOLDS, HyperparameterCatalog.RECIPE, HyperparameterCatalog.DROPOUT);
+          HyperparameterCatalog.FOLDS,
+          HyperparameterCatalog.RECIPE,
+          HyperparameterCatalog.DROPOUT,
+          HyperparameterCatalog.LAYERS,
+          HyperparameterCatalog.CLIP_NORM);
 
   static Stream<Encoder> encoders() {
     return Stream.of(Encoder.values()).filter(Encoder::isTunable);
@@ -96,6 +100,12 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
         throw DatasetCompatibility.unsuitable(
             ReasonCode.SETTING_NOT_WITH_FINE_TUNING, setting.key());
       }
+    }
+    if (spec.hyperparameters().get(HyperparameterCatalog.OPTIMIZER, spec.model()).equals("muon")) {
+      throw TrainyardException.ofField(
+          ErrorCode.INVALID_HYPERPARAMETER,
+          HyperparameterCatalog.OPTIMIZER.key(),
+          CodedReason.of(ReasonCode.SETTING_NOT_WITH_FINE_TUNING, "muon"));
     }
   }
 

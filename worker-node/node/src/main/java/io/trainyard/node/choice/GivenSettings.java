@@ -1,6 +1,8 @@
 package io.trainyard.node.choice;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.layers.LayerSettings;
+import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.ModelType;
@@ -70,6 +72,14 @@ public record GivenSettings(Map<String, Object> values, boolean ofTrials) {
   /** Returns whether it is given, or among the values that a search tries. */
   boolean wantsFineTuning() {
     return String.valueOf(values.get(HyperparameterCatalog.FINE_TUNE.key())).contains("true");
+  }
+
+  /** Returns the model type that the given layers need, or those that a search tries. */
+  Optional<ModelType> modelOfLayers() {
+    String options = String.valueOf(values.getOrDefault(LayerText.KEY, LayerText.AUTO));
+    return Stream.of(options.split("/"))
+        .flatMap(text -> LayerSettings.modelOf(text).stream())
+        .findFirst();
   }
 
   boolean hasRecipe() {

@@ -31,6 +31,10 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
       return withEncoder(
           wanted.get(), CodedReason.of(ReasonCode.CHOSE_GIVEN_ENCODER, wanted.get().key()));
     }
+    Optional<ModelType> needed = given.modelOfLayers();
+    if (needed.isPresent()) {
+      return forSetting(needed.get(), HyperparameterCatalog.LAYERS.key(), given);
+    }
     // Busy workers count, too, so that the next run gets the same encoder and its embeddings.
     ModelAdvice advice = data.kind().advice(data.view(), data.manifest(), cluster::workers);
     boolean recipe = given.wantsTabularRecipe() || (given.hasRecipe() && data.hasPicturesOfTable());

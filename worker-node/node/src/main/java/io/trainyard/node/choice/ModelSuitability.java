@@ -1,10 +1,10 @@
 package io.trainyard.node.choice;
 
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.engine.kind.ModelKind;
-import io.trainyard.engine.model.UnsupportedShapeException;
 import java.util.Comparator;
 import java.util.List;
 
@@ -28,8 +28,8 @@ final class ModelSuitability {
         defaults = new FoldChoice(dataset).addTo(model, defaults, GivenSettings.NONE, defaults);
       }
       return new ModelDefaultsView(model, defaults, null);
-    } catch (UnsupportedShapeException e) {
-      return new ModelDefaultsView(model, null, e.problem().detail(), e.codedReason());
+    } catch (TrainyardException e) {
+      return new ModelDefaultsView(model, null, e.problem().detail(), e.problem().codedReason());
     }
   }
 }

@@ -108,7 +108,9 @@ public record RunSettings(ClusterResources cluster) {
 
   private static Recommendation forMnist(GivenSettings given) {
     ModelType model =
-        given.encoder().isPresent() || given.hasRecipe() ? ModelType.MLP : ModelType.CNN;
+        given.encoder().isPresent() || given.hasRecipe()
+            ? ModelType.MLP
+            : given.modelOfLayers().orElse(ModelType.CNN);
     CodedReason why =
         given
             .encoder()

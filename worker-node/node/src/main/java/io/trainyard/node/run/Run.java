@@ -1,19 +1,28 @@
 package io.trainyard.node.run;
 
+import static io.trainyard.contract.run.HyperparameterCatalog.ANSWER;
+import static io.trainyard.contract.run.HyperparameterCatalog.CLIP_NORM;
+import static io.trainyard.contract.run.HyperparameterCatalog.FINE_TUNE;
+import static io.trainyard.contract.run.HyperparameterCatalog.GRADIENT;
+import static io.trainyard.contract.run.HyperparameterCatalog.LABEL_SMOOTHING;
+import static io.trainyard.contract.run.HyperparameterCatalog.LAYERS;
+import static io.trainyard.contract.run.HyperparameterCatalog.OPTIMIZER;
+import static io.trainyard.contract.run.HyperparameterCatalog.SCHEDULE;
+
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.Started;
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.run.Checkpoint;
-import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.telemetry.Counting;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
@@ -120,10 +129,14 @@ public record Run(
 
   /** Returns the oldest format whose workers and imports know its hyperparameters; 0 if all do. */
   public int formatOfSettings() {
-    Set<String> keys = spec().hyperparameters().additional().keySet();
-    return keys.contains(HyperparameterCatalog.ANSWER.key())
-            || keys.contains(HyperparameterCatalog.FINE_TUNE.key())
-            || keys.contains(HyperparameterCatalog.GRADIENT.key())
+    Map<String, Object> settings = spec().hyperparameters().additional();
+    if (Stream.of(LAYERS, LABEL_SMOOTHING, CLIP_NORM)
+            .anyMatch(set -> settings.containsKey(set.key()))
+        || "muon".equals(settings.get(OPTIMIZER.key()))
+        || "linear".equals(settings.get(SCHEDULE.key()))) {
+      return 6;
+    }
+    return Stream.of(ANSWER, FINE_TUNE, GRADIENT).anyMatch(set -> settings.containsKey(set.key()))
         ? 5
         : 0;
   }

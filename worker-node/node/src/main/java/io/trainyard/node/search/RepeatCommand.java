@@ -1,6 +1,7 @@
 package io.trainyard.node.search;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
@@ -11,7 +12,9 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.search.SearchFinal;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.run.Search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,14 +24,15 @@ import org.jspecify.annotations.Nullable;
 final class RepeatCommand {
   private RepeatCommand() {}
 
-  static String of(Run trial) {
+  static String of(Run trial, Search search) {
     RunSpec spec = trial.spec();
     List<String> words = new ArrayList<>();
     words.add("trainyard train " + spec.model().name().toLowerCase(Locale.ROOT));
     words.add("--dataset " + quoted(sameVersion(spec.dataset(), trial.datasetId())));
     Hyperparameters settings = withEpochsLearned(trial);
     for (HyperparameterDefinition<?> known : HyperparameterCatalog.all()) {
-      if (isNeeded(known, settings)) {
+      if (LayerSettings.applies(known, spec.model(), settings)
+          && (isNeeded(known, settings) || followsDataset(known, search))) {
         words.add(known.option() + " " + quoted(text(known, settings, spec.model())));
       }
     }
@@ -50,11 +54,22 @@ final class RepeatCommand {
     return first.length() > RunFieldLimits.MAX_NAME_LENGTH ? id : first;
   }
 
+  /** A trial omits its model type's defaults, but the command starts from those of the dataset. */
+  private static boolean followsDataset(HyperparameterDefinition<?> known, Search search) {
+    RunSpec common = search.spec().run();
+    SearchFinal last = search.submission().searchFinal();
+    boolean ofDefaultCnn =
+        last != null
+            && common.model() == ModelType.CNN
+            && last.defaultRun().hyperparameters().additional().containsKey(known.key());
+    return ofDefaultCnn || common.hyperparameters().additional().containsKey(known.key());
+  }
+
   /** A run with an encoder needs all settings, because its defaults differ from those of an MLP. */
   private static boolean isNeeded(HyperparameterDefinition<?> known, Hyperparameters settings) {
     boolean ofHead =
         Encoder.inFrontOf(settings).isPresent()
-            && known.defaultOf(ModelType.MLP).isPresent()
+            && known != HyperparameterCatalog.LAYERS
             && known.group() != HyperparameterDefinition.Group.AUGMENTATION;
     // Recordings get a schedule and folds, also with a model type; a single network has to be
     // named.

@@ -85,7 +85,7 @@ public final class SearchViews {
         best.map(trial -> trial.run().id()).orElse(null),
         best.map(BestTrial::score).map(Score::accuracyOf).orElse(null),
         label(search, registry),
-        best.map(trial -> RepeatCommand.of(trial.run())).orElse(null),
+        best.map(trial -> RepeatCommand.of(trial.run(), search)).orElse(null),
         trials,
         commonEncoder(spec),
         spec.run().choice(),

@@ -60,11 +60,13 @@ class FineTuningChoiceTest {
 
   @Test
   void settingsThatItWouldIgnoreAreRefused() {
-    Map.of("folds", 5, "dropout", 0.2, "recipe", "tabular")
+    Map.of("folds", 5, "dropout", 0.2, "recipe", "tabular", "layers", "dense 8", "clipNorm", 1)
         .forEach(
             (key, value) ->
                 assertThatThrownBy(() -> run(PHOTOS, Map.of(key, value)))
                     .hasMessageContaining("does not work with " + key));
+    assertThatThrownBy(() -> run(PHOTOS, Map.of("optimizer", "muon")))
+        .hasMessageContaining("does not work with muon");
   }
 
   @Test

@@ -32,6 +32,19 @@ class ModelChoiceRoutesTest {
   }
 
   @Test
+  void aPreviewOfUnreadableLayersIsAnAnswerWithAProblem() throws Exception {
+    HttpResponse<String> response =
+        node.send(
+            node.request("/api/v1/networks/cnn/preview")
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString("{\"layers\":[\"conv 8\",\"pool\"]}")));
+
+    assertThat(response.statusCode()).isEqualTo(200);
+    assertThat(response.body()).contains("{\"code\":\"LAYER_UNKNOWN\",\"values\":[2,\"pool\"");
+    assertThat(node.receivedRequests()).isEmpty();
+  }
+
+  @Test
   void aContinuedRunCannotGetAnotherEncoder() throws Exception {
     HttpResponse<String> response =
         node.send(

@@ -45,6 +45,7 @@ public record OneNumber(String column, NumberLabel scale) implements LabelType {
   @Override
   public Optional<ReasonCode> obstacleTo(HyperparameterDefinition<?> setting) {
     return setting == HyperparameterCatalog.CLASS_WEIGHTS
+            || setting == HyperparameterCatalog.LABEL_SMOOTHING
         ? Optional.of(ReasonCode.SETTING_NEEDS_CLASSES)
         : Optional.empty();
   }

@@ -35,6 +35,7 @@ public record TagSet(List<String> names, TagLabel source) implements LabelType {
   public Optional<ReasonCode> obstacleTo(HyperparameterDefinition<?> setting) {
     return List.of(
                 HyperparameterCatalog.CLASS_WEIGHTS,
+                HyperparameterCatalog.LABEL_SMOOTHING,
                 HyperparameterCatalog.TREES,
                 HyperparameterCatalog.ANSWER)
             .contains(setting)

@@ -58,6 +58,6 @@ final class HyperparameterSchemas {
           .put("maximum", numbers.max());
       return schema;
     }
-    return schema.put("type", "boolean");
+    return schema.put("type", type instanceof HyperparameterType.Layers ? "string" : "boolean");
   }
 }

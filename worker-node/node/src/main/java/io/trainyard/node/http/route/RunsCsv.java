@@ -1,5 +1,6 @@
 package io.trainyard.node.http.route;
 
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.RunResult;
@@ -19,7 +20,10 @@ final class RunsCsv {
       List.of(
           HyperparameterCatalog.FINE_TUNE,
           HyperparameterCatalog.ANSWER,
-          HyperparameterCatalog.GRADIENT);
+          HyperparameterCatalog.GRADIENT,
+          HyperparameterCatalog.LAYERS,
+          HyperparameterCatalog.LABEL_SMOOTHING,
+          HyperparameterCatalog.CLIP_NORM);
 
   private static final CsvColumns<RunView> COLUMNS = columns();
 
@@ -75,8 +79,8 @@ final class RunsCsv {
   }
 
   private static @Nullable Object value(HyperparameterDefinition<?> setting, RunView run) {
-    return setting.defaultOf(run.model()).isEmpty()
-        ? null
-        : run.hyperparameters().get(setting, run.model());
+    return LayerSettings.applies(setting, run.model(), run.hyperparameters())
+        ? run.hyperparameters().get(setting, run.model())
+        : null;
   }
 }

@@ -47,6 +47,7 @@ class RunsCsvTest {
                 + "submittedAt,startedAt,endedAt,metric,validationScore,testScore,estimate,low,high,"
                 + "baseline,modelId,trainedEpochs,epochs,batchSize,learningRate,seed,encoder,recipe,"
                 + "trees,units,filters,dropout,optimizer,weightDecay,schedule,warmupEpochs,"
-                + "classWeights,folds,shift,rotation,zoom,mirror,brightness,patience,keep,");
+                + "classWeights,folds,shift,rotation,zoom,mirror,brightness,patience,keep,"
+                + "fineTune,answer,gradient,layers,labelSmoothing,clipNorm");
   }
 }

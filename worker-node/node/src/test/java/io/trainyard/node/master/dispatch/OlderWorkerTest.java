@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.journal.JournalEvent;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
@@ -18,6 +19,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OlderWorkerTest {
   private final RunScenario scenario = new RunScenario();
@@ -74,6 +77,25 @@ class OlderWorkerTest {
             "a", new RunSpec(ModelType.CNN, "released", exact, null, List.of()), "hash"));
 
     assertThat(scenario.run("a").formatOfSettings()).isEqualTo(5);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "layers, lenet-5, 6",
+    "optimizer, muon, 6",
+    "schedule, linear, 6",
+    "labelSmoothing, 0.1, 6",
+    "clipNorm, 1, 6",
+    "optimizer, sgd, 0"
+  })
+  void theSettingsOfOwnNetworksNeedFormatSix(String key, String text, int format) {
+    Object value = HyperparameterCatalog.find(key).orElseThrow().fromText(text);
+    Hyperparameters settings = new Hyperparameters(1, 8, 0.01, 1, Map.of(key, value));
+    scenario.then(
+        JournalEvent.Submitted.of(
+            "a", new RunSpec(ModelType.CNN, "released", settings, null, List.of()), "hash"));
+
+    assertThat(scenario.run("a").formatOfSettings()).isEqualTo(format);
   }
 
   private String reasonWith(Heartbeat.OfWorker worker) {

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Version 0.2.0 refuses an encoder or an input that it does not know, but no unknown field. */
-class EncoderFieldTest {
+/** A released client refuses an option or an input that it does not know, but no unknown field. */
+class HyperparameterFieldsTest {
   private static Hyperparameters with(String encoder) {
     return new Hyperparameters(1, 2, 0.1, 3, Map.of("encoder", encoder, "trees", true));
   }
@@ -33,6 +33,18 @@ class EncoderFieldTest {
 
     assertThat(Json.read(json, Hyperparameters.class)).isEqualTo(with(encoder));
     assertThat(Json.read(json, TaskRequest.class).additional()).containsEntry("encoder", encoder);
+  }
+
+  @Test
+  void muonAndTheLinearScheduleHaveFieldsOfTheirOwnExceptInRequests() throws Exception {
+    Map<String, Object> newer = Map.of("optimizer", "muon", "schedule", "linear");
+    Hyperparameters settings = new Hyperparameters(1, 2, 0.1, 3, newer);
+
+    assertThat(Json.text(settings))
+        .endsWith("3,\"newerOptimizer\":\"muon\",\"newerSchedule\":\"linear\"}");
+    assertThat(Json.read(Json.bytes(settings), Hyperparameters.class)).isEqualTo(settings);
+    assertThat(Json.text(Json.read(Json.bytes(settings), TaskRequest.class)))
+        .contains("\"optimizer\":\"muon\",\"schedule\":\"linear\"");
   }
 
   @Test
