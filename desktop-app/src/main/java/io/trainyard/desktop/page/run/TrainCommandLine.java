@@ -17,15 +17,12 @@ final class TrainCommandLine {
           HyperparameterCatalog.UNITS,
           HyperparameterCatalog.FILTERS,
           HyperparameterCatalog.WEIGHT_DECAY,
-          HyperparameterCatalog.SCHEDULE);
-
-  private static final Set<HyperparameterDefinition<?>> FOLLOW_RECIPE =
-      Set.of(HyperparameterCatalog.WARMUP_EPOCHS, HyperparameterCatalog.KEEP);
+          HyperparameterCatalog.SCHEDULE,
+          HyperparameterCatalog.WARMUP_EPOCHS);
 
   private static final Set<HyperparameterDefinition<?>> FOLLOW_PICTURES =
       Set.of(
           HyperparameterCatalog.OPTIMIZER,
-          HyperparameterCatalog.WARMUP_EPOCHS,
           HyperparameterCatalog.LABEL_SMOOTHING,
           HyperparameterCatalog.SHIFT,
           HyperparameterCatalog.MIRROR);
@@ -51,7 +48,7 @@ final class TrainCommandLine {
 
   /** A run records what differs from its model type, but the command starts from the dataset. */
   private static boolean dependsOnDataset(HyperparameterDefinition<?> definition, RunView run) {
-    if (TabularRecipe.isUsedBy(run.hyperparameters()) && FOLLOW_RECIPE.contains(definition)) {
+    if (TabularRecipe.isUsedBy(run.hyperparameters()) && definition == HyperparameterCatalog.KEEP) {
       return true;
     }
     if (definition.equals(HyperparameterCatalog.FOLDS)) {

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.training;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
@@ -128,7 +129,7 @@ final class AdditionalSettings {
         && dataset.id().equals(run.datasetId())
         && model.equals(ModelOption.of(run.model(), run.hyperparameters()))
         && run.hyperparameters().additional().containsKey(definition.key())
-        && !ModelOptions.isReplacedByLayers(definition, method(model).additional());
+        && !LayerSettings.isReplaced(definition, method(model).additional());
   }
 
   /** What the user has typed. Each model type has its own value if the defaults differ. */

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.training;
 
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
@@ -7,7 +8,6 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
-import io.trainyard.desktop.shared.choice.ModelOptions;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -46,7 +46,7 @@ final class CloneRequestBuilder {
     for (HyperparameterDefinition<?> definition : HyperparameterCatalog.additional()) {
       definition
           .defaultOf(model)
-          .filter(usual -> !ModelOptions.isReplacedByLayers(definition, request.additional()))
+          .filter(usual -> !LayerSettings.isReplaced(definition, request.additional()))
           .ifPresent(
               usual -> {
                 Object before = inherited.getOrDefault(definition.key(), usual);

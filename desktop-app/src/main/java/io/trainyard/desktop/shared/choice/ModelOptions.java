@@ -2,7 +2,7 @@ package io.trainyard.desktop.shared.choice;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.internal.layers.LayerText;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.ApplicableSettings;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ExpectedTimes;
@@ -15,7 +15,6 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -93,15 +92,8 @@ public record ModelOptions(
     return HyperparameterCatalog.additional().stream()
         .filter(option::has)
         .filter(setting -> known.map(way -> way.keys().contains(setting.key())).orElse(true))
-        .filter(setting -> !isReplacedByLayers(setting, settings.additional()))
+        .filter(setting -> !LayerSettings.isReplaced(setting, settings.additional()))
         .toList();
-  }
-
-  /** Whether these values have layers of their own, which take the place of the setting. */
-  public static boolean isReplacedByLayers(
-      HyperparameterDefinition<?> setting, Map<String, Object> values) {
-    return (setting == HyperparameterCatalog.UNITS || setting == HyperparameterCatalog.FILTERS)
-        && !values.getOrDefault(LayerText.KEY, LayerText.AUTO).equals(LayerText.AUTO);
   }
 
   /** The options of a choice that the master accepts with these settings. */

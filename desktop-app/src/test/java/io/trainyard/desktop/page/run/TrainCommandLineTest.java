@@ -63,6 +63,6 @@ class TrainCommandLineTest {
         .isEqualTo(
             "trainyard train mlp --dataset flowers --epochs 5 --batch-size 64"
                 + " --learning-rate 0.00001 --seed 7 --units 64,32 --optimizer sgd --weight-decay 0"
-                + " --schedule constant --mirror true");
+                + " --schedule constant --warmup-epochs 0 --mirror true");
   }
 }

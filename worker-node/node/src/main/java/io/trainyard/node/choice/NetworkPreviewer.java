@@ -3,10 +3,10 @@ package io.trainyard.node.choice;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.RunSpec;
-import io.trainyard.engine.model.NetworkLayout;
-import java.util.List;
+import io.trainyard.engine.network.NetworkDescription;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the network of a run that is not submitted yet, with the checks of a submission. */
@@ -32,15 +32,15 @@ public record NetworkPreviewer(TrainingData data, ClusterResources cluster) {
   }
 
   private NetworkPreview describe(RunSpec spec, long seconds, @Nullable Problem problem) {
-    NetworkLayout layout = data.layout(spec.model(), spec.hyperparameters());
+    NetworkDescription network = data.layout(spec.model(), spec.hyperparameters()).description();
     return new NetworkPreview(
         spec.model(),
         spec.hyperparameters(),
-        "",
-        layout.networkShape(),
-        List.of(),
-        layout.parameterCount(),
-        0,
+        LayerText.of(network.hiddenLayers()),
+        network.input().dimensions(),
+        network.views(),
+        network.parameterCount(),
+        network.multiplyAdds(),
         seconds,
         problem);
   }

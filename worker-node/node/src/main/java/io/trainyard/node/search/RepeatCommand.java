@@ -58,11 +58,11 @@ final class RepeatCommand {
   private static boolean followsDataset(HyperparameterDefinition<?> known, Search search) {
     RunSpec common = search.spec().run();
     SearchFinal last = search.submission().searchFinal();
-    boolean ofDefaultCnn =
+    boolean ofPictures =
         last != null
-            && common.model() == ModelType.CNN
+            && (common.model() == ModelType.CNN || last.defaultRun().model() == ModelType.CNN)
             && last.defaultRun().hyperparameters().additional().containsKey(known.key());
-    return ofDefaultCnn || common.hyperparameters().additional().containsKey(known.key());
+    return ofPictures || common.hyperparameters().additional().containsKey(known.key());
   }
 
   /** A run with an encoder needs all settings, because its defaults differ from those of an MLP. */

@@ -64,6 +64,14 @@ class SearchServiceTest {
   }
 
   @Test
+  void oneNetworkThatDoesNotFitRefusesTheSearch() {
+    SearchRequest request = request(Map.of("layers", "dense 8/dense 8, lstm 4"));
+
+    assertThat(refusal(request, null)).hasMessageStartingWith("Layer 2, \"lstm 4\"");
+    assertThat(journal.appended).isEmpty();
+  }
+
+  @Test
   void searchesWithoutANameAreNumberedAndSoAreTheirTrials() {
     SearchRequest request =
         new SearchRequest("mlp", Map.of("dropout", "0,0.5"), null, null, null, null);

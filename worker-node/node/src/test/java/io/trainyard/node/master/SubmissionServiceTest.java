@@ -182,6 +182,11 @@ class SubmissionServiceTest {
         "classWeights",
         "balanced",
         "classWeights needs classes, and the label of this dataset is a number.");
+    assertRefused(
+        ModelType.MLP,
+        "labelSmoothing",
+        "0.1",
+        "labelSmoothing needs classes, and the label of this dataset is a number.");
     assertThat(RunViews.of(submit(ModelType.MLP, TaskRequest.DEFAULTS), null, null).scoreMetric())
         .isEqualTo(ScoreMetric.ERROR);
   }
@@ -281,6 +286,11 @@ class SubmissionServiceTest {
         "classWeights",
         "balanced",
         "classWeights does not work for a label of tags.");
+    assertRefused(
+        ModelType.MLP,
+        "labelSmoothing",
+        "0.1",
+        "labelSmoothing does not work for a label of tags.");
     assertRefused(ModelType.MLP, "trees", "true", "trees does not work for a label of tags.");
     RunView run = RunViews.of(submit(ModelType.CNN, TaskRequest.DEFAULTS), null, null);
     assertThat(run.scoreMetric()).isEqualTo(ScoreMetric.F1);

@@ -28,8 +28,12 @@ public final class LayerSettings {
   /** Returns whether the model type has this hyperparameter, and own layers do not replace it. */
   public static boolean applies(
       HyperparameterDefinition<?> setting, ModelType model, Hyperparameters values) {
-    return setting.defaultOf(model).isPresent()
-        && !(SIZES.contains(setting.key()) && hasOwnLayers(values.additional()));
+    return setting.defaultOf(model).isPresent() && !isReplaced(setting, values.additional());
+  }
+
+  /** Returns whether own layers take the place of this hyperparameter. */
+  public static boolean isReplaced(HyperparameterDefinition<?> setting, Map<String, ?> values) {
+    return SIZES.contains(setting.key()) && hasOwnLayers(values);
   }
 
   /** Throws INVALID_HYPERPARAMETER if a user has given both ways. */
