@@ -2,6 +2,7 @@
 
 import json
 from argparse import ArgumentParser, Namespace
+from dataclasses import fields
 from pathlib import Path
 from time import perf_counter
 
@@ -11,7 +12,8 @@ import process
 from dataset import Dataset, read_export
 from networks import MODELS, Layout, flop_per_item
 from peak import peak_gflops
-from training import Settings, fastest_threads, train
+from presets import WIDTHS
+from training import OPTIMIZERS, SCHEDULES, Settings, fastest_threads, train
 
 
 def positive(text: str) -> int:
@@ -33,20 +35,30 @@ def parse_arguments() -> Namespace:
     network = ArgumentParser(add_help=False)
     network.add_argument("export", type=Path, help="a file of `trainyard export` with a dataset")
     network.add_argument("model", choices=MODELS)
-    network.add_argument("--units", type=numbers, required=True, help="such as 512,256")
+    layers = network.add_mutually_exclusive_group(required=True)
+    layers.add_argument("--layers", choices=WIDTHS, help="the preset of a CNN")
+    layers.add_argument("--units", type=numbers, default=(), help="such as 512,256")
     network.add_argument("--filters", type=numbers, default=(), help="of a CNN, such as 32,64")
     network.add_argument("--epochs", type=positive, default=1)
     network.add_argument("--steps", type=positive, help="the most batches in an epoch")
     network.add_argument("--batch-size", type=positive, default=128)
     network.add_argument("--learning-rate", type=float, default=0.001)
     network.add_argument("--seed", type=int, default=42)
+    network.add_argument("--optimizer", choices=OPTIMIZERS, default="adam")
+    network.add_argument("--schedule", choices=SCHEDULES, default="constant")
+    for option in ("--weight-decay", "--warmup-epochs", "--label-smoothing", "--shift"):
+        network.add_argument(option, type=float, default=0)
+    network.add_argument("--mirror", type=json.loads, choices=(True, False), default=False)
     trials = commands.add_parser("threads", parents=[network], help="find the fastest threads")
     trials.add_argument("--among", type=numbers, required=True, help="such as 1,2,4")
     training = commands.add_parser("train", parents=[network], help="train and test one network")
     training.add_argument("--threads", type=positive, default=1)
     arguments = parser.parse_args()
-    if arguments.command != "peak" and (arguments.model == "cnn") != bool(arguments.filters):
-        parser.error("a CNN needs --filters, and other models have none")
+    if arguments.command != "peak":
+        if (arguments.model == "cnn") != bool(arguments.filters or arguments.layers):
+            parser.error("a CNN needs --filters or --layers, and other models have neither")
+        if arguments.optimizer == "muon" and not arguments.layers:
+            parser.error("muon needs --layers")
     return arguments
 
 
@@ -58,17 +70,9 @@ def measure_peak(arguments: Namespace) -> dict[str, object]:
 
 
 def describe(arguments: Namespace, data: Dataset) -> tuple[Layout, Settings]:
-    layout = Layout(
-        arguments.model, data.rows, data.columns, data.classes, arguments.units, arguments.filters
-    )
-    settings = Settings(
-        arguments.epochs,
-        arguments.batch_size,
-        arguments.learning_rate,
-        arguments.seed,
-        arguments.steps,
-    )
-    return layout, settings
+    layers = (arguments.units, arguments.filters, arguments.layers)
+    layout = Layout(arguments.model, data.rows, data.columns, data.classes, *layers, data.channels)
+    return layout, Settings(*(getattr(arguments, field.name) for field in fields(Settings)))
 
 
 def measure_threads(arguments: Namespace) -> dict[str, object]:

@@ -14,7 +14,7 @@ LABEL_BYTES = 2
 
 @dataclass(frozen=True)
 class Split:
-    """Grey pictures as [item, row, column] with values from 0 to 1, and the class of each."""
+    """Pictures as [item, row, column] or [item, row, column, channel] from 0 to 1, with classes."""
 
     images: Tensor
     labels: Tensor
@@ -31,6 +31,7 @@ class Dataset:
     training: Split
     validation: Split
     test: Split
+    channels: int = 1
 
 
 def read_export(path: Path) -> Dataset:
@@ -40,20 +41,21 @@ def read_export(path: Path) -> Dataset:
         if not datasets:
             raise ValueError(f"{path} contains no dataset")
         manifest = json.loads(export.read(f"blobs/{datasets[0]}"))
-        if len(manifest["itemShape"]) != 2 or manifest.get("numbers", "BYTE") != "BYTE":
-            raise ValueError(f"the dataset in {path} does not consist of grey pictures")
+        shape = manifest["itemShape"]
+        if len(shape) < 2 or manifest.get("numbers", "BYTE") != "BYTE":
+            raise ValueError(f"the dataset in {path} does not consist of pictures")
         if "labelFloats" in manifest:
             raise ValueError(f"the labels of the dataset in {path} are numbers, not classes")
-        rows, columns = manifest["itemShape"]
         training, validation, test = (
-            _read_split(export, manifest[name]["chunks"], (rows, columns))
+            _read_split(export, manifest[name]["chunks"], shape)
             for name in ("training", "validation", "test")
         )
-    return Dataset(rows, columns, manifest["classes"], training, validation, test)
+    rows, columns, *channels = shape
+    return Dataset(rows, columns, manifest["classes"], training, validation, test, *channels)
 
 
-def _read_split(export: ZipFile, chunks: list[str], shape: tuple[int, int]) -> Split:
-    """An item is a big-endian label of two bytes, followed by one byte for each pixel."""
+def _read_split(export: ZipFile, chunks: list[str], shape: list[int]) -> Split:
+    """An item is a big-endian label of two bytes, and one byte for each pixel and channel."""
     content = bytearray().join(export.read(f"blobs/{chunk}") for chunk in chunks)
     if not content:
         raise ValueError("the dataset needs items for training, validation and test")

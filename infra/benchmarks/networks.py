@@ -6,12 +6,14 @@ from itertools import pairwise
 import torch
 from torch import Tensor, nn
 
+from presets import Preset
+
 MODELS = ("mlp", "cnn", "lstm")
 
 
 @dataclass(frozen=True)
 class Layout:
-    """The sizes of a network. Only a CNN has filters."""
+    """The sizes of a network. Only a CNN has filters or a preset, and only a preset has colours."""
 
     model: str
     rows: int
@@ -19,10 +21,16 @@ class Layout:
     classes: int
     units: tuple[int, ...]
     filters: tuple[int, ...] = ()
+    preset: str | None = None
+    channels: int = 1
 
 
 def build(layout: Layout) -> nn.Module:
     """A network from [item, row, column] to one number for each class, before softmax."""
+    if layout.preset:
+        return Preset(layout.preset, layout.channels, layout.classes)
+    if layout.channels > 1:
+        raise ValueError("only the presets learn pictures with colours")
     if layout.model == "cnn":
         return Cnn(layout)
     if layout.model == "lstm":

@@ -41,9 +41,16 @@ def test_reads_pixels_row_by_row_from_zero_to_one(tmp_path: Path) -> None:
     torch.testing.assert_close(dataset.test.images, torch.tensor([[[0, 0.2, 0.4], [0.6, 0.8, 1]]]))
 
 
-def test_rejects_colour_pictures(tmp_path: Path) -> None:
-    with pytest.raises(ValueError, match="does not consist of grey pictures"):
-        read_export(write_export(tmp_path / "export.zip", [1, 2, 3]))
+def test_reads_the_colours_of_a_pixel_side_by_side(tmp_path: Path) -> None:
+    dataset = read_export(write_export(tmp_path / "export.zip", [1, 2, 3]))
+
+    assert (dataset.rows, dataset.columns, dataset.channels) == (1, 2, 3)
+    torch.testing.assert_close(dataset.test.images[0, 0, 1], torch.tensor([0.6, 0.8, 1]))
+
+
+def test_rejects_rows_of_a_table(tmp_path: Path) -> None:
+    with pytest.raises(ValueError, match="does not consist of pictures"):
+        read_export(write_export(tmp_path / "export.zip", [6]))
 
 
 def test_rejects_labels_that_are_floats(tmp_path: Path) -> None:

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,27 +35,24 @@ final class ModelBenchmark {
 
   private final BenchSession session;
   private final PeerProgram peer;
-  private final IdleWorker idleWorker;
   private final Plan plan;
   private final ModelType model;
   private final String name;
   private @Nullable Integer peerThreads;
 
-  ModelBenchmark(
-      BenchSession session, PeerProgram peer, IdleWorker idleWorker, Plan plan, ModelType model) {
+  ModelBenchmark(BenchSession session, PeerProgram peer, Plan plan, ModelType model, String name) {
     this.session = session;
     this.peer = peer;
-    this.idleWorker = idleWorker;
     this.plan = plan;
     this.model = model;
-    this.name = model.name().toLowerCase(Locale.ROOT);
+    this.name = name;
   }
 
   /**
    * Trains the default run (on a new worker if possible), one with exact gradients, those on
    * several workers, and then PyTorch.
    */
-  Turn takeTurn() throws IOException, InterruptedException {
+  Turn takeTurn(IdleWorker idleWorker) throws IOException, InterruptedException {
     session.reader().awaitFreeWorkers(plan.workers());
     Optional<String> whyNotNew = idleWorker.end();
     whyNotNew.ifPresent(why -> session.notice("This is no first run, because " + why + "."));
@@ -69,19 +65,26 @@ final class ModelBenchmark {
       trainings.add(
           trainWithCluster("workers: " + count, plan.request().withWorkers(count)).training());
     }
+    return endWithPeer(first.run(), trainings, exact.training(), whyNotNew.isEmpty());
+  }
+
+  /** Trains a request that has exact gradients on the running worker, and then PyTorch. */
+  Turn takeExactTurn(TaskRequest request) throws InterruptedException {
+    Finished exact = trainWithCluster("exact gradients", request);
+    return endWithPeer(exact.run(), List.of(exact.training()), exact.training(), false);
+  }
+
+  private Turn endWithPeer(
+      RunView like, List<ClusterTraining> trainings, ClusterTraining exact, boolean onNewWorker)
+      throws InterruptedException {
     session.reader().awaitFreeWorkers(plan.workers());
-    int threads = fastestThreads(first.run());
+    int threads = fastestThreads(like);
     session.notice("Training %s with PyTorch, threads: %d ...".formatted(name, threads));
     long start = session.nanos().getAsLong();
-    PeerRun peerRun = peer.train(plan.export(), model, first.run().hyperparameters(), threads);
+    PeerRun peerRun = peer.train(plan.export(), model, like.hyperparameters(), threads);
     double processSeconds = (session.nanos().getAsLong() - start) / 1e9;
-    requireSameSize(first.run(), peerRun);
-    return new Turn(
-        trainings,
-        exact.training().imagesPerSecond(),
-        whyNotNew.isEmpty(),
-        peerRun,
-        processSeconds);
+    requireSameSize(like, peerRun);
+    return new Turn(trainings, exact.imagesPerSecond(), onNewWorker, peerRun, processSeconds);
   }
 
   private Finished trainWithCluster(String variant, TaskRequest settings)

@@ -6,6 +6,8 @@ import io.trainyard.cli.text.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The output of {@code bench --peer --json}: Trainyard compared with PyTorch.
@@ -14,6 +16,7 @@ import java.util.Locale;
  * @param peer name and version of the other program
  * @param models a comparison for each model type: first the default run, then each number of
  *     workers
+ * @param smallRecipe the {@link SmallRecipe}; null unless the models include the CNN
  */
 record PeerBenchReport(
     Machine machine,
@@ -23,7 +26,8 @@ record PeerBenchReport(
     int turns,
     String peer,
     MatrixPeak peak,
-    List<PeerComparison> models) {
+    List<PeerComparison> models,
+    @Nullable PeerComparison smallRecipe) {
   PeerBenchReport {
     models = List.copyOf(models);
   }
@@ -44,7 +48,19 @@ record PeerBenchReport(
     lines.add("By default, Trainyard skips the backward pass of most images that it has learned.");
     lines.add(
         "OF PEAK is Trainyard's share of the peak of all cores, counting skipped work as done.");
+    if (smallRecipe != null) {
+      lines.add(
+          SmallRecipe.NAME + " is one epoch of the small recipe for photos, with exact gradients.");
+    }
     return lines;
+  }
+
+  private List<PeerComparison> rows() {
+    return Stream.concat(models.stream(), Stream.ofNullable(smallRecipe)).toList();
+  }
+
+  private String name(PeerComparison row) {
+    return row.equals(smallRecipe) ? SmallRecipe.NAME : row.model().name().toLowerCase(Locale.ROOT);
   }
 
   private List<String> heading() {
@@ -71,10 +87,10 @@ record PeerBenchReport(
             ">PYTORCH",
             ">THREADS",
             ">RATIO");
-    for (PeerComparison row : models) {
+    for (PeerComparison row : rows()) {
       Double share = row.peakShare();
       table.row(
-          row.model().name().toLowerCase(Locale.ROOT),
+          name(row),
           Integer.toString(row.workers()),
           QuantityFormat.count(Math.round(row.imagesPerSecond())),
           twoDecimals(row.speedup()),
@@ -88,12 +104,12 @@ record PeerBenchReport(
 
   private Table ratioTable() {
     Table table = new Table("MODEL", ">DEFAULT", ">EXACT GRADIENTS");
-    for (PeerComparison row : models) {
+    for (PeerComparison row : rows()) {
       PeerComparison.SpeedRatios ratios = row.speedRatios();
       if (ratios != null) {
         table.row(
-            row.model().name().toLowerCase(Locale.ROOT),
-            text(ratios.sampled()),
+            name(row),
+            ratios.sampled() == null ? "-" : text(ratios.sampled()),
             text(ratios.exact()));
       }
     }
@@ -109,25 +125,25 @@ record PeerBenchReport(
   private List<String> runTimes(Style style) {
     Table first = new Table("MODEL", ">WORKERS", ">TRAINYARD", ">PYTORCH", ">RATIO");
     Table later = new Table("MODEL", ">WORKERS", ">TRAINYARD", ">PYTORCH", ">RATIO");
-    for (PeerComparison row : models) {
+    for (PeerComparison row : rows()) {
       PeerComparison.FirstRun firstRun = row.firstRun();
       double peerSeconds = firstRun == null ? row.matched().runSeconds() : firstRun.peerSeconds();
       Table table = firstRun == null ? later : first;
       table.row(
-          row.model().name().toLowerCase(Locale.ROOT),
+          name(row),
           Integer.toString(row.workers()),
           twoDecimals(row.runSeconds()) + " s",
           twoDecimals(peerSeconds) + " s",
           twoDecimals(row.runSeconds() / peerSeconds));
     }
     List<String> lines = new ArrayList<>(List.of(""));
-    if (models.stream().anyMatch(row -> row.firstRun() != null)) {
+    if (rows().stream().anyMatch(row -> row.firstRun() != null)) {
       lines.add("The whole first run, with the start of a new worker and of Python:");
       lines.addAll(first.lines(style));
     } else {
       lines.add("No first run was measured: that needs the embedded mode, with no other work.");
     }
-    if (models.stream().anyMatch(row -> row.firstRun() == null)) {
+    if (rows().stream().anyMatch(row -> row.firstRun() == null)) {
       lines.addAll(List.of("", "The whole run on running workers, without the start of Python:"));
       lines.addAll(later.lines(style));
     }
@@ -138,9 +154,9 @@ record PeerBenchReport(
     Table table =
         new Table(
             "MODEL", ">WORKERS", ">TRAINYARD", ">ACCURACY", ">PYTORCH", ">ACCURACY", ">RATIO");
-    for (PeerComparison row : models) {
+    for (PeerComparison row : rows()) {
       table.row(
-          row.model().name().toLowerCase(Locale.ROOT),
+          name(row),
           Integer.toString(row.workers()),
           twoDecimals(row.testSeconds()) + " s",
           QuantityFormat.percent(row.accuracy()),

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  */
 final class PeerBenchmark {
   private static final int TURNS = 3;
+  private static final List<String> TAGS = List.of("bench");
 
   private final BenchSession session;
   private final PeerProgram peer;
@@ -43,27 +45,43 @@ final class PeerBenchmark {
     session.notice("Storing MNIST ...");
     String dataset = session.client().datasets().storeMnist().name();
     TaskRequest request =
-        TaskRequest.ofDataset(dataset).withEpochs(quick ? 1 : null).withTags(List.of("bench"));
+        TaskRequest.ofDataset(dataset).withEpochs(quick ? 1 : null).withTags(TAGS);
     ModelBenchmark.Plan plan =
         new ModelBenchmark.Plan(request, export(dataset), workers, threadCounts(machine.cores()));
     List<PeerComparison> comparisons = new ArrayList<>();
     String version = "";
     for (ModelType model : models) {
-      PeerTurns taken = takeTurns(model, plan);
+      String name = model.name().toLowerCase(Locale.ROOT);
+      ModelBenchmark benchmark = new ModelBenchmark(session, peer, plan, model, name);
+      PeerTurns taken = takeTurns(model, () -> benchmark.takeTurn(idleWorker));
       comparisons.addAll(taken.compare(peak));
       version = taken.peer().version();
     }
+    PeerComparison recipe =
+        models.contains(ModelType.CNN) ? smallRecipe(dataset, plan, peak) : null;
     return new PeerBenchReport(
-        machine, cluster, dataset, quick, turns, "PyTorch " + version, peak, comparisons);
+        machine, cluster, dataset, quick, turns, "PyTorch " + version, peak, comparisons, recipe);
   }
 
-  private PeerTurns takeTurns(ModelType model, ModelBenchmark.Plan plan)
+  /** All turns have the same worker, because a single epoch would mostly time its warm-up. */
+  private PeerComparison smallRecipe(String dataset, ModelBenchmark.Plan plan, MatrixPeak peak)
       throws IOException, InterruptedException {
-    ModelBenchmark benchmark = new ModelBenchmark(session, peer, idleWorker, plan, model);
+    ModelBenchmark benchmark =
+        new ModelBenchmark(session, peer, plan, ModelType.CNN, SmallRecipe.NAME);
+    TaskRequest request = SmallRecipe.request(dataset, TAGS);
+    return takeTurns(ModelType.CNN, () -> benchmark.takeExactTurn(request)).compareExact(peak);
+  }
+
+  private interface TurnTaker {
+    PeerTurns.Turn take() throws IOException, InterruptedException;
+  }
+
+  private PeerTurns takeTurns(ModelType model, TurnTaker taker)
+      throws IOException, InterruptedException {
     List<PeerTurns.Turn> taken = new ArrayList<>();
     for (int turn = 1; turn <= turns; turn++) {
       session.notice("Turn %d of %d:".formatted(turn, turns));
-      taken.add(benchmark.takeTurn());
+      taken.add(taker.take());
     }
     return new PeerTurns(model, taken);
   }

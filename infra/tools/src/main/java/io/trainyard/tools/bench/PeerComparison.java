@@ -41,10 +41,11 @@ record PeerComparison(
   /**
    * Trainyard's speed divided by PyTorch's in the same turn.
    *
-   * @param sampled with the default gradient, which skips the backward pass of most learned images
+   * @param sampled with the default gradient, which skips the backward pass of most learned images;
+   *     null for the small recipe
    * @param exact with {@code --gradient exact}, which does the same work as PyTorch
    */
-  record SpeedRatios(Spread sampled, Spread exact) {}
+  record SpeedRatios(@Nullable Spread sampled, Spread exact) {}
 
   /** The median and the range of a figure over the turns. */
   record Spread(double median, double min, double max) {}

@@ -3,6 +3,7 @@ package io.trainyard.tools.bench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -98,20 +99,40 @@ record PeerProgram(String python, Path script, Path log) {
       throws InterruptedException {
     List<String> arguments = new ArrayList<>(command);
     arguments.addAll(List.of(dataset.toString(), model.name().toLowerCase(Locale.ROOT)));
-    arguments.add("--epochs=" + settings.epochs());
-    arguments.add("--batch-size=" + settings.batchSize());
-    arguments.add("--learning-rate=" + settings.learningRate());
-    arguments.add("--seed=" + settings.seed());
-    arguments.add("--units=" + list(settings.get(HyperparameterCatalog.UNITS, model)));
-    if (model == ModelType.CNN) {
-      arguments.add("--filters=" + list(settings.get(HyperparameterCatalog.FILTERS, model)));
-    }
+    arguments.addAll(layerOptions(model, settings));
+    arguments.addAll(trainingOptions(model, settings));
     try {
       return run(arguments, result);
     } catch (IOException e) {
       throw new LocalClusterException(
           "PyTorch could not train the %s: %s".formatted(model, e.getMessage()), e);
     }
+  }
+
+  private static List<String> layerOptions(ModelType model, Hyperparameters settings) {
+    String layers = settings.get(HyperparameterCatalog.LAYERS, model);
+    if (!layers.equals(LayerText.AUTO)) {
+      return List.of("--layers=" + layers);
+    }
+    String units = "--units=" + list(settings.get(HyperparameterCatalog.UNITS, model));
+    return model == ModelType.CNN
+        ? List.of(units, "--filters=" + list(settings.get(HyperparameterCatalog.FILTERS, model)))
+        : List.of(units);
+  }
+
+  private static List<String> trainingOptions(ModelType model, Hyperparameters settings) {
+    return List.of(
+        "--epochs=" + settings.epochs(),
+        "--batch-size=" + settings.batchSize(),
+        "--learning-rate=" + settings.learningRate(),
+        "--seed=" + settings.seed(),
+        "--optimizer=" + settings.get(HyperparameterCatalog.OPTIMIZER, model),
+        "--weight-decay=" + settings.get(HyperparameterCatalog.WEIGHT_DECAY, model),
+        "--schedule=" + settings.get(HyperparameterCatalog.SCHEDULE, model),
+        "--warmup-epochs=" + settings.get(HyperparameterCatalog.WARMUP_EPOCHS, model),
+        "--label-smoothing=" + settings.get(HyperparameterCatalog.LABEL_SMOOTHING, model),
+        "--shift=" + settings.get(HyperparameterCatalog.SHIFT, model),
+        "--mirror=" + settings.get(HyperparameterCatalog.MIRROR, model));
   }
 
   private <T> T run(List<String> arguments, Class<T> result)

@@ -39,8 +39,13 @@ record PeerTurns(ModelType model, List<Turn> turns) {
 
   List<PeerComparison> compare(MatrixPeak peak) {
     return IntStream.range(0, turns.get(0).cluster().size())
-        .mapToObj(index -> compare(index, peak))
+        .mapToObj(index -> compare(index, peak, index == 0 ? speedRatios() : null))
         .toList();
+  }
+
+  /** Compares turns whose only run has exact gradients. */
+  PeerComparison compareExact(MatrixPeak peak) {
+    return compare(0, peak, new SpeedRatios(null, ratioToPeer(Turn::exactImagesPerSecond)));
   }
 
   /** The medians of PyTorch. */
@@ -57,7 +62,7 @@ record PeerTurns(ModelType model, List<Turn> turns) {
         first.flopPerItem());
   }
 
-  private PeerComparison compare(int index, MatrixPeak peak) {
+  private PeerComparison compare(int index, MatrixPeak peak, @Nullable SpeedRatios ratios) {
     ClusterTraining training = training(index);
     PeerRun peer = peer();
     double speed = training.imagesPerSecond();
@@ -77,7 +82,7 @@ record PeerTurns(ModelType model, List<Turn> turns) {
         flop == null ? null : peak.share(flop * speed),
         Matched.of(training, peer),
         index == 0 ? firstRun() : null,
-        index == 0 ? speedRatios() : null);
+        ratios);
   }
 
   private SpeedRatios speedRatios() {

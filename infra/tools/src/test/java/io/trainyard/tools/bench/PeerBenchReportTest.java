@@ -11,6 +11,7 @@ import io.trainyard.tools.bench.PeerComparison.ClusterTraining;
 import io.trainyard.tools.bench.PeerTurns.Turn;
 import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class PeerBenchReportTest {
@@ -27,6 +28,11 @@ class PeerBenchReportTest {
   }
 
   private static PeerBenchReport report(ModelType model, Turn turn) {
+    return report(model, turn, null);
+  }
+
+  private static PeerBenchReport report(
+      ModelType model, Turn turn, @Nullable PeerComparison recipe) {
     return new PeerBenchReport(
         new Machine(2, "Quick 9", "17.0.1"),
         new BenchReport.Cluster("1.0", 2, 2, 0),
@@ -35,7 +41,8 @@ class PeerBenchReportTest {
         3,
         "PyTorch 2.13.0",
         PEAK,
-        new PeerTurns(model, List.of(turn, turn, turn)).compare(PEAK));
+        new PeerTurns(model, List.of(turn, turn, turn)).compare(PEAK),
+        recipe);
   }
 
   private static JsonNode json(String text) throws IOException {
@@ -119,6 +126,30 @@ class PeerBenchReportTest {
     assertThat(row.get("firstRun"))
         .isEqualTo(json("{\"seconds\": 20.0, \"peerSeconds\": 25.0, \"ratio\": 0.8}"));
     assertThat(row.at("/matched/runSeconds").asDouble()).isEqualTo(16);
+  }
+
+  @Test
+  void theSmallRecipeIsARowOfTheTextAndAFieldBesideTheModels() throws IOException {
+    PeerRun peer = new PeerRun("2.13.0", 2, 2_000, 0.99, 2, 30, 500, null);
+    Turn exact =
+        new Turn(List.of(new ClusterTraining(1, 3_000, 0.99, 1, 24)), 3_000, false, peer, 35);
+    PeerBenchReport report =
+        report(
+            ModelType.CNN,
+            new Turn(CLUSTER, 7_500, true, TWO_THREADS, 25),
+            new PeerTurns(ModelType.CNN, List.of(exact)).compareExact(PEAK));
+
+    assertThat(report.lines(Style.PLAIN))
+        .map(line -> line.replaceAll(" +", " "))
+        .containsSubsequence(
+            "cnn 1 12,000 1.00 24 % 15,000 2 0.80",
+            "convnet-small 1 3,000 1.00 - 2,000 2 1.50",
+            "convnet-small - 1.50 (1.50 to 1.50)",
+            "The whole run on running workers, without the start of Python:",
+            "convnet-small 1 24.00 s 30.00 s 0.80");
+    JsonNode fields = json(Json.text(report));
+    assertThat(fields.get("models")).hasSize(CLUSTER.size());
+    assertThat(fields.at("/smallRecipe/speedRatios/exact/median").asDouble()).isEqualTo(1.5);
   }
 
   @Test

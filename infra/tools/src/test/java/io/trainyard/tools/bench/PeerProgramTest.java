@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a shell stands in for Python")
 class PeerProgramTest {
-  private static final Hyperparameters SETTINGS = new Hyperparameters(4, 64, 0.003, 7);
+  private static final Hyperparameters SETTINGS =
+      new Hyperparameters(4, 64, 0.003, 7, Map.of("schedule", "cosine", "warmupEpochs", 0.2));
 
   @TempDir Path clone;
   private final List<String> notices = new ArrayList<>();
@@ -58,8 +59,10 @@ class PeerProgramTest {
     assertThat(run).isEqualTo(new PeerRun("2.13.0", 4, 2950.5, 0.98, 0.85, 9.5, 225_034, null));
     assertThat(program.log())
         .hasContent(
-            "--end-with-input train --threads=4 mnist.zip cnn --epochs=4 --batch-size=64"
-                + " --learning-rate=0.003 --seed=7 --units=128 --filters=32,64");
+            "--end-with-input train --threads=4 mnist.zip cnn --units=128 --filters=32,64"
+                + " --epochs=4 --batch-size=64 --learning-rate=0.003 --seed=7 --optimizer=adam"
+                + " --weight-decay=0.0 --schedule=cosine --warmup-epochs=0.2 --label-smoothing=0.0"
+                + " --shift=0.0 --mirror=false");
     assertThat(notices).isEmpty();
   }
 
@@ -72,6 +75,20 @@ class PeerProgramTest {
 
     assertThat(threads).isEqualTo(2);
     assertThat(program.log()).content().contains("threads --among=1,2 mnist.zip mlp");
+  }
+
+  @Test
+  void passesThePresetOfTheSmallRecipeInPlaceOfUnits() throws Exception {
+    PeerProgram program = program("echo \"$@\" >&2; echo '{\"threads\": 2}'");
+    Hyperparameters recipe =
+        SmallRecipe.request("mnist", List.of()).toSpec(ModelType.CNN).hyperparameters();
+
+    program.fastestThreads(Path.of("mnist.zip"), ModelType.CNN, recipe, List.of(1, 2));
+
+    assertThat(program.log())
+        .content()
+        .contains("cnn --layers=convnet-small --epochs=1", "--optimizer=muon", "--schedule=linear")
+        .doesNotContain("--units", "--filters");
   }
 
   @Test
