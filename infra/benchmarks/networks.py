@@ -39,7 +39,10 @@ def build(layout: Layout) -> nn.Module:
 
 
 def count_parameters(network: nn.Module) -> int:
-    return sum(tensor.numel() for tensor in network.parameters() if tensor.requires_grad)
+    """Counts as Trainyard does: with frozen filters and the statistics of batch norm."""
+    only_here = ("bias_hh_l0", "num_batches_tracked")
+    tensors = network.state_dict().items()
+    return sum(tensor.numel() for name, tensor in tensors if not name.endswith(only_here))
 
 
 def flop_per_item(layout: Layout) -> int | None:

@@ -19,7 +19,7 @@ def one_thread_and_a_seed() -> None:
 def test_resnet_8_has_projections_with_batch_norm_and_no_biases() -> None:
     filters = 9 * (3 * 16 + 2 * 16 * 16 + 16 * 32 + 32 * 32 + 32 * 64 + 64 * 64)
     projections = 16 * 32 + 32 * 64
-    norms = 2 * 3 * (16 + 32 + 64)
+    norms = 4 * 3 * (16 + 32 + 64)
 
     assert count_parameters(Preset("resnet-8", 3, 10)) == filters + projections + norms + 650
 
