@@ -42,7 +42,7 @@ record ProposedValues(ModelOptions options, ModelOption model, SearchMethod meth
   <T> String of(HyperparameterDefinition<T> hyperparameter) {
     String usual = USUAL.get(hyperparameter.key());
     if (usual != null) {
-      return usual.equals(RANGE) && method == SearchMethod.GRID ? RANGE_IN_GRID : usual;
+      return usual.equals(RANGE) ? range(hyperparameter) : usual;
     } else if (hyperparameter.type() instanceof Choice) {
       return String.join(",", options.optionsOf(hyperparameter, model, options.defaultsOf(model)));
     } else if (hyperparameter == HyperparameterCatalog.LAYERS) {
@@ -57,6 +57,20 @@ record ProposedValues(ModelOptions options, ModelOption model, SearchMethod meth
       return smallerAndLarger(options.defaultsOf(model).get(hyperparameter, model.type()));
     }
     return hyperparameter.defaultOf(model.type()).map(hyperparameter.type()::toText).orElse("");
+  }
+
+  /** The default rate and decay of Muon lie at or above the end of the usual range. */
+  private String range(HyperparameterDefinition<?> hyperparameter) {
+    boolean grid = method == SearchMethod.GRID;
+    if (!options
+        .defaultsOf(model)
+        .get(HyperparameterCatalog.OPTIMIZER, model.type())
+        .equals("muon")) {
+      return grid ? RANGE_IN_GRID : RANGE;
+    } else if (hyperparameter == HyperparameterCatalog.WEIGHT_DECAY) {
+      return grid ? "0.01,0.05,0.2" : "0.01..0.2";
+    }
+    return grid ? "0.003,0.01,0.03" : "0.003..0.03";
   }
 
   /** Half as many units, the default and twice as many: {@code 64/128/256}. */

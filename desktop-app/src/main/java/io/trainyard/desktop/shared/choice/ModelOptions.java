@@ -53,9 +53,12 @@ public record ModelOptions(
         applicableOf(defaults));
   }
 
-  /** For a dataset that is not stored yet, only the settings that apply are certain. */
+  /**
+   * For a dataset that is not stored yet, only the defaults and the settings that apply are
+   * certain.
+   */
   public static ModelOptions ofPlanned(DatasetDefaultsView defaults) {
-    return new ModelOptions(null, List.of(), null, null, applicableOf(defaults));
+    return new ModelOptions(null, defaults.models(), null, null, applicableOf(defaults));
   }
 
   private static List<ApplicableSettings> applicableOf(DatasetDefaultsView defaults) {

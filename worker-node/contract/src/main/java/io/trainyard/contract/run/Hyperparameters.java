@@ -76,14 +76,14 @@ public record Hyperparameters(
     HyperparameterValidation.requireKnown(additional);
   }
 
-  /** The default hyperparameters of a model type. They reach the documented accuracies on MNIST. */
+  /** The default hyperparameters of a model type, from which those for a dataset start. */
   public static Hyperparameters defaultsOf(ModelType model) {
     return model.defaults;
   }
 
   /**
    * The default hyperparameters of a model type for a dataset. They fit the number and size of its
-   * items; for MNIST, they are those of {@link #defaultsOf(ModelType)}.
+   * items. The master has better ones for some datasets: see {@link DatasetDefaultsView}.
    */
   public static Hyperparameters defaultsOf(ModelType model, DatasetView dataset) {
     return KindDefaults.of(dataset).defaults().apply(model, dataset);

@@ -34,7 +34,7 @@ public enum ModelType {
   final Map<String, List<Integer>> layers;
 
   /**
-   * @param mnistAccuracy test accuracy on MNIST with the defaults
+   * @param mnistAccuracy test accuracy on MNIST with the master's defaults for it
    * @param mnistParameters trainable parameters of that network
    * @param layers the hyperparameters that give the sizes of its layers, with their defaults
    */

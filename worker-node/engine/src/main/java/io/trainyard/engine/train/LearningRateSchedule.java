@@ -30,7 +30,9 @@ record LearningRateSchedule(String name, double warmupEpochs, long iterationsPer
    * @param epochs the number of epochs that are currently planned
    */
   double rate(double peakRate, long iteration, int epochs) {
-    double warmupIterations = warmupEpochs * iterationsPerEpoch;
+    // A clone or a trial can have fewer epochs than the run for which the warm-up was chosen.
+    double warmup = name.equals("linear") ? Math.min(warmupEpochs, epochs / 2.0) : warmupEpochs;
+    double warmupIterations = warmup * iterationsPerEpoch;
     double totalIterations = (double) epochs * iterationsPerEpoch;
     double warmupFactor = iteration + 1 < warmupIterations ? (iteration + 1) / warmupIterations : 1;
     // This is below 1 even in the last iteration.

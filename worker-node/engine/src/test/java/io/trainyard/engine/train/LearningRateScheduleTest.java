@@ -38,6 +38,14 @@ class LearningRateScheduleTest {
   }
 
   @Test
+  void linearWarmsUpForAtMostHalfOfTheRun() {
+    LearningRateSchedule linear = new LearningRateSchedule("linear", 3, 10);
+
+    assertThat(linear.rate(1, 5, 1)).isEqualTo(1);
+    assertThat(linear.rate(1, 9, 1)).isCloseTo(0.2, within(1e-12));
+  }
+
+  @Test
   void stepDividesTheRateByTenAfterEachThird() {
     LearningRateSchedule step = new LearningRateSchedule("step", 0, 10);
 

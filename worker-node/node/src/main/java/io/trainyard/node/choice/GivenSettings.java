@@ -24,7 +24,7 @@ public record GivenSettings(Map<String, Object> values, boolean ofTrials) {
   static final GivenSettings NONE = new GivenSettings(Map.of(), false);
 
   public static GivenSettings of(TaskRequest request) {
-    return new GivenSettings(request.additional(), false);
+    return new GivenSettings(valuesOf(request), false);
   }
 
   public static GivenSettings of(SearchRequest request) {
@@ -32,7 +32,7 @@ public record GivenSettings(Map<String, Object> values, boolean ofTrials) {
   }
 
   static GivenSettings ofTrials(TaskRequest common, Map<String, String> space) {
-    Map<String, Object> all = new HashMap<>(common.additional());
+    Map<String, Object> all = valuesOf(common);
     // With folds, a search would try a fifth of the settings in the same time.
     all.putIfAbsent(HyperparameterCatalog.FOLDS.key(), 1);
     // Trees would be the same in each trial.
@@ -41,6 +41,43 @@ public record GivenSettings(Map<String, Object> values, boolean ofTrials) {
         (name, range) ->
             HyperparameterCatalog.find(name).ifPresent(known -> all.put(known.key(), range)));
     return new GivenSettings(all, true);
+  }
+
+  /** Of the basic hyperparameters, only the epochs change other defaults. */
+  private static Map<String, Object> valuesOf(TaskRequest request) {
+    Map<String, Object> all = new HashMap<>(request.additional());
+    if (request.epochs() != null) {
+      all.put(HyperparameterCatalog.EPOCHS.key(), request.epochs());
+    }
+    return all;
+  }
+
+  GivenSettings with(Map<String, Object> more) {
+    Map<String, Object> all = new HashMap<>(values);
+    all.putAll(more);
+    return new GivenSettings(all, ofTrials);
+  }
+
+  boolean has(HyperparameterDefinition<?> setting) {
+    return values.containsKey(setting.key());
+  }
+
+  String textOr(HyperparameterDefinition<?> setting, String usual) {
+    return values.getOrDefault(setting.key(), usual).toString();
+  }
+
+  /** Returns the usual number also if a search varies the epochs, or if they are invalid. */
+  int epochsOr(int usual) {
+    return values.get(HyperparameterCatalog.EPOCHS.key()) instanceof Integer epochs && epochs > 0
+        ? epochs
+        : usual;
+  }
+
+  /** A run with patience is meant to stop early, before a falling rate would have become low. */
+  boolean wantsConstantRate() {
+    return textOr(HyperparameterCatalog.SCHEDULE, "").equals("constant")
+        || (!has(HyperparameterCatalog.SCHEDULE)
+            && !textOr(HyperparameterCatalog.PATIENCE, "0").equals("0"));
   }
 
   /** Returns the given encoder, or the first of those that a search tries. */

@@ -3,6 +3,7 @@ package io.trainyard.node.choice;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
@@ -22,7 +23,8 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
   private static final int ENOUGH_PIXELS = 128;
 
   Recommendation choose(GivenSettings given) {
-    return new AnswerChoice(data).addTo(model(given), given);
+    return new AnswerChoice(data)
+        .addTo(new ConvnetDefaults(data, given).explain(model(given)), given);
   }
 
   private Recommendation model(GivenSettings given) {
@@ -54,7 +56,7 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
               .addTo(
                   recommend(
                       ModelType.MLP,
-                      given.hasRecipe()
+                      given.hasRecipe() || LayerSettings.hasOwnLayers(given.values())
                           ? data.defaults(ModelType.MLP, given)
                           : TabularRecipe.defaultsFor(data.view()),
                       CodedReason.of(why, values)),
@@ -70,11 +72,12 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
                       ifObtainable(
                           advice.encoders().get(0),
                           CodedReason.of(why, values),
-                          advice.encoders().get(1)));
+                          advice.encoders().get(1),
+                          given));
       case FROM_SCRATCH ->
           againstEncoder(given)
               .filter(ruledOut -> advice.forecaster().isEmpty())
-              .orElseGet(() -> fromScratch(why, values));
+              .orElseGet(() -> fromScratch(given, why, values));
     };
   }
 
@@ -91,11 +94,12 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
   }
 
   private Optional<Recommendation> againstEncoder(GivenSettings given) {
-    return given.againstEncoder().map(key -> fromScratch(ReasonCode.CHOSE_FOR_SETTING, key));
+    return given.againstEncoder().map(key -> fromScratch(given, ReasonCode.CHOSE_FOR_SETTING, key));
   }
 
   /** Takes the substitute only if it is stored, because its download would fail, too. */
-  private Recommendation ifObtainable(Encoder best, CodedReason why, Encoder substitute) {
+  private Recommendation ifObtainable(
+      Encoder best, CodedReason why, Encoder substitute, GivenSettings given) {
     Optional<String> obstacle = cluster.whyUnavailable(best);
     if (obstacle.isEmpty()) {
       return withEncoder(best, why);
@@ -104,7 +108,7 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
         ? withEncoder(
             substitute,
             CodedReason.of(ReasonCode.CHOSE_STORED_ENCODER, substitute.key(), best.key()))
-        : fromScratch(ReasonCode.CHOSE_WITHOUT_WEIGHTS, obstacle.get(), best.key());
+        : fromScratch(given, ReasonCode.CHOSE_WITHOUT_WEIGHTS, obstacle.get(), best.key());
   }
 
   private Recommendation withEncoder(Encoder encoder, CodedReason why) {
@@ -125,10 +129,11 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
   }
 
   /** The sentence gets the model type as its first value. */
-  private Recommendation fromScratch(ReasonCode why, Object... moreValues) {
+  private Recommendation fromScratch(GivenSettings given, ReasonCode why, Object... moreValues) {
     ModelType model = ModelSuitability.of(data).get(0).model();
     Object[] values = Stream.concat(Stream.of(model.name()), Stream.of(moreValues)).toArray();
-    Recommendation chosen = recommend(model, data.defaults(model), CodedReason.of(why, values));
+    Recommendation chosen =
+        recommend(model, data.defaults(model, given), CodedReason.of(why, values));
     return data.kind().inPlaceOfEncoder().map(CodedReason::of).map(chosen::because).orElse(chosen);
   }
 

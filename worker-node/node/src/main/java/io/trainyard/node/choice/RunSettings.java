@@ -14,6 +14,8 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.engine.kind.ModelKind;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Completes what a user has asked for with what suits the dataset. Safe for use by any thread. */
@@ -24,6 +26,9 @@ public record RunSettings(ClusterResources cluster) {
     Recommendation best =
         new FoldChoice(data).addTo(chosen, GivenSettings.NONE, chosen.hyperparameters());
     List<ModelDefaultsView> models = ModelSuitability.of(data);
+    if (models.get(0).hyperparameters() != null) {
+      best = new LongRunNotice(data, cluster).addTo(best, GivenSettings.NONE);
+    }
     return new DatasetDefaultsView(
         data.view().id(),
         models,
@@ -59,11 +64,13 @@ public record RunSettings(ClusterResources cluster) {
     }
     if (model != null) {
       return data == null
-          ? request.toSpec(model)
-          : request.toSpec(model, defaults(model, given, data));
+          ? request.toSpec(model, withoutData(model, request, given))
+          : explained(
+              request.toSpec(model, defaults(model, given, data)),
+              new ConvnetDefaults(data, given)::explain);
     }
     Recommendation chosen =
-        data == null ? forMnist(given) : new ModelChooser(data, cluster).choose(given);
+        data == null ? forMnist(request, given) : new ModelChooser(data, cluster).choose(given);
     // The encoder "none" leads to a model type that may not have this setting.
     TaskRequest rest =
         chosen.model() == ModelType.MLP ? request : request.without(HyperparameterCatalog.ENCODER);
@@ -72,6 +79,32 @@ public record RunSettings(ClusterResources cluster) {
       chosen = new FoldChoice(data).addTo(chosen, given, withoutFolds.hyperparameters());
     }
     return rest.toSpec(chosen.model(), chosen.hyperparameters()).withChoice(chosen.choice());
+  }
+
+  /** Adds the expected time and a quick run to the choice of a checked run, if it takes minutes. */
+  public RunSpec withNoticeOfTime(RunSpec spec, GivenSettings given, TrainingData data) {
+    return explained(spec, run -> new LongRunNotice(data, cluster).addTo(run, given));
+  }
+
+  /** A run has a choice only if there is something to say. */
+  private static RunSpec explained(RunSpec spec, UnaryOperator<Recommendation> explanation) {
+    ModelChoice before = Objects.requireNonNullElse(spec.choice(), ModelChoice.of(List.of()));
+    ModelChoice after =
+        explanation
+            .apply(new Recommendation(spec.model(), spec.hyperparameters(), before))
+            .choice();
+    return after.equals(before) ? spec : spec.withChoice(after);
+  }
+
+  /** The dataset is MNIST before it is stored, or one that the store cannot describe now. */
+  private static Hyperparameters withoutData(
+      ModelType model, TaskRequest request, GivenSettings given) {
+    boolean usualMnist =
+        request.datasetOrDefault().equals(TaskRequest.DEFAULT_DATASET)
+            && given.encoder().isEmpty()
+            && !given.wantsTabularRecipe()
+            && !given.wantsConstantRate();
+    return usualMnist ? MnistDefaults.of(model) : Hyperparameters.defaultsOf(model);
   }
 
   private RunSpec fineTuning(
@@ -106,7 +139,7 @@ public record RunSettings(ClusterResources cluster) {
     DatasetCompatibility.checkEncoder(encoder, any -> any.input() == Encoder.Input.PICTURES);
   }
 
-  private static Recommendation forMnist(GivenSettings given) {
+  private static Recommendation forMnist(TaskRequest request, GivenSettings given) {
     ModelType model =
         given.encoder().isPresent() || given.hasRecipe()
             ? ModelType.MLP
@@ -124,6 +157,6 @@ public record RunSettings(ClusterResources cluster) {
                             HyperparameterCatalog.RECIPE.key())
                         : CodedReason.of(ReasonCode.CHOSE_FOR_DRAWINGS, model.name()));
     return new Recommendation(
-        model, Hyperparameters.defaultsOf(model), ModelChoice.of(List.of(why)));
+        model, withoutData(model, request, given), ModelChoice.of(List.of(why)));
   }
 }

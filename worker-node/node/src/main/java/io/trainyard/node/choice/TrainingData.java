@@ -18,22 +18,38 @@ import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.model.ModelKinds;
 import io.trainyard.engine.model.NetworkLayout;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
-/** A stored dataset, as far as the settings of its runs depend on it. */
-public record TrainingData(DatasetView view, DatasetManifest manifest) {
+/**
+ * A stored dataset, as far as the settings of its runs depend on it.
+ *
+ * @param mirrorSymmetric tells whether its classes look the same in a mirror. It may read pictures
+ */
+public record TrainingData(
+    DatasetView view, DatasetManifest manifest, BooleanSupplier mirrorSymmetric) {
+  /** For a dataset whose pictures cannot be read. */
+  public TrainingData(DatasetView view, DatasetManifest manifest) {
+    this(view, manifest, () -> false);
+  }
+
   /** Returns the default hyperparameters of a model type that trains without an encoder. */
   Hyperparameters defaults(ModelType model) {
-    if (model != ModelType.MLP || !kind().offers(Encoder.Input.TEXTS, shape())) {
-      return Hyperparameters.defaultsOf(model, view);
-    }
-    // Hashed words are an embedding, too.
-    return defaults(Encoder.MINILM).without(HyperparameterCatalog.ENCODER);
+    return defaults(model, GivenSettings.NONE);
   }
 
   Hyperparameters defaults(ModelType model, GivenSettings given) {
-    return model == ModelType.MLP && given.wantsTabularRecipe()
-        ? TabularRecipe.defaultsFor(view)
-        : defaults(model);
+    ConvnetDefaults convnet = new ConvnetDefaults(this, given);
+    if (model == ModelType.MLP && given.wantsTabularRecipe()) {
+      return TabularRecipe.defaultsFor(view);
+    } else if (model == ModelType.MLP && kind().offers(Encoder.Input.TEXTS, shape())) {
+      // Hashed words are an embedding, too.
+      return defaults(Encoder.MINILM).without(HyperparameterCatalog.ENCODER);
+    } else if (convnet.applyTo(model)) {
+      return convnet.hyperparameters();
+    }
+    return MnistDefaults.suit(view) && !given.wantsConstantRate()
+        ? MnistDefaults.of(model)
+        : Hyperparameters.defaultsOf(model, view);
   }
 
   Hyperparameters defaults(Encoder encoder) {

@@ -2,6 +2,7 @@ package io.trainyard.node.choice;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.FineTuningRecipe;
 import io.trainyard.contract.run.Hyperparameters;
@@ -12,6 +13,7 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.kind.WholeTablePredictor;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.network.NetworkLayer;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,11 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
 
   /** A weight costs a multiplication and an addition, once forward and twice backward. */
   private static final int OPERATIONS_PER_USE = 6;
+
+  /** Winograd's algorithm takes this fraction of the time of a 3x3 convolution with stride 1. */
+  private static final double WINOGRAD_COST = 0.3;
+
+  private static final int WINOGRAD_CHANNELS = 8;
 
   /** The optimizer waits for memory as long as this many operations take, for each weight. */
   private static final int OPERATIONS_PER_UPDATE = 100;
@@ -87,7 +94,7 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
                 + encoder.whole().seconds(data.view().items() - learned, threads.ofOneComputer()));
   }
 
-  private long seconds(ModelType model, Hyperparameters settings) {
+  long seconds(ModelType model, Hyperparameters settings) {
     ClusterThreads threads = cluster.threads();
     double encoding =
         data.embedding(model, settings).map(step -> step.gigaflopsPerItem() * 1e9).orElse(0.0)
@@ -132,8 +139,17 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
 
   private double operationsPerItem(ModelType model, Hyperparameters settings) {
     NetworkLayout layout = data.layout(model, settings);
-    double uses = layout.description().multiplyAdds();
+    double uses = layout.description().allLayers().mapToDouble(TrainingTime::cost).sum();
     double updates = (double) layout.parameterCount() / settings.batchSize();
     return OPERATIONS_PER_USE * uses + OPERATIONS_PER_UPDATE * updates;
+  }
+
+  private static double cost(NetworkLayer layer) {
+    boolean winograd =
+        layer.spec() instanceof LayerSpec.Conv conv
+            && conv.size() == 3
+            && conv.stride() == 1
+            && layer.input().channels() >= WINOGRAD_CHANNELS;
+    return layer.multiplyAdds() * (winograd ? WINOGRAD_COST : 1);
   }
 }

@@ -80,6 +80,7 @@ public final class DatasetsService implements Datasets {
 
   private final BlobCache cache;
   private final DatasetVersions versions;
+  private final MirrorSymmetryCheck symmetry;
   private final DatasetStoringProgress datasetStoringProgress = new DatasetStoringProgress();
 
   public DatasetsService(
@@ -111,6 +112,7 @@ public final class DatasetsService implements Datasets {
             uploadParser, stagingDirectories, publisher(), datasetStoringProgress, clock);
 
     this.cache = cache;
+    this.symmetry = new MirrorSymmetryCheck(cache);
     this.versions = new DatasetVersions(catalog, blobs, cache, datasetPublisher, collector, disk);
   }
 
@@ -268,6 +270,16 @@ public final class DatasetsService implements Datasets {
   @Override
   public Optional<Planned> planned(String uploadId) {
     return uploads.inspect(uploadId, upload -> plan(uploadId, upload.items().dataset()));
+  }
+
+  @Override
+  public boolean isMirrorSymmetric(String id) {
+    return uploads
+        .inspect(
+            id,
+            upload ->
+                MirrorSymmetryCheck.ofUpload(NewDatasetItems.of(upload.items().dataset(), UPLOAD)))
+        .orElseGet(() -> symmetry.ofStored(id, catalog.manifest(id)));
   }
 
   private Planned plan(String uploadId, ParsedDataset dataset) {

@@ -26,14 +26,18 @@ record DatasetFinder(Datasets datasets) {
 
   TrainingData require(String ref) {
     DatasetView view = datasets.find(ref);
-    return new TrainingData(view, datasets.manifest(view.id()));
+    return new TrainingData(
+        view, datasets.manifest(view.id()), () -> datasets.isMirrorSymmetric(view.id()));
   }
 
   /** Also takes the id of an upload, for the dataset that it would become. */
   TrainingData requireOrPlan(String ref) {
     return datasets
         .planned(ref)
-        .map(plan -> new TrainingData(plan.view(), plan.manifest()))
+        .map(
+            plan ->
+                new TrainingData(
+                    plan.view(), plan.manifest(), () -> datasets.isMirrorSymmetric(ref)))
         .orElseGet(() -> require(ref));
   }
 

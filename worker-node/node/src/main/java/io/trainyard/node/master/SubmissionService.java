@@ -211,7 +211,17 @@ public final class SubmissionService {
             || request.additional().containsKey(HyperparameterCatalog.RECIPE.key())
             || request.additional().containsKey(HyperparameterCatalog.ENCODER.key());
     DatasetFinder.Found known = datasets.find(request.datasetOrDefault(), needsDefaults);
-    return checked(NewRun.of(complete(model, request, known), request.priority()), known);
+    RunSpec spec = complete(model, request, known);
+    known.check(spec);
+    return known
+        .stored()
+        .map(
+            data ->
+                NewRun.of(
+                        settings.withNoticeOfTime(spec, GivenSettings.of(request), data),
+                        request.priority())
+                    .on(data))
+        .orElseGet(() -> NewRun.of(spec, request.priority()));
   }
 
   private RunSpec complete(

@@ -73,6 +73,14 @@ public interface Datasets {
     return Optional.empty();
   }
 
+  /**
+   * Returns whether the classes of the pictures in a dataset or an upload look the same in a
+   * mirror.
+   */
+  default boolean isMirrorSymmetric(String id) {
+    return false;
+  }
+
   /** A dataset that is not stored: it has the id of its upload, and no chunks. */
   record Planned(DatasetView view, DatasetManifest manifest) {}
 }

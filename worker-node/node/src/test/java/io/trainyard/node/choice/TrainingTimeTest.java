@@ -14,7 +14,7 @@ class TrainingTimeTest {
 
   @Test
   void aCnnOnAsManyDrawingsAsMnistHasTakesAboutHalfAMinute() {
-    assertThat(of(ExampleData.drawings(70_000)).recommendedSeconds()).isBetween(20L, 70L);
+    assertThat(of(ExampleData.drawings(70_000)).recommendedSeconds()).isBetween(15L, 60L);
   }
 
   @Test

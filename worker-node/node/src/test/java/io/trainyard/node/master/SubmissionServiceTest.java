@@ -242,7 +242,9 @@ class SubmissionServiceTest {
         };
 
     assertThat(submit(ModelType.MLP, TaskRequest.DEFAULTS).spec().hyperparameters())
-        .isEqualTo(Hyperparameters.defaultsOf(ModelType.MLP));
+        .isEqualTo(
+            new Hyperparameters(
+                3, 128, 0.002, 42, Map.of("schedule", "cosine", "warmupEpochs", 0.2)));
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.trainyard.data.item.augmentation;
 
+import static org.assertj.core.api.Assertions.within;
+
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Chunk;
@@ -148,8 +150,8 @@ public final class PictureAugmenter {
     static PictureChange random(PictureAugmentation most, int rows, int columns, long seed) {
       double angle = StrictMath.toRadians(most.rotation() * between(seed, 0));
       double scale = 1 + most.zoom() * between(seed, 1);
-      double moveX = most.shift() * columns * between(seed, 2);
-      double moveY = most.shift() * rows * between(seed, 3);
+      double moveX = move(most, columns, between(seed, 2));
+      double moveY = move(most, rows, between(seed, 3));
       double direction = most.mirror() && between(seed, 4) < 0 ? -1 : 1;
       double brightness = 1 + most.brightness() * between(seed, 5);
       double cos = StrictMath.cos(angle) / scale;
@@ -167,6 +169,14 @@ public final class PictureAugmenter {
           (float) cos,
           (float) -sin,
           (float) brightness);
+    }
+
+    /** With whole pixels, the largest moves are as likely as the others. */
+    private static double move(PictureAugmentation most, int side, double random) {
+      double largest = most.shift() * side;
+      return most.wholePixels()
+          ? Math.round((Math.round(largest) + 0.5) * random)
+          : largest * random;
     }
 
     float xOfRow(int row) {

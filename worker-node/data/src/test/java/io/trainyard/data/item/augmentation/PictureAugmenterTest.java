@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.Chunk;
@@ -96,6 +99,25 @@ class PictureAugmenterTest {
     }
     assertThat(moves).allMatch(move -> Math.abs(move) <= 0.2f * SIDE);
     assertThat(moves).anyMatch(move -> move > 3).anyMatch(move -> move < -3);
+  }
+
+  @Test
+  void onlyRunsWithOwnLayersMoveByWholePixels() {
+    Hyperparameters classic =
+        Hyperparameters.defaultsOf(ModelType.CNN).with(HyperparameterCatalog.SHIFT, 2.0 / SIDE);
+
+    assertThat(moves(classic)).hasSizeGreaterThan(5);
+    assertThat(moves(classic.with(HyperparameterCatalog.LAYERS, "lenet-5")))
+        .containsExactlyInAnyOrder(-20, -10, 0, 10, 20);
+  }
+
+  /** Returns the different moves in tenths of a pixel. */
+  private static List<Integer> moves(Hyperparameters settings) {
+    return change(PictureAugmentation.of(settings, ModelType.CNN), PictureAugmenterTest::rising)
+        .stream()
+        .map(changed -> Math.round(at(changed, MIDDLE, MIDDLE) - 10 * MIDDLE))
+        .distinct()
+        .toList();
   }
 
   @Test

@@ -1,0 +1,147 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneClass;
+import io.trainyard.contract.internal.layers.LayerPreset;
+import io.trainyard.contract.internal.layers.LayerSpec;
+import io.trainyard.contract.internal.layers.LayerText;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.Recommendation;
+import io.trainyard.data.item.ItemShape;
+import java.util.stream.Stream;
+
+/**
+ * The default hyperparameters of a CNN for small colour pictures, after Page (2019) and Jordan
+ * (2024): whitening, batch norm and Muon learn them in few epochs.
+ */
+record ConvnetDefaults(TrainingData data, GivenSettings given) {
+  private static final int MIN_SIDE = 24;
+  private static final int MAX_SIDE = 160;
+  private static final int MIN_ITEMS = 500;
+  private static final int ITEMS_FOR_LARGE_NETWORK = 10_000;
+
+  /** The presets take pictures up to this side; larger ones are halved first. */
+  private static final int PRESET_SIDE = 40;
+
+  private static final String THIN_STAGE = "conv 16, maxpool 2, batchnorm, relu, ";
+
+  private static final int LARGE_BATCH = 256;
+  private static final int ITEMS_FOR_LARGE_BATCH = 10_000;
+  private static final int ITEMS_FOR_HALF_BATCH = 2_000;
+
+  /** With 50,000 items there are 8 epochs, and the power gives 30 for 3,000 items. */
+  private static final double EPOCHS = 8;
+
+  private static final double ITEMS_FOR_EPOCHS = 50_000;
+  private static final double EPOCHS_POWER = 0.47;
+  private static final int MIN_EPOCHS = 4;
+  private static final int MAX_EPOCHS = 30;
+  private static final int MAX_WARMUP_EPOCHS = 10;
+
+  private static final double RATE = 0.01;
+  private static final double RATE_WITHOUT_BATCH_NORM = 0.002;
+  private static final double SGD_RATE = 0.04;
+  private static final double SGD_RATE_WITHOUT_BATCH_NORM = 0.01;
+  private static final double DECOUPLED_DECAY = 0.05;
+
+  /** Adam and SGD add the decay to the gradient, where it has far more effect. */
+  private static final double COUPLED_DECAY = 0.0005;
+
+  private static final double LABEL_SMOOTHING = 0.1;
+  private static final double SHIFT = 0.0625;
+
+  /** Units, filters and the layers {@code auto} ask for the classic CNN with its own defaults. */
+  boolean applyTo(ModelType model) {
+    ItemShape shape = data.shape();
+    return model == ModelType.CNN
+        && data.kind().canAugment(shape)
+        && data.manifest().numberFormat() == NumberFormat.BYTE
+        && shape.pictureChannels() == 3
+        && Math.min(shape.length(0), shape.length(1)) >= MIN_SIDE
+        && Math.max(shape.length(0), shape.length(1)) <= MAX_SIDE
+        && items() >= MIN_ITEMS
+        && !given.has(HyperparameterCatalog.UNITS)
+        && !given.has(HyperparameterCatalog.FILTERS)
+        && !given.textOr(HyperparameterCatalog.LAYERS, "").equals(LayerText.AUTO);
+  }
+
+  Hyperparameters hyperparameters() {
+    String optimizer = given.textOr(HyperparameterCatalog.OPTIMIZER, "muon");
+    boolean decoupled = optimizer.equals("muon") || optimizer.equals("adamw");
+    Hyperparameters usual = Hyperparameters.defaultsOf(ModelType.CNN, data.view());
+    Hyperparameters recipe =
+        new Hyperparameters(epochs(), batchSize(usual), rate(optimizer), usual.seed())
+            .with(HyperparameterCatalog.LAYERS, layers())
+            .with(HyperparameterCatalog.OPTIMIZER, "muon")
+            .with(HyperparameterCatalog.WEIGHT_DECAY, decoupled ? DECOUPLED_DECAY : COUPLED_DECAY)
+            .with(HyperparameterCatalog.SCHEDULE, "linear")
+            .with(HyperparameterCatalog.WARMUP_EPOCHS, warmupEpochs())
+            .with(HyperparameterCatalog.SHIFT, SHIFT);
+    if (!(LabelType.of(data.view()) instanceof OneClass)) {
+      // Without classes, nothing shows whether a mirror image has the same label.
+      return recipe;
+    }
+    Hyperparameters smoothed = recipe.with(HyperparameterCatalog.LABEL_SMOOTHING, LABEL_SMOOTHING);
+    return !given.has(HyperparameterCatalog.MIRROR) && data.mirrorSymmetric().getAsBoolean()
+        ? smoothed.with(HyperparameterCatalog.MIRROR, true)
+        : smoothed;
+  }
+
+  /** Adds the sentence about mirroring, if these defaults have decided it. */
+  Recommendation explain(Recommendation chosen) {
+    if (!applyTo(chosen.model()) || given.has(HyperparameterCatalog.MIRROR)) {
+      return chosen;
+    }
+    boolean mirrors = chosen.hyperparameters().get(HyperparameterCatalog.MIRROR, chosen.model());
+    return chosen.because(
+        CodedReason.of(mirrors ? ReasonCode.MIRRORS : ReasonCode.DOES_NOT_MIRROR));
+  }
+
+  /** Takes the side of a square of the same area, so that a narrow picture keeps enough rows. */
+  private String layers() {
+    LayerPreset preset =
+        items() >= ITEMS_FOR_LARGE_NETWORK ? LayerPreset.CONVNET_LARGE : LayerPreset.CONVNET_SMALL;
+    double side = Math.sqrt(data.shape().length(0) * data.shape().length(1));
+    String front = "whiten stride 2, relu, " + (side > 2 * PRESET_SIDE ? THIN_STAGE : "");
+    return side <= PRESET_SIDE ? preset.key() : preset.text().replace("whiten, relu, ", front);
+  }
+
+  private int epochs() {
+    long epochs = Math.round(EPOCHS * Math.pow(ITEMS_FOR_EPOCHS / items(), EPOCHS_POWER));
+    return (int) Math.max(MIN_EPOCHS, Math.min(MAX_EPOCHS, epochs));
+  }
+
+  private double warmupEpochs() {
+    return Math.min(MAX_WARMUP_EPOCHS, given.epochsOr(epochs()) / 10.0);
+  }
+
+  /** For large pictures, the usual batch size respects the memory of a worker. */
+  private int batchSize(Hyperparameters usual) {
+    int size =
+        items() >= ITEMS_FOR_LARGE_BATCH
+            ? LARGE_BATCH
+            : LARGE_BATCH / (items() >= ITEMS_FOR_HALF_BATCH ? 2 : 4);
+    boolean large = data.shape().length(0) * data.shape().length(1) > 4 * PRESET_SIDE * PRESET_SIDE;
+    return large ? Math.min(size, usual.batchSize()) : size;
+  }
+
+  private double rate(String optimizer) {
+    boolean normalised =
+        Stream.of(given.textOr(HyperparameterCatalog.LAYERS, layers()).split("/"))
+            .map(text -> LayerPreset.named(text).map(LayerPreset::text).orElse(text))
+            .allMatch(text -> text.contains(new LayerSpec.BatchNorm().keyword()));
+    if (optimizer.equals("sgd")) {
+      return normalised ? SGD_RATE : SGD_RATE_WITHOUT_BATCH_NORM;
+    }
+    return normalised ? RATE : RATE_WITHOUT_BATCH_NORM;
+  }
+
+  private long items() {
+    return data.view().trainingItems();
+  }
+}

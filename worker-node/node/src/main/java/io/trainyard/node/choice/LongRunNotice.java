@@ -1,0 +1,93 @@
+package io.trainyard.node.choice;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.layers.LayerPreset;
+import io.trainyard.contract.internal.layers.LayerText;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.QuickRun;
+import io.trainyard.contract.run.Recommendation;
+import io.trainyard.contract.run.TaskRequest;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Says that training on pictures with the default epochs takes minutes, and offers a quick run. */
+record LongRunNotice(TrainingData data, ClusterResources cluster) {
+  private static final int MIN_SECONDS = 90;
+  private static final double QUICK_SHARE = 0.2;
+
+  /**
+   * @param chosen has the settings of the run, with which the workers must be able to train
+   */
+  Recommendation addTo(Recommendation chosen, GivenSettings given) {
+    Hyperparameters settings = chosen.hyperparameters();
+    // The choice of an encoder already says how long encoding takes.
+    if (given.has(HyperparameterCatalog.EPOCHS)
+        || !data.kind().canAugment(data.shape())
+        || Encoder.of(settings).isPresent()) {
+      return chosen;
+    }
+    long seconds = seconds(chosen.model(), settings);
+    if (seconds < MIN_SECONDS) {
+      return chosen;
+    }
+    Map<String, Object> changes = quickChanges(chosen, given, seconds);
+    QuickRun quick = quickRun(chosen, given, changes);
+    return new Recommendation(chosen.model(), settings, chosen.choice(), quick)
+        .because(
+            CodedReason.of(
+                ReasonCode.TRAINING_MINUTES,
+                minutes(seconds),
+                minutes(quick.seconds()),
+                options(changes)));
+  }
+
+  /** Returns the values that a user gives for a quick run: fewer epochs of a smaller network. */
+  private Map<String, Object> quickChanges(
+      Recommendation chosen, GivenSettings given, long seconds) {
+    Map<String, Object> changes = new LinkedHashMap<>();
+    Hyperparameters lighter = chosen.hyperparameters();
+    if (!given.has(HyperparameterCatalog.LAYERS)
+        && LayerPreset.CONVNET_LARGE.key().equals(lighter.additional().get(LayerText.KEY))) {
+      changes.put(LayerText.KEY, LayerPreset.CONVNET_SMALL.key());
+      lighter = lighter.with(HyperparameterCatalog.LAYERS, LayerPreset.CONVNET_SMALL.key());
+    }
+    double epochs = lighter.epochs() * QUICK_SHARE * seconds / seconds(chosen.model(), lighter);
+    changes.put(HyperparameterCatalog.EPOCHS.key(), (int) Math.max(1, Math.round(epochs)));
+    return changes;
+  }
+
+  /** The warm-up follows the epochs, so the defaults are found again. */
+  private QuickRun quickRun(
+      Recommendation chosen, GivenSettings given, Map<String, Object> changes) {
+    GivenSettings all = given.with(changes);
+    Map<String, Object> additional = new HashMap<>(all.values());
+    additional.remove(HyperparameterCatalog.EPOCHS.key());
+    Hyperparameters settings =
+        TaskRequest.DEFAULTS
+            .withEpochs(all.epochsOr(1))
+            .withAdditional(additional)
+            .toSpec(chosen.model(), data.defaults(chosen.model(), all))
+            .hyperparameters();
+    return new QuickRun(settings, seconds(chosen.model(), settings));
+  }
+
+  private static String options(Map<String, Object> changes) {
+    return changes.entrySet().stream()
+        .map(change -> "--" + change.getKey() + " " + change.getValue())
+        .collect(Collectors.joining(" "));
+  }
+
+  private long seconds(ModelType model, Hyperparameters settings) {
+    return new TrainingTime(data, cluster).seconds(model, settings);
+  }
+
+  private static int minutes(long seconds) {
+    return (int) Math.max(1, Math.round(seconds / 60.0));
+  }
+}
