@@ -20,6 +20,7 @@ import java.util.concurrent.TimeoutException;
 import javafx.application.Platform;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
@@ -97,6 +98,17 @@ final class ControlCenterRobot implements AutoCloseable {
         .map(Button.class::cast)
         .filter(button -> button.getText().equals(text))
         .findFirst();
+  }
+
+  /** Waits for the dialog whose pane has this id. */
+  Parent dialog(String query) {
+    Callable<Optional<Node>> find =
+        () ->
+            Window.getWindows().stream()
+                .map(window -> window.getScene().lookup(query))
+                .filter(Objects::nonNull)
+                .findFirst();
+    return (Parent) waiting().until(() -> on(find), Optional::isPresent).orElseThrow();
   }
 
   /** Like a click, but also if the button has to be scrolled into view. */
@@ -265,7 +277,7 @@ final class ControlCenterRobot implements AutoCloseable {
     return textOf(awaited(query));
   }
 
-  private String textOf(Node part) {
+  String textOf(Node part) {
     return on(
         () ->
             String.join(

@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import javafx.embed.swing.SwingFXUtils;
+import javafx.scene.Parent;
+import javafx.scene.Scene;
 import javafx.scene.image.Image;
 import javafx.scene.input.KeyCode;
 import javax.imageio.ImageIO;
@@ -47,7 +49,18 @@ final class DocsCamera {
         .atMost(Duration.ofMinutes(2))
         .during(SETTLING)
         .until(() -> !PASSING.matcher(window.page()).find());
-    Image image = window.on(() -> window.stage().getScene().snapshot(null));
+    save(window, name, window.stage().getScene());
+  }
+
+  /** Takes a picture of a dialog once it has shown this text. */
+  static void take(ControlCenterRobot window, String name, Parent dialog, String text)
+      throws IOException {
+    await().during(SETTLING).until(() -> window.textOf(dialog).contains(text));
+    save(window, name, dialog.getScene());
+  }
+
+  private static void save(ControlCenterRobot window, String name, Scene scene) throws IOException {
+    Image image = window.on(() -> scene.snapshot(null));
     ImageIO.write(
         SwingFXUtils.fromFXImage(image, null), "png", FOLDER.resolve(name + ".png").toFile());
   }

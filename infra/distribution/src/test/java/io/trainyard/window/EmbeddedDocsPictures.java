@@ -12,6 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeoutException;
+import javafx.scene.Parent;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,12 +76,28 @@ class EmbeddedDocsPictures {
     window.press(KeyCode.CONTROL, KeyCode.N);
     window.choose("#dataset", "mnist");
     take("training", "mnist", "28");
+    layers();
     window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
     window.awaitTexts(List.of("calm", "bold"));
     window.clickNth("#runs-table .table-row-cell .check-box", 0);
     window.clickNth("#runs-table .table-row-cell .check-box", 1);
     window.clickText("Compare");
     take("compare", "Learning rate", "calm", "bold");
+  }
+
+  private void layers() throws IOException {
+    window.fire("#model-cnn .edit-layers");
+    Parent editor = window.dialog("#layer-editor");
+    MenuButton presets = window.on(() -> (MenuButton) editor.lookup("#layers-presets"));
+    window.on(
+        () -> {
+          presets.getItems().stream()
+              .filter(item -> item.getText().startsWith("ResNet-8"))
+              .forEach(MenuItem::fire);
+          return presets;
+        });
+    DocsCamera.take(window, "layers", editor, "64×7×7");
+    window.answer("Cancel");
   }
 
   /** Two pictures lie in the wrong folder, and twelve more have no label. */

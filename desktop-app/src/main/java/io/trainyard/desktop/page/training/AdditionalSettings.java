@@ -132,7 +132,9 @@ final class AdditionalSettings {
         && !LayerSettings.isReplaced(definition, method(model).additional());
   }
 
-  /** What the user has typed. Each model type has its own value if the defaults differ. */
+  /**
+   * What the user has typed. Each model has its own layers, and its own value if defaults differ.
+   */
   StringProperty typed(HyperparameterDefinition<?> definition, ModelOption model) {
     boolean shared =
         Stream.of(ModelType.values())
@@ -142,7 +144,10 @@ final class AdditionalSettings {
                 .count()
             == 1;
     return typed.computeIfAbsent(
-        shared ? definition.key() : definition.key() + " " + model, key -> newInput());
+        shared && definition != HyperparameterCatalog.LAYERS
+            ? definition.key()
+            : definition.key() + " " + model,
+        key -> newInput());
   }
 
   private StringProperty newInput() {

@@ -47,6 +47,7 @@ public final class NewTrainingPage extends Page {
   private final StartColumn startColumn;
   private final MasterCheck check;
   private final ScrollPane scroll;
+  private final CardNetworks networks;
 
   private final ChangeListener<Object> clusterListener = (o, before, now) -> refresh();
   private final ChangeListener<ConnectionState> connectionListener =
@@ -61,6 +62,7 @@ public final class NewTrainingPage extends Page {
     this.starter = new TrainingStarter(context);
     this.dataset = new DatasetChoice(context, form, this::refresh);
     this.check = new MasterCheck(context, form, this::refresh);
+    this.networks = new CardNetworks(context, form, this::refresh);
     HyperparameterTexts names = new HyperparameterTexts(texts);
     basics = new BasicFieldsGrid(texts, form);
     more = new AdditionalSettingsSection(names, form.additional(), context.preferences());
@@ -76,7 +78,9 @@ public final class NewTrainingPage extends Page {
   private ScrollPane build() {
     HBox models = new HBox(16);
     for (ModelOption model : ModelOption.all()) {
-      ModelTypeCard card = new ModelTypeCard(model, texts, () -> form.choose(model));
+      ModelTypeCard card =
+          new ModelTypeCard(
+              model, texts, () -> form.choose(model), () -> networks.edit(model, models));
       cards.put(model, card);
       models.getChildren().add(card);
     }
@@ -132,10 +136,12 @@ public final class NewTrainingPage extends Page {
 
   private void refresh() {
     check.update(!dataset.awaitsDefaults());
+    networks.update(!dataset.awaitsDefaults());
     boolean refused = check.refusal().isPresent();
     cards.forEach(this::showCard);
     TrainingOutlook outlook =
-        new TrainingOutlook(texts, form, context.snapshot(), dataset.chosen().orElse(null));
+        new TrainingOutlook(
+            texts, form, context.snapshot(), dataset.chosen().orElse(null), networks);
     // The selected model has its own settings, and perhaps the speed of an earlier run.
     Optional.ofNullable(cards.get(form.model().get()))
         .ifPresent(card -> card.showTime(outlook.estimatedTime().filter(time -> !refused)));
@@ -153,8 +159,8 @@ public final class NewTrainingPage extends Page {
     card.setSelected(selected);
     card.setRecommended(
         form.isRecommendedAsShown(model) && !(selected && check.refusal().isPresent()));
-    card.showTime(form.options().timeOf(model));
-    card.showNetwork(form.additional(), dataset.isMnist());
+    card.showTime(networks.timeOf(model).or(() -> form.options().timeOf(model)));
+    card.showNetwork(form.additional(), networks, dataset.isMnist());
     card.setUnsuitable(form.unsuitableReason(model));
   }
 

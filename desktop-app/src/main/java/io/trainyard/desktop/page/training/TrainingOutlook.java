@@ -27,7 +27,8 @@ record TrainingOutlook(
     Translations texts,
     NewTrainingViewModel form,
     ClusterSnapshot snapshot,
-    @Nullable DatasetView dataset) {
+    @Nullable DatasetView dataset,
+    CardNetworks networks) {
 
   /** The steps in order, one sentence each. */
   List<String> steps() {
@@ -110,9 +111,13 @@ record TrainingOutlook(
     if (items() == 0 || form.epochsError().isPresent()) {
       return Optional.empty();
     }
+    if (networks.ownLayers(form.model().get()).isPresent()) {
+      return networks.timeOf(form.model().get());
+    }
     long epochs = Long.parseLong(form.epochs().get().strip());
     return speed(run -> dataset != null && dataset.id().equals(run.datasetId()))
         .map(speed -> Duration.ofSeconds(Math.round(items() * epochs / speed)))
+        .or(() -> networks.timeOf(form.model().get()))
         .or(
             () ->
                 fineTunes()
@@ -128,6 +133,12 @@ record TrainingOutlook(
     return encoder().isPresent() ? usual : usual.multipliedBy(epochs).dividedBy(usualEpochs);
   }
 
+  private boolean hasTheSameLayers(RunView run) {
+    return run.hyperparameters()
+        .get(HyperparameterCatalog.LAYERS, run.model())
+        .equals(form.additional().value(HyperparameterCatalog.LAYERS, form.model().get()));
+  }
+
   /** The speed of the newest run with this model type and encoder that fits the condition. */
   private Optional<Double> speed(Predicate<RunView> condition) {
     return snapshot.runs().stream()
@@ -135,6 +146,7 @@ record TrainingOutlook(
         .filter(run -> Encoder.of(run.hyperparameters()).equals(encoder()))
         .filter(run -> TabularRecipe.isUsedBy(run.hyperparameters()) == form.usesTabularRecipe())
         .filter(run -> run.hyperparameters().fineTunes() == fineTunes())
+        .filter(this::hasTheSameLayers)
         .filter(condition)
         .map(RunView::result)
         .filter(Objects::nonNull)

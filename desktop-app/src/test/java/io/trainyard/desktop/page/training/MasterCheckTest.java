@@ -92,11 +92,12 @@ class MasterCheckTest {
           filters(page).setText(DEEP);
           filters(page).setText("8");
           filters(page).setText("4");
-          assertThat(window.tasks().waiting()).isOne();
+          assertThat(window.tasks().waiting()).as("one check and one preview").isEqualTo(2);
+          window.tasks().doOne();
           window.tasks().doOne();
 
           assertThat(problem(page)).isEmpty();
-          assertThat(window.tasks().waiting()).as("the question about the newest settings").isOne();
+          assertThat(window.tasks().waiting()).as("those of the newest settings").isEqualTo(2);
         });
   }
 

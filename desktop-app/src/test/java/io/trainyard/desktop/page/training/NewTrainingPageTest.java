@@ -22,6 +22,7 @@ import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.page.FakeWindow;
+import io.trainyard.desktop.page.SampleNetworks;
 import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.FakeConnection;
@@ -45,7 +46,6 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.StackPane;
-import javafx.scene.text.Text;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -189,7 +189,7 @@ class NewTrainingPageTest {
   }
 
   @Test
-  void showsAndDrawsTheNetworkOfAClonedRun() throws Exception {
+  void showsAndPreviewsTheNetworkOfAClonedRun() throws Exception {
     RunView run =
         SampleRuns.run(
             "a",
@@ -198,6 +198,7 @@ class NewTrainingPageTest {
               ObjectNode settings = (ObjectNode) json.put("model", "CNN").get("hyperparameters");
               settings.putArray("filters").add(8).add(24);
             });
+    master.on(SampleNetworks.PATH + "CNN", SampleNetworks.plain());
 
     WaitForAsyncUtils.asyncFx(
             () -> {
@@ -206,9 +207,9 @@ class NewTrainingPageTest {
 
               assertThat(((TextField) find(page, "#setting-filters")).getText()).isEqualTo("8, 24");
               assertThat(texts(page)).contains("Filters 8, 24");
-              assertThat(find(page, "#model-cnn").lookupAll(".art-caption"))
-                  .extracting(caption -> ((Text) caption).getText())
-                  .containsExactlyInAnyOrder("8", "24", "128");
+              window.tasks().doAll();
+              assertThat(master.body(SampleNetworks.PATH + "CNN")).contains("[8,24]");
+              assertThat(texts(page)).contains("49,466 parameters");
             })
         .get();
   }
@@ -354,9 +355,7 @@ class NewTrainingPageTest {
                   .extracting(String::valueOf)
                   .containsExactly("dinov2-small", "resnet18");
               assertThat(find(page, "#setting-mirror")).isNull();
-              assertThat(texts(page))
-                  .contains("Units 128 · Filters 8, 16, 32, 64")
-                  .noneMatch(text -> text.contains("MNIST"));
+              assertThat(texts(page)).noneMatch(text -> text.contains("MNIST"));
 
               page.trainOn("mnist");
               page.trainOn("own");

@@ -1,0 +1,119 @@
+package io.trainyard.desktop.page.training;
+
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.internal.layers.LayerText;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.NetworkPreview;
+import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.page.training.layers.LayerEditorDialog;
+import io.trainyard.desktop.page.training.layers.LayerEditorViewModel;
+import io.trainyard.desktop.shared.choice.ModelOption;
+import io.trainyard.desktop.shared.network.NetworkPreviews;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javafx.scene.Node;
+
+/** The networks of the form's models, as the master describes them, and their editors. */
+final class CardNetworks {
+  private final PageContext context;
+  private final NewTrainingViewModel form;
+  private final Runnable onAnswer;
+  private final Map<ModelOption, NetworkPreviews> previews = new HashMap<>();
+
+  CardNetworks(PageContext context, NewTrainingViewModel form, Runnable onAnswer) {
+    this.context = context;
+    this.form = form;
+    this.onAnswer = onAnswer;
+    form.dataset().addListener((o, before, now) -> previews.clear());
+  }
+
+  /** Asks about each model whose settings have changed, once the form has its defaults. */
+  void update(boolean ready) {
+    for (ModelOption model : ModelOption.all()) {
+      NetworkPreviews preview =
+          previews.computeIfAbsent(model, any -> new NetworkPreviews(context, onAnswer));
+      if (ready && context.isConnected() && canTrain(model)) {
+        preview.ask(model.type(), request(model, form.additional().request(model)));
+      } else {
+        preview.pause();
+      }
+    }
+  }
+
+  private boolean canTrain(ModelOption model) {
+    return form.offers(model) && form.unsuitableReason(model).isEmpty();
+  }
+
+  /** Empty if the master has described no network. */
+  Optional<NetworkPreview> of(ModelOption model) {
+    return Optional.ofNullable(previews.get(model))
+        .flatMap(NetworkPreviews::latest)
+        .filter(preview -> canTrain(model) && !preview.table().isEmpty());
+  }
+
+  Optional<Duration> timeOf(ModelOption model) {
+    return of(model)
+        .filter(preview -> preview.problem() == null)
+        .map(preview -> Duration.ofSeconds(preview.expectedSeconds()));
+  }
+
+  /** Opens the editor. It selects the model, whose epochs the expected time needs. */
+  void edit(ModelOption model, Node over) {
+    form.choose(model);
+    AdditionalSettings settings = form.additional();
+    String usual = settings.usual(HyperparameterCatalog.LAYERS, model);
+    LayerEditorViewModel editor =
+        new LayerEditorViewModel(
+            context,
+            model.type(),
+            layers -> request(model, settingsWith(model, layers)),
+            usual,
+            ownLayers(model));
+    new LayerEditorDialog(context.texts(), editor, model.pretrained())
+        .show(over, settings.typed(HyperparameterCatalog.LAYERS, model)::set);
+  }
+
+  /** The layers that the user has set in place of the model's default. */
+  Optional<String> ownLayers(ModelOption model) {
+    return Optional.ofNullable(form.additional().changed(model).get(LayerText.KEY))
+        .map(String::valueOf)
+        .filter(layers -> !layers.equals(LayerText.AUTO));
+  }
+
+  /** Units and filters count only without own layers, also if the form hides them just now. */
+  private Map<String, Object> settingsWith(ModelOption model, String layers) {
+    Map<String, Object> settings = new HashMap<>(form.additional().request(model));
+    settings.put(LayerText.KEY, layers);
+    for (var sizes : List.of(HyperparameterCatalog.UNITS, HyperparameterCatalog.FILTERS)) {
+      settings.remove(sizes.key());
+      if (layers.equals(LayerText.AUTO) && model.has(sizes)) {
+        settings.put(sizes.key(), form.additional().value(sizes, model));
+      }
+    }
+    return settings;
+  }
+
+  /** Has only what changes the network or its time. The basic fields are the selected model's. */
+  private TaskRequest request(ModelOption model, Map<String, Object> additional) {
+    boolean typed =
+        model.equals(form.model().get()) && form.epochsError().or(form::batchError).isEmpty();
+    Hyperparameters usual = form.options().defaultsOf(model);
+    DatasetView stored = form.options().dataset();
+    return new TaskRequest(
+        stored == null ? form.dataset().get() : stored.id(),
+        typed ? (int) BasicSettings.whole(form.epochs()) : usual.epochs(),
+        typed ? (int) BasicSettings.whole(form.batchSize()) : usual.batchSize(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        additional);
+  }
+}
