@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.runs;
 
 import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.RunView;
@@ -41,9 +42,9 @@ final class RunSettings {
   }
 
   private static @Nullable Object valueOf(HyperparameterDefinition<?> definition, RunView run) {
-    return definition.defaultOf(run.model()).isEmpty()
-        ? null
-        : run.hyperparameters().get(definition, run.model());
+    return LayerSettings.applies(definition, run.model(), run.hyperparameters())
+        ? run.hyperparameters().get(definition, run.model())
+        : null;
   }
 
   /** The settings with at least two values among these runs. */

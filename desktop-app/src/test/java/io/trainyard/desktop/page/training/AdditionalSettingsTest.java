@@ -77,6 +77,18 @@ class AdditionalSettingsTest {
   }
 
   @Test
+  void batchNormLeavesNoChoiceOfTheGradient() {
+    type(HyperparameterCatalog.LAYERS, "dense 8");
+    assertThat(settings.offered(ModelOption.of(ModelType.MLP)))
+        .contains(HyperparameterCatalog.GRADIENT);
+
+    type(HyperparameterCatalog.LAYERS, "dense 8, batchnorm");
+
+    assertThat(settings.offered(ModelOption.of(ModelType.MLP)))
+        .doesNotContain(HyperparameterCatalog.GRADIENT);
+  }
+
+  @Test
   void statesTheModelTypesDefaultIfTheDatasetHasAnother() {
     Hyperparameters mirrored = new Hyperparameters(1, 8, 0.1, 1, Map.of("mirror", true));
     AdditionalSettings photos =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.ApplicableSettings;
 import io.trainyard.contract.run.ModelType;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SettingApplicabilityTest {
@@ -27,10 +28,13 @@ class SettingApplicabilityTest {
   }
 
   @Test
-  void fineTuningHasNeitherFoldsNorDropout() {
-    assertThat(of(PHOTOS, ModelType.MLP, "dinov2-small", true).keys())
+  void fineTuningHasFewerSettingsAndOptions() {
+    ApplicableSettings tuning = of(PHOTOS, ModelType.MLP, "dinov2-small", true);
+
+    assertThat(tuning.keys())
         .contains("gradient")
-        .doesNotContain("folds", "dropout");
+        .doesNotContain("folds", "dropout", "layers", "clipNorm");
+    assertThat(tuning.options()).containsEntry("optimizer", List.of("adam", "adamw", "sgd"));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.trainyard.contract.internal.layers;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterType;
 import io.trainyard.contract.run.Hyperparameters;
@@ -31,9 +32,20 @@ public final class LayerSettings {
     return setting.defaultOf(model).isPresent() && !isReplaced(setting, values.additional());
   }
 
-  /** Returns whether own layers take the place of this hyperparameter. */
+  /** Returns whether own layers take the place of this hyperparameter, or leave it no effect. */
   public static boolean isReplaced(HyperparameterDefinition<?> setting, Map<String, ?> values) {
-    return SIZES.contains(setting.key()) && hasOwnLayers(values);
+    if (!hasOwnLayers(values)) {
+      return false;
+    }
+    return setting == HyperparameterCatalog.GRADIENT
+        ? LayerText.parse(String.valueOf(values.get(LayerText.KEY))).stream()
+            .anyMatch(LayerSettings::needsWholeBatch)
+        : SIZES.contains(setting.key());
+  }
+
+  /** No item can skip the backward pass of such a layer. */
+  private static boolean needsWholeBatch(LayerSpec layer) {
+    return layer instanceof LayerSpec.BatchNorm || layer instanceof LayerSpec.Residual;
   }
 
   /** Throws INVALID_HYPERPARAMETER if a user has given both ways. */
