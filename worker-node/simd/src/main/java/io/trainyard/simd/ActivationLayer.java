@@ -22,7 +22,12 @@ final class ActivationLayer implements Layer {
 
   @Override
   public long heapFloats(int batchSize) {
-    return 2L * batchSize * size;
+    return (long) batchSize * size;
+  }
+
+  @Override
+  public long extraHeapFloats(int batchSize) {
+    return (long) batchSize * size;
   }
 
   @Override

@@ -104,9 +104,14 @@ public final class SimdNetworkBuilder {
     List<Integer> inputShape = shape;
     boolean needsGradInput = hasTrainedLayer;
     LayerSequence bodyLayers = branch(body, needsGradInput);
+    List<Integer> outputShape = shape;
     shape = inputShape;
     map = inputMap;
-    layers.add(new ResidualLayer(bodyLayers, branch(shortcut, needsGradInput), relu));
+    LayerSequence shortcutLayers = branch(shortcut, needsGradInput);
+    if (!shape.equals(outputShape)) {
+      throw new IllegalArgumentException("cannot add " + shape + " to " + outputShape);
+    }
+    layers.add(new ResidualLayer(bodyLayers, shortcutLayers, relu));
     hasFeatureMaps = true;
   }
 

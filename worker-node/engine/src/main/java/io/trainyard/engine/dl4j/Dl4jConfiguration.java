@@ -58,8 +58,10 @@ public record Dl4jConfiguration(NetworkDescription network, Dl4jSettings setting
     NetworkLayer first = network.layers().get(0);
     boolean passesInput =
         first.parameters().isEmpty() && !(first.spec() instanceof LayerSpec.Repeat);
+    WorkspaceMode workspaces = passesInput ? WorkspaceMode.NONE : WorkspaceMode.ENABLED;
     return new NeuralNetConfiguration.Builder()
-        .inferenceWorkspaceMode(passesInput ? WorkspaceMode.NONE : WorkspaceMode.ENABLED)
+        .inferenceWorkspaceMode(workspaces)
+        .trainingWorkspaceMode(workspaces)
         .seed(settings.seed())
         .dataType(DataType.FLOAT)
         .updater(settings.updaters().apply(1))

@@ -41,9 +41,6 @@ import org.nd4j.linalg.learning.config.Sgd;
  * @param activation null for none
  */
 record Dl4jLayer(NetworkLayer layer, double dropout, LayerSpec.@Nullable Activation activation) {
-  /** DL4J keeps this share of the running statistics of batch norm in each step. */
-  static final double BATCH_NORM_DECAY = 0.9;
-
   /** Groups consecutive layers. A residual block stays an entry of its own. */
   static List<Dl4jLayer> of(List<NetworkLayer> layers) {
     List<Dl4jLayer> merged = new ArrayList<>();
@@ -156,9 +153,7 @@ record Dl4jLayer(NetworkLayer layer, double dropout, LayerSpec.@Nullable Activat
       return new GlobalPoolingLayer.Builder(pool.max() ? PoolingType.MAX : PoolingType.AVG).build();
     } else if (spec instanceof LayerSpec.BatchNorm) {
       return new BatchNormalization.Builder()
-          .decay(BATCH_NORM_DECAY)
           .eps(BatchNormLayer.EPSILON)
-          .useLogStd(false)
           .activation(Activation.IDENTITY)
           .build();
     } else if (spec instanceof LayerSpec.Dropout drop && drop.rate() > 0) {

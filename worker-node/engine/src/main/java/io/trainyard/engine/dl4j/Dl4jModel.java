@@ -1,6 +1,7 @@
 package io.trainyard.engine.dl4j;
 
 import java.util.Objects;
+import org.deeplearning4j.nn.api.Layer;
 import org.deeplearning4j.nn.api.Model;
 import org.deeplearning4j.nn.conf.layers.BaseOutputLayer;
 import org.deeplearning4j.nn.graph.ComputationGraph;
@@ -41,13 +42,7 @@ public sealed interface Dl4jModel {
 
   BaseOutputLayer outputLayer();
 
-  /**
-   * Returns the share by which the gradient of a running statistic would move it to that of the
-   * batch.
-   */
-  static double statisticsRate() {
-    return 1 - Dl4jLayer.BATCH_NORM_DECAY;
-  }
+  Layer[] layers();
 
   record Sequential(MultiLayerNetwork model) implements Dl4jModel {
     @Override
@@ -96,6 +91,11 @@ public sealed interface Dl4jModel {
     @Override
     public BaseOutputLayer outputLayer() {
       return (BaseOutputLayer) model.getOutputLayer().conf().getLayer();
+    }
+
+    @Override
+    public Layer[] layers() {
+      return model.getLayers();
     }
   }
 
@@ -146,6 +146,11 @@ public sealed interface Dl4jModel {
     @Override
     public BaseOutputLayer outputLayer() {
       return (BaseOutputLayer) model.getOutputLayer(0).conf().getLayer();
+    }
+
+    @Override
+    public Layer[] layers() {
+      return model.getLayers();
     }
   }
 }

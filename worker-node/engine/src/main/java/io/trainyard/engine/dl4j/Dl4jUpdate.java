@@ -70,8 +70,8 @@ public record Dl4jUpdate(Dl4jModel network, WholeGradientUpdate.Settings setting
         orthogonalized(momentum.mul(Muon.MOMENTUM).addi(gradient))
             .muli(Muon.RATE_FACTOR * step.learningRate() * group.rateFactor()));
     return () -> {
-      range(network.model().params(), tensor.first(), tensor.size()).assign(weights.ravel('c'));
-      range(state, momentumStart, tensor.size()).assign(momentum.ravel('c'));
+      range(network.model().params(), tensor.first(), tensor.size()).assign(weights.reshape(-1));
+      range(state, momentumStart, tensor.size()).assign(momentum.reshape(-1));
       range(state, momentumStart + group.size(), tensor.size()).assign(0);
     };
   }

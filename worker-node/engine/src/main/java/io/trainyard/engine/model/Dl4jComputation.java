@@ -15,8 +15,10 @@ import io.trainyard.engine.targets.Target;
 import io.trainyard.simd.SimdNetwork;
 import io.trainyard.simd.featuremap.BatchNormLayer;
 import io.trainyard.simd.optimizer.OptimizerStep;
+import java.nio.FloatBuffer;
 import java.util.List;
 import java.util.Objects;
+import org.deeplearning4j.nn.conf.layers.BatchNormalization;
 import org.jspecify.annotations.Nullable;
 import org.nd4j.linalg.api.ndarray.INDArray;
 import org.nd4j.linalg.factory.Nd4j;
@@ -57,6 +59,11 @@ final class Dl4jComputation implements Computation {
         layout.description().has(LayerSpec.BatchNorm.class)
             ? LayerMemory.normalizedItems(layout.description())
             : Hyperparameters.LARGEST_BATCH;
+    for (var layer : network.layers()) {
+      if (layer.conf().getLayer() instanceof BatchNormalization norm) {
+        norm.setDecay(0);
+      }
+    }
     target.deviance().ifPresent(loss -> network.outputLayer().setLossFn(new Dl4jTweedieLoss(loss)));
   }
 
@@ -126,10 +133,8 @@ final class Dl4jComputation implements Computation {
     return loss / items;
   }
 
-  /** DL4J gives the change of a running statistic as its gradient. This applies it at once. */
   private double backpropagateGroup(INDArray features, INDArray targets, long earlierGroups) {
     double loss = network.backpropagate(features, targets);
-    double rate = BatchNormLayer.momentum(earlierGroups) / Dl4jModel.statisticsRate();
     for (NetworkLayer layer : layout.description().allLayers().toList()) {
       layer
           .parameter("mean")
@@ -141,13 +146,27 @@ final class Dl4jComputation implements Computation {
                         mean.offset(),
                         2 * mean.size());
                 if (features.size(0) * layer.input().positions() > 1) {
-                  Dl4jUpdate.range(network.model().params(), mean.offset(), 2 * mean.size())
-                      .subi(change.muli(rate));
+                  updateStatistics((int) mean.offset(), change.toFloatVector(), earlierGroups);
                 }
                 change.assign(0);
               });
     }
     return loss;
+  }
+
+  /**
+   * With a decay of 0, DL4J's gradient of a running statistic is its distance from that of the
+   * items.
+   */
+  private void updateStatistics(int first, float[] gradient, long earlierGroups) {
+    FloatBuffer parameters = store.parameters().buffer();
+    float[] means = new float[gradient.length / 2];
+    float[] variances = new float[means.length];
+    for (int i = 0, j = means.length; i < means.length; i++, j++) {
+      means[i] = parameters.get(first + i) - gradient[i];
+      variances[i] = (float) BatchNormLayer.variance(parameters.get(first + j) - gradient[j]);
+    }
+    BatchNormLayer.updateStatistics(parameters, first, means, variances, earlierGroups);
   }
 
   @Override

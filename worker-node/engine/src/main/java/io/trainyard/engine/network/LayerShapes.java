@@ -112,7 +112,7 @@ final class LayerShapes {
           bias("gamma", out),
           bias("beta", out),
           new Tensor("mean", Role.STATISTIC, List.of(out)),
-          new Tensor("variance", Role.STATISTIC, List.of(out)));
+          new Tensor("log10Deviation", Role.STATISTIC, List.of(out)));
     } else if (spec instanceof LayerSpec.Lstm) {
       return List.of(
           weight("weight", LSTM_GATES * out, in),

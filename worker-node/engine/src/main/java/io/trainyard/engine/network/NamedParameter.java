@@ -14,7 +14,9 @@ public record NamedParameter(String name, List<Integer> shape, long offset, Role
     WEIGHT,
     /** A bias, or the gamma or beta of batch norm. */
     BIAS,
-    /** A running mean or variance, which the forward pass changes. It has no optimizer state. */
+    /**
+     * A running statistic of batch norm, which the forward pass changes. It has no optimizer state.
+     */
     STATISTIC,
     /** It never changes, and has no optimizer state. */
     FROZEN

@@ -9,6 +9,8 @@ import io.trainyard.engine.network.NetworkLayer;
 import io.trainyard.simd.Activation;
 import io.trainyard.simd.featuremap.BatchNormLayer;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.FloatBuffer;
 import java.util.List;
 import java.util.stream.LongStream;
 import onnx.Onnx.AttributeProto;
@@ -75,7 +77,7 @@ final class OnnxLayers {
               tensor(layer, "gamma"),
               tensor(layer, "beta"),
               tensor(layer, "mean"),
-              tensor(layer, "variance")),
+              variances(layer)),
           OnnxAttribute.ofFloat("epsilon", BatchNormLayer.EPSILON));
     } else if (spec instanceof LayerSpec.Scale) {
       return graph.apply(
@@ -163,6 +165,17 @@ final class OnnxLayers {
       gates = stored.substring(gate * gateSize, (gate + 1) * gateSize).concat(gates);
     }
     return gates;
+  }
+
+  private String variances(NetworkLayer layer) {
+    NamedParameter stored = layer.parameter("log10Deviation").orElseThrow();
+    FloatBuffer logarithms =
+        bytes(stored).asReadOnlyByteBuffer().order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer();
+    float[] variances = new float[logarithms.remaining()];
+    for (int i = 0; i < variances.length; i++) {
+      variances[i] = (float) BatchNormLayer.variance(logarithms.get(i));
+    }
+    return graph.floats(stored.shape(), variances);
   }
 
   private String tensor(NetworkLayer layer, String name) {

@@ -4,11 +4,13 @@ import io.trainyard.simd.GradientReceiver;
 import io.trainyard.simd.Layer;
 import io.trainyard.simd.LayerParameters;
 import io.trainyard.simd.Matrix;
+import java.nio.FloatBuffer;
 import java.util.function.IntConsumer;
 
 /**
  * Batch normalization (Ioffe and Szegedy, 2015) with an optional ReLU. The parameters are gamma,
- * beta, the running mean and the running variance, each with one value for each channel.
+ * beta, the running mean and the base-10 logarithm of the running standard deviation, each with one
+ * value for each channel. DL4J reads a model file only in this form.
  *
  * <pre>
  * x̂         = (input - mean) / sqrt(variance + epsilon)
@@ -29,6 +31,9 @@ public final class BatchNormLayer implements Layer {
   /** The running statistics are a mean of about the last 40 micro-batches. */
   private static final double MOMENTUM = 0.05;
 
+  /** It keeps the logarithm finite, and is negligible beside epsilon. */
+  private static final double MIN_VARIANCE = 1e-12;
+
   private final LayerParameters parameters;
   private final FeatureMap map;
   private final int channels;
@@ -46,12 +51,31 @@ public final class BatchNormLayer implements Layer {
     this.variance = new float[channels];
   }
 
+  /** Converts a stored logarithm of a standard deviation. */
+  public static double variance(double logDeviation) {
+    return StrictMath.pow(10, 2 * logDeviation);
+  }
+
   /**
-   * Returns how far a micro-batch moves the running statistics. The first ones move them further,
-   * so that nothing of the initial values remains after a short training.
+   * Moves the running statistics, which begin at this index, towards those of a micro-batch. The
+   * first micro-batches move them further, so that nothing of the initial values remains after a
+   * short training.
    */
-  public static double momentum(long earlierMicroBatches) {
-    return Math.max(MOMENTUM, 2.0 / (earlierMicroBatches + 2));
+  public static void updateStatistics(
+      FloatBuffer parameters,
+      int first,
+      float[] means,
+      float[] variances,
+      long earlierMicroBatches) {
+    double momentum = Math.max(MOMENTUM, 2.0 / (earlierMicroBatches + 2));
+    for (int channel = 0; channel < variances.length; channel++) {
+      int at = first + channel;
+      parameters.put(at, (float) ((1 - momentum) * parameters.get(at) + momentum * means[channel]));
+      at += variances.length;
+      double running =
+          (1 - momentum) * variance(parameters.get(at)) + momentum * variances[channel];
+      parameters.put(at, (float) (StrictMath.log10(Math.max(MIN_VARIANCE, running)) / 2));
+    }
   }
 
   @Override
@@ -77,6 +101,9 @@ public final class BatchNormLayer implements Layer {
     } else {
       parameters.read(2 * channels, kernel.center, 0, channels);
       parameters.read(3 * channels, variance, 0, channels);
+      for (int channel = 0; channel < channels; channel++) {
+        variance[channel] = (float) variance(variance[channel]);
+      }
     }
     parameters.read(0, kernel.scale, 0, channels);
     parameters.read(channels, kernel.beta, 0, channels);
@@ -101,17 +128,12 @@ public final class BatchNormLayer implements Layer {
     }
     // A single item says nothing about the variance between items.
     if (pass.batchSize() > 1 || map.pixels() > 1) {
-      double momentum = momentum(pass.position().earlierMicroBatches());
-      moveTowards(2 * channels, kernel.center, momentum);
-      moveTowards(3 * channels, variance, momentum);
-    }
-  }
-
-  private void moveTowards(int index, float[] values, double momentum) {
-    for (int channel = 0; channel < channels; channel++) {
-      int at = parameters.offset() + index + channel;
-      float running = parameters.buffer().get(at);
-      parameters.buffer().put(at, (float) (running + momentum * (values[channel] - running)));
+      updateStatistics(
+          parameters.buffer(),
+          parameters.offset() + 2 * channels,
+          kernel.center,
+          variance,
+          pass.position().earlierMicroBatches());
     }
   }
 

@@ -7,6 +7,9 @@ package io.trainyard.simd.featuremap;
  */
 public record Pool2d(boolean max, int height, int width, int stride) {
   public FeatureMap output(FeatureMap input) {
+    if (input.height() < height || input.width() < width) {
+      throw new IllegalArgumentException(this + " is larger than " + input);
+    }
     return input.resized(
         (input.height() - height) / stride + 1, (input.width() - width) / stride + 1);
   }

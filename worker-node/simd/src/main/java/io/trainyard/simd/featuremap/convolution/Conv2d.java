@@ -22,6 +22,9 @@ public record Conv2d(int filters, int size, int stride, int padding, boolean has
   }
 
   private int side(int inputSide) {
+    if (inputSide + 2 * padding < size) {
+      throw new IllegalArgumentException(this + " is larger than a side of " + inputSide);
+    }
     return (inputSide + 2 * padding - size) / stride + 1;
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.simd.featuremap.convolution;
 
 import static io.trainyard.simd.VectorWidth.FLOATS;
+import static io.trainyard.simd.VectorWidth.INDEX_MASK;
 
 import java.util.stream.IntStream;
 import jdk.incubator.vector.FloatVector;
@@ -31,18 +32,21 @@ final class WinogradTransforms {
     }
   }
 
+  /** Bounds a stride for the compiler, as {@code INDEX_MASK} bounds an index. */
+  private static final int STRIDE_MASK = (1 << 24) - 1;
+
   private WinogradTransforms() {}
 
   /** Applies Bᵀ: six pixels become six points. */
   static void input(float[] source, int from, Walk reading, float[] target, int to, Walk writing) {
     int[] sources = reading.offsets;
     int[] targets = writing.offsets;
-    int in = reading.stride;
-    int out = writing.stride;
+    int in = reading.stride & STRIDE_MASK;
+    int out = writing.stride & STRIDE_MASK;
     FloatVector two = FloatVector.broadcast(FLOATS, 2f);
     FloatVector minusFour = FloatVector.broadcast(FLOATS, -4f);
     for (int i = 0; i < sources.length; i++) {
-      int at = from + sources[i];
+      int at = (from + sources[i]) & INDEX_MASK;
       FloatVector d0 = FloatVector.fromArray(FLOATS, source, at);
       FloatVector d1 = FloatVector.fromArray(FLOATS, source, at + in);
       FloatVector d2 = FloatVector.fromArray(FLOATS, source, at + 2 * in);
@@ -53,7 +57,7 @@ final class WinogradTransforms {
       FloatVector odd = d1.fma(minusFour, d3);
       FloatVector evenOfTwo = d4.sub(d2);
       FloatVector oddOfTwo = d3.sub(d1).mul(two);
-      at = to + targets[i];
+      at = (to + targets[i]) & INDEX_MASK;
       d2.sub(d0).fma(minusFour, evenOfTwo).intoArray(target, at);
       even.add(odd).intoArray(target, at + out);
       even.sub(odd).intoArray(target, at + 2 * out);
@@ -67,13 +71,13 @@ final class WinogradTransforms {
   static void output(float[] source, int from, Walk reading, float[] target, int to, Walk writing) {
     int[] sources = reading.offsets;
     int[] targets = writing.offsets;
-    int in = reading.stride;
-    int out = writing.stride;
+    int in = reading.stride & STRIDE_MASK;
+    int out = writing.stride & STRIDE_MASK;
     FloatVector two = FloatVector.broadcast(FLOATS, 2f);
     FloatVector four = FloatVector.broadcast(FLOATS, 4f);
     FloatVector eight = FloatVector.broadcast(FLOATS, 8f);
     for (int i = 0; i < sources.length; i++) {
-      int at = from + sources[i];
+      int at = (from + sources[i]) & INDEX_MASK;
       FloatVector m0 = FloatVector.fromArray(FLOATS, source, at);
       FloatVector m1 = FloatVector.fromArray(FLOATS, source, at + in);
       FloatVector m2 = FloatVector.fromArray(FLOATS, source, at + 2 * in);
@@ -84,7 +88,7 @@ final class WinogradTransforms {
       FloatVector odd = m1.sub(m2);
       FloatVector evenOfTwo = m3.add(m4);
       FloatVector oddOfTwo = m3.sub(m4);
-      at = to + targets[i];
+      at = (to + targets[i]) & INDEX_MASK;
       m0.add(even).add(evenOfTwo).intoArray(target, at);
       oddOfTwo.fma(two, odd).intoArray(target, at + out);
       evenOfTwo.fma(four, even).intoArray(target, at + 2 * out);
@@ -97,12 +101,12 @@ final class WinogradTransforms {
       float[] source, int from, Walk reading, float[] target, int to, Walk writing) {
     int[] sources = reading.offsets;
     int[] targets = writing.offsets;
-    int in = reading.stride;
-    int out = writing.stride;
+    int in = reading.stride & STRIDE_MASK;
+    int out = writing.stride & STRIDE_MASK;
     FloatVector two = FloatVector.broadcast(FLOATS, 2f);
     FloatVector four = FloatVector.broadcast(FLOATS, 4f);
     for (int i = 0; i < sources.length; i++) {
-      int at = from + sources[i];
+      int at = (from + sources[i]) & INDEX_MASK;
       FloatVector y0 = FloatVector.fromArray(FLOATS, source, at);
       FloatVector y1 = FloatVector.fromArray(FLOATS, source, at + in);
       FloatVector y2 = FloatVector.fromArray(FLOATS, source, at + 2 * in);
@@ -111,7 +115,7 @@ final class WinogradTransforms {
       FloatVector odd = y1.add(y3);
       FloatVector evenOfTwo = y2.fma(four, y0);
       FloatVector oddOfTwo = y3.fma(four, y1).mul(two);
-      at = to + targets[i];
+      at = (to + targets[i]) & INDEX_MASK;
       y0.intoArray(target, at);
       even.add(odd).intoArray(target, at + out);
       even.sub(odd).intoArray(target, at + 2 * out);
@@ -129,12 +133,12 @@ final class WinogradTransforms {
       float[] source, int from, Walk reading, float[] target, int to, Walk writing) {
     int[] sources = reading.offsets;
     int[] targets = writing.offsets;
-    int in = reading.stride;
-    int out = writing.stride;
+    int in = reading.stride & STRIDE_MASK;
+    int out = writing.stride & STRIDE_MASK;
     FloatVector two = FloatVector.broadcast(FLOATS, 2f);
     FloatVector four = FloatVector.broadcast(FLOATS, 4f);
     for (int i = 0; i < sources.length; i++) {
-      int at = from + sources[i];
+      int at = (from + sources[i]) & INDEX_MASK;
       FloatVector r0 = FloatVector.fromArray(FLOATS, source, at);
       FloatVector r1 = FloatVector.fromArray(FLOATS, source, at + in);
       FloatVector r2 = FloatVector.fromArray(FLOATS, source, at + 2 * in);
@@ -145,7 +149,7 @@ final class WinogradTransforms {
       FloatVector odd = r5.sub(r1.sub(r2));
       FloatVector evenOfTwo = r3.add(r4).add(r0);
       FloatVector oddOfTwo = r3.sub(r4).mul(two);
-      at = to + targets[i];
+      at = (to + targets[i]) & INDEX_MASK;
       r0.fma(four, FloatVector.fromArray(FLOATS, target, at)).intoArray(target, at);
       odd.fma(four, FloatVector.fromArray(FLOATS, target, at + out).sub(oddOfTwo))
           .intoArray(target, at + out);
