@@ -11,15 +11,17 @@
  * <ul>
  *   <li>Linear layers: {@code DenseLayer} with {@code Relu}, and {@code SparseInput} for inputs
  *       that are mostly zero.
- *   <li>Elementwise layers: {@code ActivationLayer} (tanh, SELU), {@code DropoutLayer}, {@code
- *       ScaleLayer} and {@code RepeatLayer}.
+ *   <li>Elementwise layers: {@code ActivationLayer} (ReLU, GELU, tanh, sigmoid, SELU), {@code
+ *       DropoutLayer}, {@code ScaleLayer} and {@code RepeatLayer}.
  *   <li>LSTM: {@code LstmLayer} loops over time, {@code LstmWeights} has the matrix products, and
  *       {@code LstmCell} the gates.
- *   <li>Convolution and max pooling: package {@code convolution}.
+ *   <li>Batch normalization, pooling and residual blocks: package {@code featuremap}.
+ *   <li>2D convolution of any size: package {@code featuremap.convolution}. Package {@code
+ *       convolution} has the 1D convolution, and the fused blocks of a CNN with {@code filters}.
  *   <li>Attention, softmax, layer normalization, GELU and LoRA: package {@code transformer}.
- *   <li>Optimizers: {@code Adam} (also AdamW) and {@code Sgd} in package {@code optimizer}. There
- *       are no others. {@code ParameterUpdate} applies them, and {@code GradientAccumulator} sums
- *       micro-batches.
+ *   <li>Optimizers: {@code Adam} (also AdamW), {@code Sgd} and {@code Muon} in package {@code
+ *       optimizer}. {@code ParameterUpdate} applies the first two, {@code WholeGradientUpdate} adds
+ *       Muon and gradient clipping, and {@code GradientAccumulator} sums micro-batches.
  *   <li>Skipping the backward pass of easy items: {@code BatchImportanceSampling}.
  *   <li>Matrix multiplication (GEMM): {@code MatMul}, with its kernels in package {@code tile}, and
  *       {@code SparseMatMul}.
@@ -44,8 +46,8 @@
  *
  * <p>Those flags also switch off the bounds checks of vectors, so a wrong index would damage the
  * heap. An index of a vector must follow from the sizes of the layers alone, or pass through a
- * checked array. Unit tests keep the checks, and {@code RandomShapesTest} or {@code
- * TransformerPassTest} must cover every kind of layer.
+ * checked array. Unit tests keep the checks, and {@code RandomShapesTest}, {@code
+ * RandomNetworksTest} or {@code TransformerPassTest} must cover every kind of layer.
  */
 @NullMarked
 package io.trainyard.simd;

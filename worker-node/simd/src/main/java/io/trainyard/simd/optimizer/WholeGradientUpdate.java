@@ -28,6 +28,8 @@ public final class WholeGradientUpdate {
   private final Map<ParameterTensor, Muon> kept = new HashMap<>();
 
   /**
+   * What the update needs besides the settings of a step.
+   *
    * @param tensors all parameters that are trained
    * @param maxNorm a batch's mean gradient is scaled down to this norm; 0 for no clipping
    */

@@ -10,6 +10,7 @@ import io.trainyard.simd.Matrix;
  * the distance between two rows is a constant, which the kernels need to keep their indexes out of
  * registers.
  */
+@SuppressWarnings("ArrayRecordComponent")
 record BlockedMatrices(Layout layout, float[] array, int origin) {
   /** A kernel computes this many rows at a time. */
   static final int ROW_GROUP = 8;

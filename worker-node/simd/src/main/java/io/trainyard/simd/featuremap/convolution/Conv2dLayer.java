@@ -61,6 +61,8 @@ public final class Conv2dLayer implements Layer {
   private @Nullable BlockedMatrices backwardWeights;
 
   /**
+   * What follows from the place of a convolution in its network.
+   *
    * @param pool pools the output; null for none
    * @param relu whether a ReLU comes last
    * @param trained false for frozen filters, which must precede all trained layers
