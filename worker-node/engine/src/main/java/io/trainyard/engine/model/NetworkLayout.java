@@ -20,6 +20,7 @@ import io.trainyard.engine.tags.MultiLabelTarget;
 import io.trainyard.engine.targets.ClassificationTarget;
 import io.trainyard.engine.targets.RegressionTarget;
 import io.trainyard.engine.targets.Target;
+import io.trainyard.simd.optimizer.Muon;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -199,6 +200,13 @@ public record NetworkLayout(
             ? new ClassificationTarget(classes.classCount(), others.labelSmoothing())
             : target;
     return other.equals(new NetworkLayout(model, itemShape, comparable, architecture, description));
+  }
+
+  /** Estimates the multiply-adds that Muon needs in each step; 0 for another optimizer. */
+  public long muonMultiplyAdds(Hyperparameters settings) {
+    return NetworkConfiguration.update(this, settings).tensors().stream()
+        .mapToLong(Muon::multiplyAdds)
+        .sum();
   }
 
   public boolean hasOwnLayers() {

@@ -1,5 +1,6 @@
 package io.trainyard.engine.network;
 
+import io.trainyard.contract.internal.layers.LayerFault;
 import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.model.LayerView;
 import java.util.ArrayList;
@@ -41,6 +42,21 @@ public record NetworkDescription(TensorShape input, List<NetworkLayer> layers) {
   /** Estimates the multiply-adds of the forward pass for one item. */
   public long multiplyAdds() {
     return allLayers().mapToLong(NetworkLayer::multiplyAdds).sum();
+  }
+
+  /**
+   * Throws a {@link LayerFault} if batch norm would have a single value, and so would pass on
+   * nothing of it.
+   */
+  public void checkBatchSize(int batchSize) {
+    for (NetworkLayer layer : allLayers().toList()) {
+      Integer number = layer.number();
+      if (number != null
+          && layer.spec() instanceof LayerSpec.BatchNorm
+          && batchSize * layer.input().positions() == 1) {
+        throw LayerFault.NEEDS_BATCH.at(number, layer.spec().text());
+      }
+    }
   }
 
   public boolean has(Class<? extends LayerSpec> kind) {

@@ -41,6 +41,7 @@ public final class DatasetCompatibility {
           CodedReason.of(ReasonCode.BATCH_TOO_LARGE, dataset.trainingItems()),
           batch);
     }
+    data.layout(spec.model(), spec.hyperparameters()).description().checkBatchSize(batch);
     new FoldChoice(data).check(spec);
     checkLabel(spec, LabelType.of(dataset));
     if (data.kind().wholeTablePredictor().isPresent()

@@ -141,7 +141,8 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
     NetworkLayout layout = data.layout(model, settings);
     double uses = layout.description().allLayers().mapToDouble(TrainingTime::cost).sum();
     double updates = (double) layout.parameterCount() / settings.batchSize();
-    return OPERATIONS_PER_USE * uses + OPERATIONS_PER_UPDATE * updates;
+    double muon = 2.0 * layout.muonMultiplyAdds(settings) / settings.batchSize();
+    return OPERATIONS_PER_USE * uses + OPERATIONS_PER_UPDATE * updates + muon;
   }
 
   private static double cost(NetworkLayer layer) {

@@ -57,6 +57,14 @@ public final class Muon {
     this.splitter = splitter;
   }
 
+  /** Counts the multiply-adds of a step; 0 for a tensor that Muon does not train. */
+  public static long multiplyAdds(ParameterTensor tensor) {
+    long side = Math.min(tensor.rows(), tensor.columns());
+    return tensor.update() == ParameterTensor.Update.RULE
+        ? 0
+        : NEWTON_SCHULZ_STEPS * side * (2L * tensor.size() + side * side);
+  }
+
   /** Returns the factor by which a step multiplies a weight that has this norm. */
   public static double decayFactor(ParameterTensor tensor, OptimizerStep step, double norm) {
     return tensor.update() == ParameterTensor.Update.MUON_WITH_FIXED_NORM

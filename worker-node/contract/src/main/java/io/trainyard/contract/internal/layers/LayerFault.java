@@ -36,6 +36,8 @@ public enum LayerFault {
   INPUT_TOO_SMALL,
   /** It must be the first layer. */
   MUST_BE_FIRST,
+  /** It normalizes a vector over the items of a batch, which has only one. */
+  NEEDS_BATCH,
   /** No shortcut turns the input of a residual block into its output (the two shapes). */
   SHORTCUT,
   /** The parameters up to this layer are too many (their number, the most). */
