@@ -48,7 +48,7 @@ class TrainIT {
     double tolerance =
         switch (model) {
           case MLP -> 1.35;
-          case CNN -> 1.14;
+          case CNN -> 1.3;
           case LSTM -> 1.28;
         };
     assertThat(1 - finished.path("testAccuracy").asDouble())

@@ -58,7 +58,7 @@ public final class HyperparameterDefinition<T> {
     return type;
   }
 
-  /** The value that suits MNIST; empty if the model type does not have this hyperparameter. */
+  /** The default of the model type; empty if the model type does not have this hyperparameter. */
   public Optional<T> defaultOf(ModelType model) {
     return Optional.ofNullable(defaults.apply(model));
   }

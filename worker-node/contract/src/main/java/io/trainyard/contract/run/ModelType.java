@@ -17,13 +17,13 @@ import java.util.stream.Stream;
  */
 @SuppressWarnings("ImmutableEnumChecker") // Nothing changes the lists.
 public enum ModelType {
-  MLP(0.979, 535_818, new Hyperparameters(3, 128, 0.001, 42), Map.of("units", List.of(512, 256))),
+  MLP(0.982, 535_818, new Hyperparameters(3, 128, 0.001, 42), Map.of("units", List.of(512, 256))),
   CNN(
-      0.987,
+      0.991,
       225_034,
       new Hyperparameters(2, 128, 0.001, 42),
       Map.of("filters", List.of(32, 64), "units", List.of(128))),
-  LSTM(0.978, 81_674, new Hyperparameters(3, 128, 0.002, 42), Map.of("units", List.of(128)));
+  LSTM(0.987, 81_674, new Hyperparameters(3, 128, 0.002, 42), Map.of("units", List.of(128)));
 
   /** In a request, this word in place of a model type lets the master choose one. */
   public static final String AUTO = "auto";
@@ -72,11 +72,12 @@ public enum ModelType {
     return name.equalsIgnoreCase(AUTO) ? Optional.empty() : Optional.of(parse(name));
   }
 
-  /** All model types, beginning with the most accurate one for pictures. */
+  /**
+   * All model types, beginning with the most accurate one for pictures. The others keep their
+   * order, because a lead on MNIST says nothing about other data.
+   */
   public static List<ModelType> mostAccurateFirst() {
-    return Stream.of(values())
-        .sorted(Comparator.comparing(ModelType::mnistAccuracy).reversed())
-        .toList();
+    return Stream.of(values()).sorted(Comparator.comparing(type -> type != CNN)).toList();
   }
 
   public double mnistAccuracy() {
