@@ -30,6 +30,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.material2.Material2MZ;
@@ -72,7 +73,13 @@ final class TrainBar extends VBox {
     VBox sentences = new VBox(6, model, explanation(), reason);
     Nodes.fillWidth(sentences);
     // The bar grows upwards with its sentences, so only its lower edge stays under the pointer.
-    HBox line = new HBox(8, sentences, other, quick, train);
+    quick.setMaxWidth(Double.MAX_VALUE);
+    VBox buttons = new VBox(8, quick, new HBox(8, other, train));
+    buttons.setAlignment(Pos.BOTTOM_RIGHT);
+    buttons.setMinWidth(USE_PREF_SIZE);
+    HBox.setHgrow(train, Priority.ALWAYS);
+    train.setMaxWidth(Double.MAX_VALUE);
+    HBox line = new HBox(8, sentences, buttons);
     line.setAlignment(Pos.BOTTOM_LEFT);
     sentences.setAlignment(Pos.CENTER_LEFT);
     getChildren().addAll(error, line);

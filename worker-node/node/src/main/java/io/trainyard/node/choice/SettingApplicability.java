@@ -52,7 +52,8 @@ record SettingApplicability(TrainingData data, ModelType model, Hyperparameters 
       List<String> tried = valuesToTry(setting);
       List<String> accepted = tried.stream().filter(value -> accepts(setting, value)).toList();
       boolean choice = setting.type() instanceof Choice;
-      if (accepted.size() > (choice ? 1 : 0)) {
+      // Even the only encoder is listed, because a request must name it.
+      if (accepted.size() > (choice ? 1 : 0) || setting == HyperparameterCatalog.ENCODER) {
         keys.add(setting.key());
         if (choice && !accepted.equals(tried)) {
           options.put(setting.key(), accepted);

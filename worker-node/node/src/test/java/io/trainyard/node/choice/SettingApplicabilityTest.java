@@ -32,7 +32,7 @@ class SettingApplicabilityTest {
     ApplicableSettings tuning = of(PHOTOS, ModelType.MLP, "dinov2-small", true);
 
     assertThat(tuning.keys())
-        .contains("gradient")
+        .contains("encoder", "gradient")
         .doesNotContain("folds", "dropout", "layers", "clipNorm");
     assertThat(tuning.options()).containsEntry("optimizer", List.of("adam", "adamw", "sgd"));
   }
