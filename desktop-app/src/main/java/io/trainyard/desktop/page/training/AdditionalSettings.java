@@ -5,6 +5,7 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.run.HyperparameterType;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
@@ -36,6 +37,10 @@ final class AdditionalSettings {
   private final HyperparameterTexts texts;
   private final Function<ModelOption, Hyperparameters> defaults;
   private final Map<String, StringProperty> typed = new HashMap<>();
+
+  /** Valid until the next change. The page asks dozens of times whenever it redraws. */
+  private final Map<ModelOption, List<HyperparameterDefinition<?>>> offered = new HashMap<>();
+
   private final ReadOnlyIntegerWrapper edits = new ReadOnlyIntegerWrapper();
   private ModelOptions options = ModelOptions.UNKNOWN;
   private @Nullable RunView parent;
@@ -49,6 +54,7 @@ final class AdditionalSettings {
 
   /** Sets what the dataset allows, and forgets a chosen encoder that does not fit it. */
   void use(ModelOptions known, List<Encoder> fitting, @Nullable RunView cloned) {
+    offered.clear();
     options = known;
     parent = cloned;
     encoders = fitting.stream().map(Encoder::key).toList();
@@ -60,6 +66,9 @@ final class AdditionalSettings {
 
   /** The options of a choice that suit the dataset. */
   List<String> options(HyperparameterDefinition<?> definition, ModelOption model) {
+    if (!(definition.type() instanceof HyperparameterType.Choice)) {
+      return List.of();
+    }
     return definition == HyperparameterCatalog.ENCODER
         ? encoders
         : options.optionsOf(definition, model, method(model));
@@ -97,6 +106,10 @@ final class AdditionalSettings {
 
   /** The hyperparameters that apply to the dataset, the model and the input so far. */
   List<HyperparameterDefinition<?>> offered(ModelOption model) {
+    return offered.computeIfAbsent(model, this::findOffered);
+  }
+
+  private List<HyperparameterDefinition<?>> findOffered(ModelOption model) {
     List<HyperparameterDefinition<?>> applicable = options.applicableTo(model, method(model));
     return HyperparameterCatalog.additional().stream()
         .filter(
@@ -152,7 +165,11 @@ final class AdditionalSettings {
 
   private StringProperty newInput() {
     StringProperty input = new SimpleStringProperty("");
-    input.addListener((o, before, now) -> edits.set(edits.get() + 1));
+    input.addListener(
+        (o, before, now) -> {
+          offered.clear();
+          edits.set(edits.get() + 1);
+        });
     return input;
   }
 
@@ -163,7 +180,9 @@ final class AdditionalSettings {
 
   /** The value for the run; the default as long as the input is invalid. */
   <T> T value(HyperparameterDefinition<T> definition, ModelOption model) {
-    return HyperparameterTexts.parse(definition, typed(definition, model).get())
+    return Optional.of(typed(definition, model).get())
+        .filter(input -> !input.isBlank())
+        .flatMap(input -> HyperparameterTexts.parse(definition, input))
         .orElseGet(() -> usual(definition, model));
   }
 

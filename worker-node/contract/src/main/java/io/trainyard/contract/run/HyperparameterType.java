@@ -1,6 +1,7 @@
 package io.trainyard.contract.run;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.layers.LayerPreset;
 import io.trainyard.contract.internal.layers.LayerText;
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -161,7 +162,9 @@ public sealed interface HyperparameterType<T> {
       return Optional.of(
           text.strip().equalsIgnoreCase(LayerText.AUTO)
               ? LayerText.AUTO
-              : LayerText.canonical(LayerText.parse(text)));
+              : LayerPreset.named(text)
+                  .map(LayerPreset::key)
+                  .orElseGet(() -> LayerText.canonical(LayerText.parse(text))));
     }
 
     @Override
