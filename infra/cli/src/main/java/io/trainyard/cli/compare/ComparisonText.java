@@ -10,6 +10,7 @@ import io.trainyard.client.compare.Curve;
 import io.trainyard.client.compare.Outcome;
 import io.trainyard.client.compare.Setting;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.score.ScoreMetric;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 record ComparisonText(Comparison comparison, DatasetNames datasets) {
   private static final String NONE = "-";
+
+  /** Longer layers would make the table wider than a terminal. */
+  private static final int MAX_LAYERS_IN_CELL = 24;
 
   List<String> lines(Style style) {
     Table table = new Table(titles());
@@ -36,7 +40,12 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
                 ? NONE
                 : VerdictSentences.PLAIN.withInterval(o.estimate())
                     + VerdictSentences.PLAIN.inUse(o.estimate()));
+    List<String> below = new ArrayList<>();
     for (Setting setting : comparison.differing()) {
+      if (hasLongLayers(setting)) {
+        below.addAll(layers(setting));
+        continue;
+      }
       List<String> cells = new ArrayList<>(List.of(setting.word()));
       setting.values().forEach(value -> cells.add(datasets.replaceIds(value)));
       table.row(cells.toArray(String[]::new));
@@ -58,9 +67,24 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
             text(outcome.imagesPerSecond(), speed -> QuantityFormat.count(Math.round(speed))));
     row(table, "time", outcome -> text(outcome.seconds(), QuantityFormat::seconds));
     List<String> lines = new ArrayList<>(table.lines(style));
+    lines.addAll(below);
     if (comparison.differing().isEmpty()) {
       lines.add("");
       lines.add("The runs have the same settings.");
+    }
+    return lines;
+  }
+
+  private static boolean hasLongLayers(Setting setting) {
+    return LayerText.KEY.equals(setting.hyperparameter())
+        && setting.values().stream().anyMatch(layers -> layers.length() > MAX_LAYERS_IN_CELL);
+  }
+
+  private List<String> layers(Setting setting) {
+    List<String> lines = new ArrayList<>(List.of(""));
+    for (int run = 0; run < setting.values().size(); run++) {
+      lines.add(
+          "Layers of " + comparison.outcomes().get(run).runId() + ": " + setting.values().get(run));
     }
     return lines;
   }

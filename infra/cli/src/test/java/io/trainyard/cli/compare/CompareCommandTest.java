@@ -57,6 +57,19 @@ class CompareCommandTest {
   }
 
   @Test
+  void longLayersStandBelowTheTable() throws IOException {
+    String layers = "conv 8, relu, maxpool 2, dense 16, relu";
+    ObjectNode own = (ObjectNode) Json.tree(Json.bytes(ExampleRuns.succeeded("r-2")));
+    own.withObject("/hyperparameters").put("layers", layers);
+    serve(Json.read(Json.bytes(own), RunView.class), ExampleRuns.succeeded("r-1"));
+
+    assertThat(cluster.run("compare", "r-2", "r-1")).isZero();
+
+    assertThat(cluster.lines()).noneMatch(line -> line.startsWith("layers"));
+    assertThat(cluster.lines()).contains("Layers of r-2: " + layers, "Layers of r-1: auto");
+  }
+
+  @Test
   void saysWhetherADifferenceIsSignificant() throws IOException {
     serve(estimated("r-1", 0.9), estimated("r-2", 0.92), estimated("r-3", 0.6));
 
