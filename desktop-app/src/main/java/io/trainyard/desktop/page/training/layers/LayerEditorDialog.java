@@ -107,7 +107,7 @@ public final class LayerEditorDialog {
     Nodes.fillWidth(diagram);
     VBox figures = new VBox(12, parameters, time);
     figures.setAlignment(Pos.CENTER_LEFT);
-    Nodes.fixWidth(figures, 180);
+    Nodes.fixWidth(figures, 190);
     return new HBox(20, diagram, figures);
   }
 

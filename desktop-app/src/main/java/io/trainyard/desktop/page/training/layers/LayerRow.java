@@ -169,7 +169,7 @@ final class LayerRow extends VBox {
     up.setDisable(!editor.draft().canMove(index, true));
     down.setDisable(!editor.draft().canMove(index, false));
     showValues(false);
-    showFigures(texts, editor.figuresOf(index), shape, parameters);
+    showFigures(editor.figuresOf(index));
     Optional<Problem> problem = editor.problem().filter(any -> editor.faultyRow() == index);
     fault.setText(problem.map(known -> FailureMessage.happened(texts, known)).orElse(""));
     Nodes.mark(this, "wrong", problem.isPresent());
@@ -196,9 +196,8 @@ final class LayerRow extends VBox {
     return !field.getText().isEmpty() && numberOf(field.getText()) == number;
   }
 
-  /** Shows the shape of the first of these layers, and the parameters of all. */
-  static void showFigures(
-      Translations texts, List<LayerView> layers, Label shape, Label parameters) {
+  /** The parameters of a block are those of its shortcut. */
+  private void showFigures(List<LayerView> layers) {
     long count = layers.stream().mapToLong(LayerView::parameters).sum();
     shape.setText(
         layers.isEmpty() ? LocalFormats.NONE : NetworkDiagram.shapeOf(layers.get(0).outputShape()));
