@@ -38,7 +38,7 @@ final class CardNetworks {
       NetworkPreviews preview =
           previews.computeIfAbsent(model, any -> new NetworkPreviews(context, onAnswer));
       if (ready && context.isConnected() && canTrain(model)) {
-        preview.ask(model.type(), request(model, form.additional().request(model)));
+        preview.ask(model.type(), request(model, settingsOf(model)));
       } else {
         preview.pause();
       }
@@ -83,6 +83,13 @@ final class CardNetworks {
     return Optional.ofNullable(form.additional().changed(model).get(LayerText.KEY))
         .map(String::valueOf)
         .filter(layers -> !layers.equals(LayerText.AUTO));
+  }
+
+  /** A clone's default layers are stated, too, because the dataset's may be others. */
+  private Map<String, Object> settingsOf(ModelOption model) {
+    return form.additional().fineTunes(model)
+        ? form.additional().request(model)
+        : settingsWith(model, form.additional().value(HyperparameterCatalog.LAYERS, model));
   }
 
   /** Units and filters count only without own layers, also if the form hides them just now. */

@@ -51,7 +51,8 @@ final class CloneRequestBuilder {
               usual -> {
                 Object before = inherited.getOrDefault(definition.key(), usual);
                 Object after = request.additional().getOrDefault(definition.key(), usual);
-                if (!after.equals(before)) {
+                if (!after.equals(before)
+                    && !LayerSettings.isReplaced(definition, request.additional())) {
                   changed.put(definition.key(), after);
                 }
               });

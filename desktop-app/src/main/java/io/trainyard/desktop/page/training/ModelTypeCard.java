@@ -30,7 +30,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** A selectable model with its diagram, purpose and size. */
@@ -68,12 +67,11 @@ final class ModelTypeCard extends VBox {
     edit = Buttons.small(texts.get("layers.edit"), editLayers);
     edit.getStyleClass().add("edit-layers");
     edit.setAccessibleText(edit.getText() + ", " + name.getText());
-    Region gap = new Region();
-    setVgrow(gap, Priority.ALWAYS);
+    FlowPane verdict = new FlowPane(8, 0, recommended, time);
+    setVgrow(verdict, Priority.ALWAYS);
     FlowPane heading = new FlowPane(8, 0, name, kind);
     heading.setRowValignment(VPos.BASELINE);
-    getChildren()
-        .addAll(diagram, heading, text, size, new FlowPane(8, 0, recommended, time), gap, edit);
+    getChildren().addAll(diagram, heading, text, size, verdict, edit);
     Nodes.fillWidth(this);
     setPrefWidth(320);
     setMinWidth(0);
@@ -113,7 +111,8 @@ final class ModelTypeCard extends VBox {
   private void describe(Encoder encoder, String facts) {
     kind.setText(encoder.key());
     purpose = texts.of("training.pretrained.", encoder.input());
-    String weights = texts.get("training.weights", texts.formats().bytes(encoder.bytes()));
+    String bytes = texts.formats().bytes(encoder.bytes()).replace(' ', '\u00a0');
+    String weights = texts.get("training.weights", bytes);
     size.setText(facts.isEmpty() ? weights : facts + " · " + weights);
   }
 

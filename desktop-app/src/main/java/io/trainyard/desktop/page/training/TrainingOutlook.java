@@ -108,10 +108,10 @@ record TrainingOutlook(
 
   /** From the speed of the last such run on this dataset, or else from the master's estimate. */
   Optional<Duration> estimatedTime() {
-    if (items() == 0 || form.epochsError().isPresent()) {
+    if (form.epochsError().isPresent()) {
       return Optional.empty();
     }
-    if (networks.ownLayers(form.model().get()).isPresent()) {
+    if (items() == 0 || networks.ownLayers(form.model().get()).isPresent()) {
       return networks.timeOf(form.model().get());
     }
     long epochs = Long.parseLong(form.epochs().get().strip());

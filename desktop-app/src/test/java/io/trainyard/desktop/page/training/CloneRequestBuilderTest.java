@@ -86,6 +86,20 @@ class CloneRequestBuilderTest {
     assertThat(changes.additional()).isEqualTo(Map.of("units", List.of(512, 256)));
   }
 
+  @Test
+  void ownLayersReplaceTheUnitsOfTheParent() {
+    RunView small = withHyperparameters("{\"units\":[64],\"filters\":[8]}");
+    form.fillFrom(small, "mnist");
+    form.additional()
+        .typed(HyperparameterCatalog.LAYERS, ModelOption.of(ModelType.CNN))
+        .set("lenet-5");
+
+    CloneRequest changes =
+        CloneRequestBuilder.of(small, "mnist", ModelType.CNN, form.requests().request("x"));
+
+    assertThat(changes.additional()).isEqualTo(Map.of("layers", "lenet-5"));
+  }
+
   private static RunView withHyperparameters(String additional) {
     return SampleRuns.run(
         "a",
