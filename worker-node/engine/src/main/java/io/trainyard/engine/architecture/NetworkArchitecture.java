@@ -72,6 +72,7 @@ public interface NetworkArchitecture {
 
   void addHiddenLayers(DescriptionBuilder layers, ItemShape item);
 
+  /** Returns how the output layer starts and learns. */
   default LayerTraining outputTraining() {
     return LayerTraining.of(LayerTraining.Init.OF_TARGET);
   }

@@ -14,7 +14,8 @@ import java.util.List;
 
 /**
  * The hyperparameter {@code layers}. They replace the hidden layers of the model type, and keep its
- * input and its front layers.
+ * input and its front layers. They do not keep its initial weights and learning rates, which suit
+ * only the usual layers.
  */
 public record OwnLayersArchitecture(NetworkArchitecture usual, List<LayerSpec> layers)
     implements NetworkArchitecture {

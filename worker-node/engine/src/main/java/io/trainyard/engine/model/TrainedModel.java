@@ -27,7 +27,9 @@ public final class TrainedModel implements PredictingModel {
   /** Larger assessments are neither written nor read. */
   private static final int MAX_ASSESSMENT_BYTES = 16 << 20;
 
-  /** Limits the memory of a batch to that of {@value #MAX_BATCH} pictures of 28 x 28 pixels. */
+  /**
+   * Limits the memory of a batch to that of {@value #MAX_BATCH_SIZE} pictures of 28 x 28 pixels.
+   */
   private static final int MAX_BATCH_FLOATS = MAX_BATCH_SIZE * 28 * 28;
 
   private final List<Network> networks;

@@ -22,24 +22,20 @@ import io.trainyard.data.table.predict.PredictionRowPreparer;
 import io.trainyard.engine.targets.Calibration;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.zip.ZipFile;
 import javax.imageio.ImageIO;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,8 +46,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the program from the README in a model file without any class of Trainyard. */
 @Tag("long")
 class ModelReadmeTest {
-  private static final long PATIENCE_SECONDS = 120;
-
   @TempDir Path folder;
 
   @ParameterizedTest
@@ -62,7 +56,7 @@ class ModelReadmeTest {
     TestModels.write(model, file);
     byte[] item = stripes();
 
-    String said = plainJava(1, program(file), file, picture(item)).get(0);
+    String said = ReadmeProgram.run(file, 1, picture(item)).get(0);
 
     float[] expected = TestModels.predict(model, List.of(item))[0];
     int best = 0;
@@ -71,6 +65,32 @@ class ModelReadmeTest {
     }
     assertThat(said).startsWith(best + " ");
     assertThat(Double.parseDouble(said.split(" ", 2)[1])).isCloseTo(expected[best], within(1e-5));
+  }
+
+  /** DL4J opens it as a ComputationGraph, and the program clones that for the second fold. */
+  @Test
+  void theProgramAveragesTheFoldsOfAResidualNetwork() throws Exception {
+    RandomNetwork own =
+        new RandomNetwork(
+            ModelType.CNN,
+            ItemShape.of(28, 28),
+            "conv 4 stride 2, residual(conv 6 stride 2, batchnorm, relu, conv 6), relu, maxpool 2");
+    Hyperparameters settings = own.settings(Map.of());
+    ModelProvenance provenance = provenance(own.model(), own.item().dimensions(), settings, null);
+    List<Network> folds =
+        List.of(
+            Network.initialise(provenance.layout(), settings),
+            Network.initialise(provenance.layout(), settings));
+    for (int i = 0; i < folds.size(); i++) {
+      folds.get(i).trainStep(RandomBatches.batch(folds.get(i), 4, i));
+    }
+    TrainedModel model = new TrainedModel(folds, provenance);
+    Path file = folder.resolve("model.zip");
+    TestModels.write(model, file);
+
+    String said = ReadmeProgram.run(file, 1, picture(stripes())).get(0);
+
+    assertPrediction(said, TestModels.predict(model, List.of(stripes()))[0]);
   }
 
   @Test
@@ -124,7 +144,7 @@ class ModelReadmeTest {
     rows.forEach(row -> table.append(String.join(";", row.values()) + "\n"));
     Path csv = Files.writeString(folder.resolve("new.csv"), table);
 
-    List<String> said = plainJava(rows.size(), program(file), file, csv);
+    List<String> said = ReadmeProgram.run(file, rows.size(), csv);
 
     PredictionRowPreparer encoder = new PredictionRowPreparer(preparation);
     assertThat(said).hasSize(rows.size());
@@ -220,10 +240,8 @@ class ModelReadmeTest {
     Path small = colours(5, 7);
 
     List<Path> pictures = List.of(wide, small, turnedPhoto(), transparent(), inks());
-    List<Path> arguments = new ArrayList<>(List.of(file));
-    arguments.addAll(pictures);
 
-    List<String> said = plainJava(pictures.size(), program(file), arguments.toArray(Path[]::new));
+    List<String> said = ReadmeProgram.run(file, pictures.size(), pictures.toArray(Path[]::new));
 
     for (Path picture : pictures) {
       PredictionItem item =
@@ -293,18 +311,25 @@ class ModelReadmeTest {
 
   /** Random weights tell items apart as well as trained ones. */
   private static TrainedModel untrained(List<Integer> shape, Preparation preparation) {
-    ModelProvenance provenance =
-        ModelProvenance.untrained(
-                ModelType.MLP,
-                "0f".repeat(32),
-                false,
-                shape,
-                List.of("cat", "dog", "emu"),
-                new Hyperparameters(1, 8, 0.001, 7),
-                preparation)
-            .withProgress(new Hyperparameters(1, 8, 0.001, 7), 1, 3);
-    return new TrainedModel(
-        List.of(Network.initialise(provenance.layout(), provenance.hyperparameters())), provenance);
+    Hyperparameters settings = new Hyperparameters(1, 8, 0.001, 7);
+    ModelProvenance provenance = provenance(ModelType.MLP, shape, settings, preparation);
+    return new TrainedModel(List.of(Network.initialise(provenance.layout(), settings)), provenance);
+  }
+
+  private static ModelProvenance provenance(
+      ModelType type,
+      List<Integer> shape,
+      Hyperparameters settings,
+      @Nullable Preparation preparation) {
+    return ModelProvenance.untrained(
+            type,
+            "0f".repeat(32),
+            false,
+            shape,
+            List.of("cat", "dog", "emu"),
+            settings,
+            preparation)
+        .withProgress(settings, 1, 3);
   }
 
   private static void assertPrediction(String said, float[] expected) {
@@ -329,53 +354,6 @@ class ModelReadmeTest {
 
     assertThat(HexFormat.of().formatHex(hash))
         .isEqualTo("83e25e0f7de5c0c18b559256543f31b6453b20ddff9fe0ffbfc46a9525083cd8");
-  }
-
-  /** Starts a JVM with all third-party libraries on its class path but none of our classes. */
-  private List<String> plainJava(int lines, Path program, Path... arguments) throws Exception {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                othersJars(),
-                program.toString()));
-    Arrays.stream(arguments).map(Path::toString).forEach(command::add);
-    Path out = folder.resolve("out.txt");
-    Process process =
-        new ProcessBuilder(command)
-            .directory(folder.toFile())
-            .redirectOutput(out.toFile())
-            .redirectError(folder.resolve("err.txt").toFile())
-            .start();
-    assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
-    assertThat(process.exitValue()).as(Files.readString(folder.resolve("err.txt"))).isZero();
-    // The libraries may log lines before the program's output.
-    List<String> all = Files.readAllLines(out);
-    return all.subList(all.size() - lines, all.size());
-  }
-
-  private static String othersJars() {
-    String all =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    String jars =
-        Arrays.stream(all.split(File.pathSeparator, -1))
-            .filter(part -> part.endsWith(".jar") && !part.contains("trainyard"))
-            .collect(Collectors.joining(File.pathSeparator));
-    assertThat(jars).contains("deeplearning4j").doesNotContain("/classes");
-    return jars;
-  }
-
-  private Path program(Path model) throws Exception {
-    try (ZipFile zip = new ZipFile(model.toFile())) {
-      byte[] readme = zip.getInputStream(zip.getEntry("README.md")).readAllBytes();
-      String text = new String(readme, StandardCharsets.UTF_8);
-      int start = text.indexOf("```java\n") + "```java\n".length();
-      String code = text.substring(start, text.indexOf("```", start));
-      return Files.writeString(folder.resolve("Classify.java"), code);
-    }
   }
 
   private Path picture(byte[] item) throws Exception {

@@ -8,7 +8,9 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.architecture.NetworkArchitecture;
 import io.trainyard.engine.network.NamedParameter;
+import io.trainyard.engine.targets.ClassificationTarget;
 import io.trainyard.simd.SimdAvailability;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -81,6 +83,37 @@ class OwnLayersTest {
                 "labelSmoothing",
                 0.1));
     compareSteps(network.layout(settings), settings, 40, 9);
+  }
+
+  /** The front layers of tables and of recordings stay before the own layers. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      tabular   | MLP  | 7    | residual(batchnorm, dense 9, gelu), relu, residual(dense 9)
+      tabular   | MLP  | 7    | gelu, batchnorm, dense 5
+      tabular   | MLP  | 300  | residual(dense 9, relu, dense 300)
+      recording | MLP  | 40   | residual(dense 9, batchnorm), selu
+      recording | LSTM | 2x90 | globalmaxpool, residual(dense 9, batchnorm)
+      recording | LSTM | 2x90 | relu, tanh, lstm 9, dense 5
+      """)
+  void followsTheFrontLayersOfARecipe(String recipe, ModelType model, String shape, String layers) {
+    ItemShape item = new ItemShape(Stream.of(shape.split("x", -1)).map(Integer::valueOf).toList());
+    boolean tabular = recipe.equals("tabular");
+    Hyperparameters settings =
+        new RandomNetwork(model, item, layers)
+            .settings(
+                tabular
+                    ? Map.of("optimizer", "sgd", "recipe", recipe)
+                    : Map.of("optimizer", "sgd"));
+    NetworkArchitecture architecture =
+        tabular
+            ? NetworkArchitecture.of(model, settings)
+            : NetworkArchitecture.forRecordings(model, settings).orElseThrow();
+
+    compareSteps(
+        new NetworkLayout(model, item, new ClassificationTarget(3, 0), architecture), settings, 40);
   }
 
   @Test
