@@ -30,8 +30,8 @@ class Measurement:
     accuracy: float = 0
 
 
-def measure(host: Computer, case: str, label: str, seed: int) -> Measurement:
-    arguments = command(host, case) + (["--workers", "1"] if label == "alone" else [])
+def measure(host: Computer, case: str, label: str, seed: int, epochs: int | None) -> Measurement:
+    arguments = command(host, case, epochs) + (["--workers", "1"] if label == "alone" else [])
     start = time.monotonic()
     printed = host.trainyard(*arguments, "--seed", str(seed), "--json")
     seconds = time.monotonic() - start
@@ -57,10 +57,7 @@ def plan_outage(guests: list[Computer]) -> None:
 
 def warm_up(host: Computer, case: str) -> None:
     """Afterwards, each computer has the dataset or the encoder, and compiled code."""
-    arguments = command(host, "short" if case == "search" else case, photos=100)
-    if "--epochs" in arguments:
-        arguments[arguments.index("--epochs") + 1] = "1"
-    host.trainyard(*arguments)
+    host.trainyard(*command(host, "short" if case == "search" else case, epochs=1, photos=100))
 
 
 def join(host: Computer, guests: list[Computer]) -> None:
@@ -104,7 +101,7 @@ def compare(computers: list[Computer], options: argparse.Namespace) -> None:
         for seed in range(options.seeds):
             if label == "outage":
                 plan_outage(guests)
-            runs.append(measure(host, case, label, seed + 1))
+            runs.append(measure(host, case, label, seed + 1, options.epochs))
         return Measurement(median(r.seconds for r in runs), median(r.accuracy for r in runs))
 
     def lift_limits() -> None:
@@ -118,7 +115,7 @@ def compare(computers: list[Computer], options: argparse.Namespace) -> None:
 
     host.trainyard("up", "--share", "--detach")
     for case in options.cases:
-        store_data(host, case)
+        store_data(host, case, options)
     # Nothing keeps trials from a computer that has joined, and even idle guests slow down a host
     # with a part of a core. Other cases are timed in turns.
     early = {}
@@ -147,7 +144,11 @@ def main() -> None:
     parser.add_argument("--cores", nargs="+", type=float, default=[1, 1], help="of each, up to 1")
     parser.add_argument("--seeds", type=int, default=1)
     parser.add_argument("--peer", action="store_true", help="also time PyTorch")
+    parser.add_argument("--pictures", type=Path, help="for cifar: a folder with train and test")
+    parser.add_argument("--epochs", type=int, help="for cifar, and for cases that name theirs")
     options = parser.parse_args()
+    if "cifar" in options.cases and not options.pictures:
+        parser.error("the case cifar needs --pictures FOLDER")
     if "photos" in options.cases and "TRAINYARD_WEIGHTS_DIR" not in os.environ:
         parser.error(
             "the simulated computers have no internet: set TRAINYARD_WEIGHTS_DIR to the FOLDER of "

@@ -1,5 +1,6 @@
 """The commands that speedup.py times. Most take about a minute on one core."""
 
+import argparse
 import os
 import uuid
 from pathlib import Path
@@ -15,6 +16,7 @@ CASES = {
     "mlp": "train mlp --epochs 16",
     "short": "train mlp --epochs 2",
     "fashion": "train cnn --dataset fashion --epochs 2",
+    "cifar": "train cnn --dataset cifar",
     "photos": "train mlp --encoder dinov2-small",
     "texts": "train --dataset texts --encoder minilm --fine-tune",
     "table": "train mlp --dataset table --folds 5 --trees=true --epochs 3",
@@ -24,18 +26,24 @@ CASES = {
 FASHION = Path("/usr/share/datasets/fashion-mnist")
 
 
-def store_data(host: Computer, case: str) -> None:
+def store_data(host: Computer, case: str, options: argparse.Namespace) -> None:
     if case == "fashion":
         host.trainyard("dataset", "add", FASHION, "--name", "fashion")
+    elif case == "cifar":
+        host.trainyard("dataset", "add", options.pictures.resolve(), "--name", "cifar")
     elif case == "table":
         host.trainyard("dataset", "add", _table(host.folder), "--name", "table", "--label", "y")
     elif case == "texts":
         host.trainyard("dataset", "add", os.environ["TEXTS"], "--name", "texts", "--label", "label")
 
 
-def command(host: Computer, case: str, photos: int = 1000) -> list[str]:
+def command(host: Computer, case: str, epochs: int | None, photos: int = 1000) -> list[str]:
     """Photos are new each time, because their embeddings are stored."""
     arguments = CASES[case].split()
+    if epochs and "--epochs" in arguments:
+        arguments[arguments.index("--epochs") + 1] = str(epochs)
+    elif epochs and case == "cifar":
+        arguments += ["--epochs", str(epochs)]
     if case == "photos":
         name = f"photos-{uuid.uuid4().hex[:8]}"
         host.trainyard("dataset", "add", _photos(host.folder / name, photos), "--name", name)
