@@ -80,7 +80,7 @@ final class LocalHelpers implements HelperWorkers {
             network, job.training(), job.hyperparameters(), new PhaseTimer(System::nanoTime))) {
       ShardMetrics metrics = trainer.train(round, shard, () -> false).orElseThrow();
       trainedShards++;
-      return new Result(new AveragedState(network.copyState()), metrics);
+      return new Result(new AveragedState(network.copyState(), network.parameterGroups()), metrics);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -93,7 +93,7 @@ final class LocalHelpers implements HelperWorkers {
     if (result == null) {
       return Optional.empty();
     }
-    int all = result.parameters().length();
+    int all = AveragedState.length(result.parameters().state());
     int end = behaviour == Behaviour.BREAKS_OFF ? all / 2 : all;
     float[] block = new float[1_000];
     for (int first = 0; first < end; first += block.length) {

@@ -70,6 +70,26 @@ class ParallelTrainingTest {
   }
 
   @Test
+  void helpersTrainTheSameResidualNetworkWithMuon() throws IOException {
+    String layers =
+        "whiten stride 2, relu, residual(conv 8 stride 2, batchnorm, relu, conv 8, batchnorm), relu";
+    TrainingJob job =
+        job(
+            ModelType.CNN,
+            new Hyperparameters(
+                3,
+                18,
+                0.01,
+                5,
+                Map.of("layers", layers, "optimizer", "muon", "schedule", "linear")));
+
+    TrainingOutcome.Finished helped = train(job, helpers(job, 2, Behaviour.ANSWERS));
+
+    assertThat(helped.test().score().value()).as("guessing gets 0.1").isGreaterThan(0.3);
+    assertThat(hash(helped)).isEqualTo(hash(train(job, helpers(job, 2, Behaviour.BREAKS_OFF))));
+  }
+
+  @Test
   void helpersFitTheSameColumnFeatures() throws IOException {
     Map<String, Object> chosen = Map.of("recipe", "tabular", "units", List.of(12));
     TrainingJob job = job(ModelType.MLP, new Hyperparameters(1, 6, 0.001, 5, chosen));

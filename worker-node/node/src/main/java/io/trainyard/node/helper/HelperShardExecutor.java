@@ -55,7 +55,7 @@ final class HelperShardExecutor {
     Optional<ShardMetrics> metrics =
         training.trainer().train(request.round(), request.shard(), stopped);
     if (metrics.isPresent()) {
-      storeResult(request, training.network().liveState());
+      storeResult(request, training.trainer().averagedState());
       exchange.push(
           keys.ownerInbox(),
           new HelperMessage.FixedShardResult(
@@ -155,12 +155,12 @@ final class HelperShardExecutor {
     return complete;
   }
 
-  private void storeResult(HelperMessage.TrainFixedShard request, NetworkState trained) {
+  private void storeResult(HelperMessage.TrainFixedShard request, AveragedState result) {
+    NetworkState trained = result.state();
     int parameters = trained.parameters().length();
     int moments = trained.optimizerState().length();
-    AveragedState result = new AveragedState(trained);
-    if ((long) result.length() * request.round().shardCount() + moments
-        > ExchangeArray.MAX_FLOATS) {
+    int length = AveragedState.length(trained);
+    if ((long) length * request.round().shardCount() + moments > ExchangeArray.MAX_FLOATS) {
       // Redis has no room for both the start and the results. A helper that has not read the start
       // by now is late anyway.
       ExchangeArray.delete(
@@ -169,8 +169,7 @@ final class HelperShardExecutor {
               keys.parameters(request.roundNumber(), parameters),
               keys.moments(request.roundNumber(), moments)));
     }
-    keys.result(request.roundNumber(), request.shard(), result.length())
-        .store(exchange, result::get);
+    keys.result(request.roundNumber(), request.shard(), length).store(exchange, result::get);
   }
 
   void close() {

@@ -34,7 +34,7 @@ final class HelpersConnection {
    */
   void publish(long roundNumber, NetworkState network, int helperCount) {
     deleteArrays();
-    resultLength = new AveragedState(network).length();
+    resultLength = AveragedState.length(network);
     store(keys.parameters(roundNumber, network.parameters().length()), network.parameters());
     store(keys.moments(roundNumber, network.optimizerState().length()), network.optimizerState());
     for (int shard = 1; shard <= helperCount; shard++) {

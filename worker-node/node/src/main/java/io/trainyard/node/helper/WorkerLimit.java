@@ -1,5 +1,6 @@
 package io.trainyard.node.helper;
 
+import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.parallel.AveragedState;
 import io.trainyard.engine.train.parallel.ShardLimits;
@@ -37,9 +38,9 @@ public record WorkerLimit(int max, boolean fixed) {
         1 + ExchangeArray.MAX_FLOATS / AveragedState.maxLength(job.layout().parameterCount());
     int batchSize = job.hyperparameters().batchSize();
     if (requested != null) {
-      // Each worker needs at least one item of a batch, because an empty shard would only slow the
-      // training down.
-      long maxByItems = Math.min(batchSize, job.training().items());
+
+      long maxByItems =
+          Math.max(1, Math.min(batchSize, job.training().items()) / minShardItems(job));
       return new WorkerLimit(
           (int) Math.min(requested, Math.min(maxByItems, maxByRedisMemory)), true);
     }
@@ -49,6 +50,16 @@ public record WorkerLimit(int max, boolean fixed) {
     long maxReplicas = MAX_REPLICATED_PARAMETERS / job.layout().parameterCount();
     long maxByBatchSize = Math.max(1, batchSize / ShardLimits.of(job, 2).minItemsPerWorker());
     return new WorkerLimit((int) Math.min(1 + maxReplicas, maxByBatchSize), false);
+  }
+
+  /**
+   * An empty shard would only slow the training down, and the statistics of batch normalization
+   * over a few items are mostly noise.
+   */
+  private static int minShardItems(TrainingJob job) {
+    return job.layout().description().has(LayerSpec.BatchNorm.class)
+        ? ShardLimits.of(job, 2).minShardItems()
+        : 1;
   }
 
   private static boolean isShort(TrainingJob job) {

@@ -208,6 +208,31 @@ class AdaptiveHelperCoordinatorTest {
     assertThat((double) ownSteps / iterations).as("no half batches").isLessThan(1.05);
   }
 
+  @Tag("long")
+  @Test
+  void aHelperHelpsAResidualNetworkWithMuonToTheEnd() throws IOException {
+    settings =
+        new Hyperparameters(
+            5,
+            64,
+            0.01,
+            5,
+            Map.of(
+                "layers",
+                "residual(dense 16, batchnorm, relu, dense 12), dense 32, batchnorm, relu",
+                "optimizer",
+                "muon",
+                "schedule",
+                "linear"));
+    laptop = new SimulatedLaptop(job(training));
+    predictions = predictionsOfLaptop();
+
+    assertThat(train(epoch -> {}).workers())
+        .extracting(WorkerCountChange::workers)
+        .containsExactly(2);
+    assertThat(log).isEmpty();
+  }
+
   /** The classes are far apart, so the loss goes to zero. */
   private static SplitData separable(int count, long seed) {
     return HelperIT.items(count, seed, first -> first * 3 / 256 * 127);

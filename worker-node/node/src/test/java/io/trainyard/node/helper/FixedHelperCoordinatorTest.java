@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
-import io.trainyard.engine.train.parallel.AveragedState;
 import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.engine.train.parallel.ShardMetrics;
 import io.trainyard.node.helper.ledger.WorkLedger;
@@ -76,8 +75,7 @@ class FixedHelperCoordinatorTest {
     FixedHelperCoordinator helpers = ready(2);
     helpers.startRound(round(2), NETWORK);
     double[] losses = {1.5, Double.POSITIVE_INFINITY, Double.NaN};
-    AveragedState result = new AveragedState(NETWORK);
-    KEYS.result(1, 1, result.length()).store(exchange, result::get);
+    storeResult(1, 1, 1);
     tell(new HelperMessage.FixedShardResult("worker-2", 1, 1, ShardMetrics.ofLosses(losses)));
 
     assertThat(
@@ -114,7 +112,7 @@ class FixedHelperCoordinatorTest {
 
   /** The first parameter of a shard's result. */
   private static Optional<Float> parameter(FixedHelperCoordinator helpers, int shard) {
-    FloatArray result = FloatArray.allocate(3);
+    FloatArray result = FloatArray.allocate(4);
     return helpers
         .awaitResult(shard, PATIENCE, () -> false, result::put)
         .map(metrics -> result.toArray()[0]);
@@ -124,12 +122,13 @@ class FixedHelperCoordinatorTest {
     exchange.push(KEYS.ownerInbox(), message.encode());
   }
 
-  private void answer(long round, int shard, float parameter) {
-    AveragedState result =
-        new AveragedState(
-            new NetworkState(
-                FloatArray.of(new float[] {parameter, 0}), NETWORK.optimizerState(), 0, 0));
+  private void storeResult(long round, int shard, float parameter) {
+    FloatArray result = FloatArray.of(new float[] {parameter, 0, 3, 0});
     KEYS.result(round, shard, result.length()).store(exchange, result::get);
+  }
+
+  private void answer(long round, int shard, float parameter) {
+    storeResult(round, shard, parameter);
     tell(
         new HelperMessage.FixedShardResult(
             "worker-2", round, shard, ShardMetrics.ofLosses(new double[10])));

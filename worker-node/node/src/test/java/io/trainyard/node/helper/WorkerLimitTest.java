@@ -12,6 +12,8 @@ import io.trainyard.engine.train.TrainingJob;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WorkerLimitTest {
   @Test
@@ -25,6 +27,18 @@ class WorkerLimitTest {
   void eachWorkerHasAnItemOfEachBatch() {
     assertThat(WorkerLimit.of(64, job(40, 128)).max()).isEqualTo(40);
     assertThat(WorkerLimit.of(64, job(48_000, 16)).max()).isEqualTo(16);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"32, 4", "7, 1"})
+  void batchNormalizationNeedsEightItemsInEachShard(int batch, int workers) {
+    TrainingJob job =
+        job(
+            48_000,
+            4,
+            new Hyperparameters(1, batch, 0.001, 5, Map.of("layers", "dense 9, batchnorm")));
+
+    assertThat(WorkerLimit.of(6, job)).isEqualTo(new WorkerLimit(workers, true));
   }
 
   @Test
@@ -54,8 +68,11 @@ class WorkerLimitTest {
   }
 
   private static TrainingJob job(long items, int batch, int inputs) {
-    Hyperparameters settings =
-        new Hyperparameters(1, batch, 0.001, 5, Map.of("units", List.of(500)));
+    return job(
+        items, inputs, new Hyperparameters(1, batch, 0.001, 5, Map.of("units", List.of(500))));
+  }
+
+  private static TrainingJob job(long items, int inputs, Hyperparameters settings) {
     NetworkLayout layout =
         NetworkLayout.of(ModelType.MLP, new ItemShape(List.of(inputs)), 3, settings);
     return TrainingJob.of(layout, settings, new Items(items), new Items(1), new Items(1));

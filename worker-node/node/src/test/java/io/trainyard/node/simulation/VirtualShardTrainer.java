@@ -1,8 +1,11 @@
 package io.trainyard.node.simulation;
 
+import io.trainyard.engine.train.parallel.AveragedState;
 import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.engine.train.parallel.ShardMetrics;
 import io.trainyard.engine.train.parallel.ShardTrainer;
+import io.trainyard.simd.optimizer.OptimizerStep;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -33,6 +36,11 @@ final class VirtualShardTrainer implements ShardTrainer {
       network.learn(round, share);
     }
     return Optional.of(ShardMetrics.ofLosses(new double[round.iterations()]));
+  }
+
+  @Override
+  public AveragedState averagedState() {
+    return new AveragedState(network.liveState(), List.of(new OptimizerStep.Group(0, 1, 1)));
   }
 
   @Override

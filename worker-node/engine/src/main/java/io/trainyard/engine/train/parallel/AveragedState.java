@@ -1,6 +1,10 @@
 package io.trainyard.engine.train.parallel;
 
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.simd.optimizer.OptimizerStep;
+import java.nio.FloatBuffer;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * The part of a network's state that a round averages, as one sequence of floats: the parameters,
@@ -11,15 +15,19 @@ import io.trainyard.engine.model.NetworkState;
  * rounds are longer. Adam's second moment is similar in all shards and need not be averaged.
  * Adaptive helpers keep their whole optimizer state, so only their parameters are averaged.
  *
- * <p>The momentum is taken to be the first half of Adam's state, which is exact for one parameter
- * group. With several, as in the networks for tables, that half has both moments of the first
- * groups, and neither moment of the last ones.
+ * <p>The momentum is in the order of the parameters, and is 0 for those that are not trained. The
+ * optimizer's state has another order: each group's first moments are followed by its second ones.
  */
-public record AveragedState(NetworkState state) {
-  public int length() {
+public record AveragedState(NetworkState state, List<OptimizerStep.Group> groups) {
+  /** Copies {@code count} floats between a buffer of the state and a block. */
+  @FunctionalInterface
+  private interface Copy {
+    void apply(FloatBuffer buffer, int index, int blockIndex, int count);
+  }
+
+  public static int length(NetworkState state) {
     int parameterCount = state.parameters().length();
-    return (int)
-        Math.min(maxLength(parameterCount), parameterCount + state.optimizerState().length());
+    return state.optimizerState().length() == 0 ? parameterCount : (int) maxLength(parameterCount);
   }
 
   /** Returns the largest possible {@link #length} for a network with this many parameters. */
@@ -29,18 +37,34 @@ public record AveragedState(NetworkState state) {
         : parameterCount;
   }
 
-  /** Copies {@code length} floats, starting at {@code from}, to the start of the destination. */
-  public void get(int from, float[] destination, int length) {
+  /** Copies {@code length} floats, starting at {@code from}, to the start of the block. */
+  public void get(int from, float[] block, int length) {
+    Arrays.fill(block, 0, length, 0);
+    copy(from, length, (buffer, index, at, count) -> buffer.get(index, block, at, count));
+  }
+
+  /**
+   * Copies the first {@code length} floats of the block into the state, starting at {@code from}.
+   */
+  void put(int from, float[] block, int length) {
+    copy(from, length, (buffer, index, at, count) -> buffer.put(index, block, at, count));
+  }
+
+  private void copy(int from, int length, Copy copy) {
     int parameterCount = state.parameters().length();
-    if (from >= parameterCount) {
-      state.optimizerState().get(from - parameterCount, destination, length);
-    } else if (from + length <= parameterCount) {
-      state.parameters().get(from, destination, length);
-    } else {
-      int fromParameters = parameterCount - from;
-      state.optimizerState().get(0, destination, length - fromParameters);
-      System.arraycopy(destination, 0, destination, fromParameters, length - fromParameters);
-      state.parameters().get(from, destination, fromParameters);
+    if (from < parameterCount) {
+      copy.apply(state.parameters().buffer(), from, 0, Math.min(length, parameterCount - from));
+    }
+    int trainedCount = groups.stream().mapToInt(OptimizerStep.Group::size).sum();
+    int momentCount = state.optimizerState().length() / trainedCount;
+    int blockStart = from - parameterCount;
+    for (OptimizerStep.Group group : groups) {
+      int first = Math.max(group.first(), blockStart);
+      int end = Math.min(group.end(), blockStart + length);
+      if (first < end) {
+        int index = group.firstMomentOf(first, momentCount);
+        copy.apply(state.optimizerState().buffer(), index, first - blockStart, end - first);
+      }
     }
   }
 }

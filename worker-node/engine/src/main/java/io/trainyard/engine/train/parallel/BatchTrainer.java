@@ -1,5 +1,6 @@
 package io.trainyard.engine.train.parallel;
 
+import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
@@ -9,6 +10,7 @@ import io.trainyard.data.item.augmentation.PictureAugmentation;
 import io.trainyard.data.item.augmentation.PictureAugmenter;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.network.NamedParameter;
 import io.trainyard.engine.train.ClassWeights;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingPhase;
@@ -133,6 +135,22 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
       return classWeightsSet;
     }
     return true;
+  }
+
+  @Override
+  public AveragedState averagedState() {
+    return new AveragedState(network.liveState(), network.parameterGroups());
+  }
+
+  @Override
+  public List<NamedParameter> runningVariances() {
+    return network
+        .layout()
+        .description()
+        .allLayers()
+        .filter(layer -> layer.spec() instanceof LayerSpec.BatchNorm)
+        .map(layer -> layer.parameters().get(layer.parameters().size() - 1))
+        .toList();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.trainyard.engine.train.parallel;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.model.TrainableNetwork;
+import io.trainyard.engine.network.NamedParameter;
 import io.trainyard.engine.train.parallel.HelperWorkers.RoundTimes;
 import java.io.IOException;
 import java.time.Duration;
@@ -86,15 +87,25 @@ final class LocalSgdRound {
                 && collectHelperResults(helperCount, sendingNanos)
             : averageInFixedOrder(helperCount, sendingNanos);
     if (complete) {
-      NetworkState live = owner.network().liveState();
-      owner.averager().writeTo(live);
-      int iteration = owner.start().iteration() + round.iterations() + extraBatches.size();
-      owner
-          .network()
-          .restore(
-              new NetworkState(live.parameters(), live.optimizerState(), iteration, live.epoch()));
+      applyAverage();
     }
     return complete;
+  }
+
+  private void applyAverage() {
+    AveragedState averaged = owner.trainer().averagedState();
+    NetworkState live = averaged.state();
+    // The exact average of a variance is at least the owner's part of it. Quantized deltas and
+    // extra batches can take it below that, and even below zero.
+    for (NamedParameter variance : owner.trainer().runningVariances()) {
+      owner.averager().raiseTo(round.fraction(0), live.parameters(), variance);
+    }
+    owner.averager().writeTo(averaged);
+    int iteration = owner.start().iteration() + round.iterations() + extraBatches.size();
+    owner
+        .network()
+        .restore(
+            new NetworkState(live.parameters(), live.optimizerState(), iteration, live.epoch()));
   }
 
   List<ShardMetrics> metrics() {
@@ -189,7 +200,7 @@ final class LocalSgdRound {
 
   private void addNetworkToAverage(double weight) {
     owner.averager().startShard(weight);
-    owner.averager().finishShard(owner.network().liveState());
+    owner.averager().finishShard(owner.trainer().averagedState());
   }
 
   /** Adds the helpers' shards to the average. The owner trains a shard whose result is missing. */
@@ -206,7 +217,7 @@ final class LocalSgdRound {
       } else if (isStopped() || !trainLocally(shard)) {
         return false;
       }
-      owner.averager().finishShard(owner.network().liveState());
+      owner.averager().finishShard(owner.trainer().averagedState());
     }
     return true;
   }

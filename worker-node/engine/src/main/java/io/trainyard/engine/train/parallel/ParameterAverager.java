@@ -3,7 +3,7 @@ package io.trainyard.engine.train.parallel;
 import static io.trainyard.engine.archive.FloatArray.BLOCK;
 
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.network.NamedParameter;
 
 /**
  * Computes the weighted average of the {@link AveragedState} of a round's shards. Each shard is
@@ -46,27 +46,29 @@ final class ParameterAverager implements HelperWorkers.ParameterSink {
   /**
    * Adds the rest of the shard from this state: all floats that {@link #accept} has not received.
    */
-  void finishShard(NetworkState shardState) {
-    AveragedState averaged = new AveragedState(shardState);
+  void finishShard(AveragedState shardState) {
     while (addedCount < sum.length()) {
       int length = Math.min(BLOCK, sum.length() - addedCount);
-      averaged.get(addedCount, valueBlock, length);
+      shardState.get(addedCount, valueBlock, length);
       accept(addedCount, valueBlock, length);
     }
   }
 
-  /** Writes the average into a network, after all shards have been added. */
-  void writeTo(NetworkState network) {
-    int parameterCount = network.parameters().length();
-    copy(0, network.parameters(), parameterCount);
-    copy(parameterCount, network.optimizerState(), sum.length() - parameterCount);
+  /** Raises each value of a tensor's average to at least a fraction of the given parameter. */
+  void raiseTo(double fraction, FloatArray parameters, NamedParameter tensor) {
+    int first = Math.toIntExact(tensor.offset());
+    for (int i = first; i < first + tensor.size(); i++) {
+      float floor = (float) fraction * parameters.buffer().get(i);
+      sum.buffer().put(i, Math.max(floor, sum.buffer().get(i)));
+    }
   }
 
-  private void copy(int from, FloatArray destination, int count) {
-    for (int done = 0; done < count; done += BLOCK) {
-      int length = Math.min(BLOCK, count - done);
-      sum.get(from + done, valueBlock, length);
-      destination.put(done, valueBlock, length);
+  /** Writes the average into a network, after all shards have been added. */
+  void writeTo(AveragedState network) {
+    for (int from = 0; from < sum.length(); from += BLOCK) {
+      int length = Math.min(BLOCK, sum.length() - from);
+      sum.get(from, valueBlock, length);
+      network.put(from, valueBlock, length);
     }
   }
 

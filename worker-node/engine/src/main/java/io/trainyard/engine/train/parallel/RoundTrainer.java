@@ -129,7 +129,7 @@ public final class RoundTrainer implements AutoCloseable {
       NetworkState copy =
           new NetworkState(
               now.parameters().copy(), now.optimizerState().copy(), now.iteration(), now.epoch());
-      buffers = new Buffers(copy, new ParameterAverager(new AveragedState(now).length()));
+      buffers = new Buffers(copy, new ParameterAverager(AveragedState.length(now)));
       return buffers;
     }
     NetworkState old = buffers.start();

@@ -6,6 +6,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.StreamedSplitData;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.TrainingJob;
+import java.util.Set;
 
 /**
  * Decides whether workers train their shards in fewer, larger steps at a higher learning rate.
@@ -17,6 +18,7 @@ import io.trainyard.engine.train.TrainingJob;
 public final class StepMerging {
   private static final double MAX_LEARNING_RATE = 0.005;
   private static final int MAX_BATCH_SIZE = 128;
+  private static final Set<String> OPTIMIZERS = Set.of("adam", "adamw");
 
   /**
    * Adam moves each weight by about the learning rate, so a unit with more inputs changes more in a
@@ -53,6 +55,6 @@ public final class StepMerging {
         && hyperparameters.learningRate() <= MAX_LEARNING_RATE
         && hyperparameters.learningRate() * layout.itemShape().size() <= MAX_RATE_TIMES_INPUTS
         && hyperparameters.batchSize() <= MAX_BATCH_SIZE
-        && !hyperparameters.get(HyperparameterCatalog.OPTIMIZER, ModelType.MLP).equals("sgd");
+        && OPTIMIZERS.contains(hyperparameters.get(HyperparameterCatalog.OPTIMIZER, ModelType.MLP));
   }
 }

@@ -19,6 +19,7 @@ class StepMergingTest {
     "MLP, 16, 128, 0.006, adam, 50, false",
     "MLP, 28, 256, 0.001, adam, 50, false",
     "MLP, 28, 128, 0.001, sgd, 50, false",
+    "MLP, 28, 128, 0.001, muon, 50, false",
     "MLP, 28, 128, 0.001, adam, 49, false",
     "CNN, 28, 128, 0.001, adam, 50, false",
     "LSTM, 28, 128, 0.001, adam, 50, false"
