@@ -19,11 +19,10 @@ final class MnistDefaults {
 
   private MnistDefaults() {}
 
-  /** Returns whether the dataset has about as many small grey pictures as MNIST, or more. */
+  /** Returns whether a dataset of pictures has about as many small grey ones as MNIST, or more. */
   static boolean suit(DatasetView dataset) {
     List<Integer> shape = dataset.itemShape();
-    return dataset.kind().equals(DatasetManifest.IMAGE_CLASSIFICATION)
-        && (shape.size() == 2 || (shape.size() == 3 && shape.get(2) == 1))
+    return (shape.size() == 2 || (shape.size() == 3 && shape.get(2) == 1))
         && Math.max(shape.get(0), shape.get(1)) <= MAX_SIDE
         && dataset.trainingItems() >= MIN_ITEMS;
   }

@@ -47,7 +47,7 @@ public record TrainingData(
     } else if (convnet.applyTo(model)) {
       return convnet.hyperparameters();
     }
-    return MnistDefaults.suit(view) && !given.wantsConstantRate()
+    return kind().canAugment(shape()) && MnistDefaults.suit(view) && !given.wantsConstantRate()
         ? MnistDefaults.of(model)
         : Hyperparameters.defaultsOf(model, view);
   }
