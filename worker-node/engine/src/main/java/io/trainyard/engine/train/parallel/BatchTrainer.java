@@ -1,6 +1,5 @@
 package io.trainyard.engine.train.parallel;
 
-import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
@@ -10,7 +9,6 @@ import io.trainyard.data.item.augmentation.PictureAugmentation;
 import io.trainyard.data.item.augmentation.PictureAugmenter;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
-import io.trainyard.engine.network.NamedParameter;
 import io.trainyard.engine.train.ClassWeights;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingPhase;
@@ -140,17 +138,6 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   @Override
   public AveragedState averagedState() {
     return new AveragedState(network.liveState(), network.parameterGroups());
-  }
-
-  @Override
-  public List<NamedParameter> runningVariances() {
-    return network
-        .layout()
-        .description()
-        .allLayers()
-        .filter(layer -> layer.spec() instanceof LayerSpec.BatchNorm)
-        .map(layer -> layer.parameters().get(layer.parameters().size() - 1))
-        .toList();
   }
 
   @Override

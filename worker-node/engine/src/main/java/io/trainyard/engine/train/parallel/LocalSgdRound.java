@@ -3,7 +3,6 @@ package io.trainyard.engine.train.parallel;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.model.TrainableNetwork;
-import io.trainyard.engine.network.NamedParameter;
 import io.trainyard.engine.train.parallel.HelperWorkers.RoundTimes;
 import java.io.IOException;
 import java.time.Duration;
@@ -95,11 +94,6 @@ final class LocalSgdRound {
   private void applyAverage() {
     AveragedState averaged = owner.trainer().averagedState();
     NetworkState live = averaged.state();
-    // The exact average of a variance is at least the owner's part of it. Quantized deltas and
-    // extra batches can take it below that, and even below zero.
-    for (NamedParameter variance : owner.trainer().runningVariances()) {
-      owner.averager().raiseTo(round.fraction(0), live.parameters(), variance);
-    }
     owner.averager().writeTo(averaged);
     int iteration = owner.start().iteration() + round.iterations() + extraBatches.size();
     owner

@@ -3,7 +3,6 @@ package io.trainyard.engine.train.parallel;
 import static io.trainyard.engine.archive.FloatArray.BLOCK;
 
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.network.NamedParameter;
 
 /**
  * Computes the weighted average of the {@link AveragedState} of a round's shards. Each shard is
@@ -51,15 +50,6 @@ final class ParameterAverager implements HelperWorkers.ParameterSink {
       int length = Math.min(BLOCK, sum.length() - addedCount);
       shardState.get(addedCount, valueBlock, length);
       accept(addedCount, valueBlock, length);
-    }
-  }
-
-  /** Raises each value of a tensor's average to at least a fraction of the given parameter. */
-  void raiseTo(double fraction, FloatArray parameters, NamedParameter tensor) {
-    int first = Math.toIntExact(tensor.offset());
-    for (int i = first; i < first + tensor.size(); i++) {
-      float floor = (float) fraction * parameters.buffer().get(i);
-      sum.buffer().put(i, Math.max(floor, sum.buffer().get(i)));
     }
   }
 

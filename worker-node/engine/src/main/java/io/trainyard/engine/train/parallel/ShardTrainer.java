@@ -1,8 +1,6 @@
 package io.trainyard.engine.train.parallel;
 
-import io.trainyard.engine.network.NamedParameter;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -22,11 +20,6 @@ public interface ShardTrainer {
 
   /** Returns a view of the network's state, which is valid until the next step. */
   AveragedState averagedState();
-
-  /** Returns the running variances of the network's batch normalization. */
-  default List<NamedParameter> runningVariances() {
-    return List.of();
-  }
 
   /** Returns the median time of an iteration of the last shard, which other load hardly changes. */
   long typicalStepNanos();
