@@ -21,9 +21,18 @@ public final class AlignedFloats {
 
   private static final ToIntFunction<Object[]> FIRST_REFERENCE = referenceReader();
 
+  private static final float[] EMPTY = {};
+
   // Innermost loops read these directly, because a call would cost them their registers.
-  public float[] array = {};
+  public float[] array = EMPTY;
   public int origin;
+
+  /** Returns a view of a whole array, wherever that begins. It must not be reserved. */
+  public static AlignedFloats unaligned(float[] array) {
+    AlignedFloats view = new AlignedFloats();
+    view.array = array;
+    return view;
+  }
 
   /** Makes room for {@code length} floats from the origin on. The earlier content is lost. */
   public AlignedFloats reserve(int length) {

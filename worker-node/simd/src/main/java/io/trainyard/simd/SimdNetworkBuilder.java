@@ -94,7 +94,7 @@ public final class SimdNetworkBuilder {
    */
   public void addBatchNorm(int items, boolean relu) {
     normalizedItems = items;
-    FeatureMap in = shape.size() == 1 ? FeatureMap.of(1, 1, size()) : channelsLast(true);
+    FeatureMap in = shape.size() == 1 ? asMap() : channelsLast(true);
     add(new BatchNormLayer(nextParameters(), in, relu));
   }
 
@@ -104,12 +104,12 @@ public final class SimdNetworkBuilder {
     List<Integer> inputShape = shape;
     boolean needsGradInput = hasTrainedLayer;
     LayerSequence bodyLayers = branch(body, needsGradInput);
-    List<Integer> outputShape = shape;
+    FeatureMap output = asMap();
     shape = inputShape;
     map = inputMap;
     LayerSequence shortcutLayers = branch(shortcut, needsGradInput);
-    if (!shape.equals(outputShape)) {
-      throw new IllegalArgumentException("cannot add " + shape + " to " + outputShape);
+    if (!asMap().equals(output)) {
+      throw new IllegalArgumentException("cannot add " + asMap() + " to " + output);
     }
     layers.add(new ResidualLayer(bodyLayers, shortcutLayers, relu));
     hasFeatureMaps = true;
@@ -225,6 +225,11 @@ public final class SimdNetworkBuilder {
       add(ChannelOrderLayer.toChannelsLast(map));
     }
     return map;
+  }
+
+  /** A vector is a map of one pixel. */
+  private FeatureMap asMap() {
+    return map != null ? map : FeatureMap.of(1, 1, size());
   }
 
   private void setMap(FeatureMap output) {

@@ -61,8 +61,13 @@ public final class LayerMemory {
    */
   public static int normalizedItems(NetworkDescription network) {
     long free = MAX_FLOATS - network.allLayers().mapToLong(LayerMemory::sharedFloats).sum();
-    long fitting = free / network.allLayers().mapToLong(LayerMemory::itemFloats).sum();
+    long fitting = free / itemFloats(network);
     return (int) Long.highestOneBit(Math.max(MIN_ITEMS, Math.min(MAX_NORMALIZED_ITEMS, fitting)));
+  }
+
+  /** Returns the floats of the activations and gradients that training keeps for one item. */
+  public static long itemFloats(NetworkDescription network) {
+    return network.allLayers().mapToLong(LayerMemory::itemFloats).sum();
   }
 
   /** A layer keeps its output and the gradient of its input. The layer before a ReLU applies it. */

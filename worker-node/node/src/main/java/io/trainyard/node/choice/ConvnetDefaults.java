@@ -30,20 +30,19 @@ record ConvnetDefaults(TrainingData data, GivenSettings given) {
 
   private static final String THIN_STAGE = "conv 16, maxpool 2, batchnorm, relu, ";
 
-  private static final int LARGE_BATCH = 256;
-  private static final int ITEMS_FOR_LARGE_BATCH = 10_000;
-  private static final int ITEMS_FOR_HALF_BATCH = 2_000;
+  private static final int BATCH = 128;
+  private static final int ITEMS_FOR_WHOLE_BATCH = 2_000;
 
-  /** With 50,000 items there are 8 epochs, and the power gives 30 for 3,000 items. */
-  private static final double EPOCHS = 8;
+  /** With 45,000 items there are 7 epochs, and the power gives 30 for 2,700 items. */
+  private static final double EPOCHS = 7;
 
-  private static final double ITEMS_FOR_EPOCHS = 50_000;
-  private static final double EPOCHS_POWER = 0.47;
+  private static final double ITEMS_FOR_EPOCHS = 45_000;
+  private static final double EPOCHS_POWER = 0.52;
   private static final int MIN_EPOCHS = 4;
   private static final int MAX_EPOCHS = 30;
   private static final int MAX_WARMUP_EPOCHS = 10;
 
-  private static final double RATE = 0.01;
+  private static final double RATE = 0.007;
   private static final double RATE_WITHOUT_BATCH_NORM = 0.002;
   private static final double SGD_RATE = 0.04;
   private static final double SGD_RATE_WITHOUT_BATCH_NORM = 0.01;
@@ -122,10 +121,7 @@ record ConvnetDefaults(TrainingData data, GivenSettings given) {
 
   /** For large pictures, the usual batch size respects the memory of a worker. */
   private int batchSize(Hyperparameters usual) {
-    int size =
-        items() >= ITEMS_FOR_LARGE_BATCH
-            ? LARGE_BATCH
-            : LARGE_BATCH / (items() >= ITEMS_FOR_HALF_BATCH ? 2 : 4);
+    int size = items() >= ITEMS_FOR_WHOLE_BATCH ? BATCH : BATCH / 2;
     boolean large = data.shape().length(0) * data.shape().length(1) > 4 * PRESET_SIDE * PRESET_SIDE;
     return large ? Math.min(size, usual.batchSize()) : size;
   }

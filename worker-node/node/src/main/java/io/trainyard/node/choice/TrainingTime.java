@@ -13,6 +13,7 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.kind.WholeTablePredictor;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.network.LayerMemory;
 import io.trainyard.engine.network.NetworkLayer;
 import java.util.EnumMap;
 import java.util.List;
@@ -34,6 +35,9 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
 
   /** The optimizer waits for memory as long as this many operations take, for each weight. */
   private static final int OPERATIONS_PER_UPDATE = 100;
+
+  /** Own layers on pictures wait for memory as long as this, for each activation and gradient. */
+  private static final int OPERATIONS_PER_ACTIVATION = 130;
 
   /** The assumed fraction of a step that cannot run in parallel. */
   private static final double SERIAL_SHARE = 0.15;
@@ -141,8 +145,15 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
     NetworkLayout layout = data.layout(model, settings);
     double uses = layout.description().allLayers().mapToDouble(TrainingTime::cost).sum();
     double updates = (double) layout.parameterCount() / settings.batchSize();
+    long activations =
+        layout.hasOwnLayers() && layout.description().input().isPicture()
+            ? LayerMemory.itemFloats(layout.description())
+            : 0;
     double muon = 2.0 * layout.muonMultiplyAdds(settings) / settings.batchSize();
-    return OPERATIONS_PER_USE * uses + OPERATIONS_PER_UPDATE * updates + muon;
+    return OPERATIONS_PER_USE * uses
+        + OPERATIONS_PER_UPDATE * updates
+        + muon
+        + OPERATIONS_PER_ACTIVATION * activations;
   }
 
   private static double cost(NetworkLayer layer) {

@@ -1,7 +1,5 @@
 package io.trainyard.desktop.page.training.layers;
 
-import static org.assertj.core.api.Assertions.within;
-
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.model.LayerView;
 import io.trainyard.desktop.control.Buttons;

@@ -1,7 +1,5 @@
 package io.trainyard.data.item.augmentation;
 
-import static org.assertj.core.api.Assertions.within;
-
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Chunk;

@@ -28,13 +28,12 @@ import org.jspecify.annotations.Nullable;
  * gradInputs  = gradOutputs weightsᵀ
  * </pre>
  *
- * <p>Threads take <em>pieces</em> of the micro-batch, each with its own gradWeights. If copies of
- * those would be too large, there is one piece, and the threads share each of its products. The
- * pieces depend only on the shapes, so the number of threads changes no bit.
+ * <p>Threads take <em>pieces</em> of the micro-batch, each with its own gradWeights. Threads that
+ * get no piece share the products of the others. The pieces depend only on the shapes, so the
+ * number of threads changes no bit.
  */
 public final class Conv2dLayer implements Layer {
   private static final int MAX_PIECES = 16;
-  private static final int MIN_PIECES = 4;
 
   /** The gradWeights of all pieces may take 4 MB. */
   private static final int MAX_FLOATS_OF_PIECES = 1 << 20;
@@ -91,10 +90,10 @@ public final class Conv2dLayer implements Layer {
         options.winograd && WinogradLowering.suits(convolution, in)
             ? new WinogradLowering(convolution, in)
             : new Im2ColLowering(convolution, in);
-    this.inputMargin = new Margin(in, lowering.paddedInput(), convolution.padding());
+    this.inputMargin = new Margin(in, lowering.paddedInput(), convolution.padding(), true);
     this.epilogue =
         new Epilogue(
-            new Margin(convolution.output(in), lowering.paddedOutput(), 0),
+            new Margin(convolution.output(in), lowering.paddedOutput(), 0, options.pool == null),
             options.pool,
             options.relu);
     LayerParameters filters =
@@ -102,7 +101,7 @@ public final class Conv2dLayer implements Layer {
     this.weights =
         new LoweredWeights(filters, convolution.filters(), convolution.fanIn(in), lowering);
     int fitting = Math.min(MAX_PIECES, MAX_FLOATS_OF_PIECES / weights.gradientLayout().size());
-    this.maxPieces = fitting < MIN_PIECES ? 1 : Integer.highestOneBit(fitting);
+    this.maxPieces = Math.max(1, Integer.highestOneBit(fitting));
     this.gradients = new PieceGradients(maxPieces, weights.gradientLayout());
     int[] indexes = lowering.weightIndexes();
     int[] used =
@@ -131,7 +130,7 @@ public final class Conv2dLayer implements Layer {
 
   @Override
   public int parameterCount() {
-    return convolution.biasCount() + convolution.filters() * convolution.fanIn(inputMargin.item());
+    return convolution.biasCount() + convolution.filters() * convolution.fanIn(inputMargin.item);
   }
 
   @Override
@@ -142,7 +141,7 @@ public final class Conv2dLayer implements Layer {
   @Override
   public long heapFloats(int batchSize) {
     return epilogue.heapFloats(batchSize)
-        + (options.needsGradInput ? (long) batchSize * inputMargin.item().size() : 0)
+        + (options.needsGradInput ? (long) batchSize * inputMargin.item.size() : 0)
         + (2L + maxPieces) * weights.gradientLayout().size();
   }
 
@@ -169,7 +168,7 @@ public final class Conv2dLayer implements Layer {
   }
 
   private void readInput(Chunk chunk, int item, BlockedMatrices inputs) {
-    AlignedFloats padded = ConvolutionMemory.current().input;
+    AlignedFloats padded = inputMargin.place(input.row(item), ConvolutionMemory.current().input);
     if (chunk.startsItem()) {
       inputMargin.pad(input.row(item), padded);
     }
@@ -190,9 +189,12 @@ public final class Conv2dLayer implements Layer {
   }
 
   private void writeOutput(BlockedMatrices outputs, Chunk chunk, int item) {
-    AlignedFloats padded = ConvolutionMemory.current().output;
-    lowering.writeOutput(
-        outputs, chunk.stripsOf(item), chunk.startsItem() ? epilogue.reserve(padded) : padded);
+    AlignedFloats padded =
+        epilogue.place(epilogue.output.row(item), ConvolutionMemory.current().output);
+    if (chunk.startsItem()) {
+      epilogue.reserve(padded);
+    }
+    lowering.writeOutput(outputs, chunk.stripsOf(item), padded);
     if (chunk.endsItem()) {
       epilogue.forward(padded, item);
     }
@@ -204,7 +206,7 @@ public final class Conv2dLayer implements Layer {
       gradients.startBatch();
       backwardWeights = options.needsGradInput ? weights.forBackward(pass.splitter()) : null;
     }
-    gradInput.reserve(options.needsGradInput ? pass.batchSize() : 0, inputMargin.item().size());
+    gradInput.reserve(options.needsGradInput ? pass.batchSize() : 0, inputMargin.item.size());
     forEachChunk(
         pass,
         (piece, chunk, inputs, gradOutputs, splitter) -> {
@@ -234,7 +236,7 @@ public final class Conv2dLayer implements Layer {
   }
 
   private void readGradOutput(float[] gradOutput, Chunk chunk, int item, BlockedMatrices target) {
-    AlignedFloats padded = ConvolutionMemory.current().output;
+    AlignedFloats padded = epilogue.place(gradOutput, ConvolutionMemory.current().output);
     if (chunk.startsItem()) {
       epilogue.backward(gradOutput, item, padded);
     }
@@ -242,7 +244,8 @@ public final class Conv2dLayer implements Layer {
   }
 
   private void addGradInput(BlockedMatrices gradInputs, Chunk chunk, int item) {
-    AlignedFloats padded = ConvolutionMemory.current().gradInput;
+    AlignedFloats padded =
+        inputMargin.place(gradInput.row(item), ConvolutionMemory.current().gradInput);
     if (chunk.startsItem()) {
       inputMargin.clear(padded);
     }
@@ -262,8 +265,7 @@ public final class Conv2dLayer implements Layer {
 
   private void forEachChunk(Pass pass, ChunkWork work) {
     int items = pass.batchSize();
-    int wanted = Math.min(maxPieces, items / Chunk.itemsPerChunk(lowering));
-    int pieces = wanted < MIN_PIECES ? 1 : wanted;
+    int pieces = Math.max(1, Math.min(maxPieces, items / Chunk.itemsPerChunk(lowering)));
     pass.splitter()
         .forEach(
             pieces,
@@ -272,8 +274,7 @@ public final class Conv2dLayer implements Layer {
               BlockedMatrices outputs = lowering.outputs().in(ConvolutionMemory.current().outputs);
               for (Chunk chunk :
                   Chunk.of(lowering, piece * items / pieces, (piece + 1) * items / pieces)) {
-                work.compute(
-                    piece, chunk, inputs, outputs, pieces == 1 ? pass.splitter() : Splitter.NONE);
+                work.compute(piece, chunk, inputs, outputs, pass.splitter());
               }
             });
   }

@@ -21,10 +21,9 @@ final class Epilogue {
 
   Epilogue(Margin margin, @Nullable Pool2d pool, boolean relu) {
     this.margin = margin;
-    this.pooling =
-        pool == null ? null : new PoolKernel(pool, margin.item(), margin.padded().rowSize());
+    this.pooling = pool == null ? null : new PoolKernel(pool, margin.item, margin.padded.rowSize());
     this.relu = relu;
-    this.size = (pool == null ? margin.item() : pool.output(margin.item())).size();
+    this.size = (pool == null ? margin.item : pool.output(margin.item)).size();
   }
 
   long heapFloats(int batchSize) {
@@ -36,8 +35,13 @@ final class Epilogue {
     argmax.reserve(pooling == null ? 0 : batchSize, size);
   }
 
-  AlignedFloats reserve(AlignedFloats convolved) {
-    return margin.reserve(convolved);
+  /** Returns where the convolution's output or its gradient is, for the item with this row. */
+  AlignedFloats place(float[] row, AlignedFloats memory) {
+    return margin.place(row, memory);
+  }
+
+  void reserve(AlignedFloats convolved) {
+    margin.reserve(convolved);
   }
 
   void forward(AlignedFloats convolved, int item) {
