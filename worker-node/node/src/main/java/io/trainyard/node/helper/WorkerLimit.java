@@ -38,7 +38,6 @@ public record WorkerLimit(int max, boolean fixed) {
         1 + ExchangeArray.MAX_FLOATS / AveragedState.maxLength(job.layout().parameterCount());
     int batchSize = job.hyperparameters().batchSize();
     if (requested != null) {
-
       long maxByItems =
           Math.max(1, Math.min(batchSize, job.training().items()) / minShardItems(job));
       return new WorkerLimit(

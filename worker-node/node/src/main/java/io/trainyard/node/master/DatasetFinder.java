@@ -15,7 +15,9 @@ import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.service.Datasets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 /** Finds the dataset of a submission. Blocking; safe for use by any thread. */
@@ -30,14 +32,23 @@ record DatasetFinder(Datasets datasets) {
         view, datasets.manifest(view.id()), () -> datasets.isMirrorSymmetric(view.id()));
   }
 
+  /** Also takes the name of the default dataset before it is stored. */
+  TrainingData requireOrExpect(String ref) {
+    return find(ref, /* needed= */ true).expected().orElseGet(() -> require(ref));
+  }
+
   /** Also takes the id of an upload, for the dataset that it would become. */
   TrainingData requireOrPlan(String ref) {
+    // An upload can change, so its answer is kept only for this request, which asks several times.
+    Map<String, Boolean> symmetric = new ConcurrentHashMap<>();
     return datasets
         .planned(ref)
         .map(
             plan ->
                 new TrainingData(
-                    plan.view(), plan.manifest(), () -> datasets.isMirrorSymmetric(ref)))
+                    plan.view(),
+                    plan.manifest(),
+                    () -> symmetric.computeIfAbsent(ref, datasets::isMirrorSymmetric)))
         .orElseGet(() -> require(ref));
   }
 

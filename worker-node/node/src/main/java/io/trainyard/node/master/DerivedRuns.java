@@ -1,6 +1,7 @@
 package io.trainyard.node.master;
 
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -9,6 +10,7 @@ import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.FineTuningRecipe;
 import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.Lineage.Kind;
@@ -87,13 +89,26 @@ record DerivedRuns(Datasets datasets) {
     Hyperparameters settings = parent.spec().hyperparameters();
     Object wanted = changes.additional().get(HyperparameterCatalog.FINE_TUNE.key());
     if (wanted == null || wanted.equals(settings.fineTunes())) {
-      return settings;
+      Object encoder =
+          changes.additional().getOrDefault(HyperparameterCatalog.ENCODER.key(), Encoder.NONE);
+      return encoder.equals(Encoder.NONE) ? settings : withoutAugmentation(settings);
     } else if (!settings.fineTunes()) {
       return FineTuningRecipe.inPlaceOf(settings);
     }
     DatasetView data =
         datasets.find(Objects.requireNonNullElseGet(changes.dataset(), () -> datasetOf(parent)));
     return FineTuningRecipe.frozen(settings, data.trainingItems(), data.classes());
+  }
+
+  /** An encoder allows no augmentation, which the parent may have from its dataset's defaults. */
+  private static Hyperparameters withoutAugmentation(Hyperparameters settings) {
+    Hyperparameters rest = settings;
+    for (HyperparameterDefinition<?> setting : HyperparameterCatalog.additional()) {
+      if (setting.group() == HyperparameterDefinition.Group.AUGMENTATION) {
+        rest = rest.without(setting);
+      }
+    }
+    return rest;
   }
 
   private NewRun newRun(

@@ -64,7 +64,10 @@ public final class SubmissionService {
   }
 
   DatasetDefaultsView defaults(String dataset) {
-    return settings.defaults(datasets.requireOrPlan(dataset));
+    return settings.defaults(
+        dataset.equals(TaskRequest.DEFAULT_DATASET)
+            ? datasets.requireOrExpect(dataset)
+            : datasets.requireOrPlan(dataset));
   }
 
   /** Submits a run that is not derived from another one; without a model type, chooses one. */

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Datasets by name, by default with 1,000 items like MNIST's. For one thread. */
@@ -40,6 +41,7 @@ public final class InMemoryDatasets implements Datasets {
   @Nullable TagLabel tagLabel;
   List<Integer> itemShape = List.of(28, 28, 1);
   int classes = 10;
+  int mirrorTests;
 
   /** If there are any, the only dataset; the newest first. */
   List<DatasetView> versions = List.of();
@@ -86,6 +88,19 @@ public final class InMemoryDatasets implements Datasets {
         null,
         tagLabel,
         null);
+  }
+
+  @Override
+  public Optional<Planned> planned(String id) {
+    return id.equals("upload")
+        ? Optional.of(new Planned(find("mnist"), manifest(id)))
+        : Optional.empty();
+  }
+
+  @Override
+  public boolean isMirrorSymmetric(String id) {
+    mirrorTests++;
+    return true;
   }
 
   @Override

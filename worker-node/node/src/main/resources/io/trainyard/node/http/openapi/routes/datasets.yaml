@@ -135,7 +135,8 @@ routes:
       Returns the default hyperparameters of each model type for this dataset, or why the model type
       cannot learn it. Runs use these values for the fields that a request leaves out. `recommended`
       is what a run of the type `auto` would get, and why; `expected` says about how long the runs
-      take. With the id of an upload, the answer is for the dataset that it would become.
+      take. With the id of an upload, the answer is for the dataset that it would become. `mnist`
+      has defaults before it is stored.
     errors: [DATASET_NOT_FOUND, CASSANDRA_UNAVAILABLE]
 
   DATASET_VERSIONS:
