@@ -167,7 +167,6 @@ final class NewSearchViewModel {
 
   /** The hyperparameters of the model type that are not varied yet. */
   List<HyperparameterDefinition<?>> free() {
-
     return HyperparameterCatalog.all().stream()
         .filter(this::applies)
         .filter(known -> known != HyperparameterCatalog.FINE_TUNE)

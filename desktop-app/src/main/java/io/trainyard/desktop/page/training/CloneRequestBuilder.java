@@ -51,8 +51,7 @@ final class CloneRequestBuilder {
               usual -> {
                 Object before = inherited.getOrDefault(definition.key(), usual);
                 Object after = request.additional().getOrDefault(definition.key(), usual);
-                if (!after.equals(before)
-                    && !LayerSettings.isReplaced(definition, request.additional())) {
+                if (!after.equals(before)) {
                   changed.put(definition.key(), after);
                 }
               });

@@ -50,6 +50,7 @@ final class DatasetChoice extends HBox {
   private boolean settled;
 
   private boolean awaitsDefaults;
+  private boolean defaultsFailed;
 
   /** {@code onChange} is called when datasets or defaults have been loaded. */
   DatasetChoice(PageContext context, NewTrainingViewModel form, Runnable onChange) {
@@ -140,6 +141,7 @@ final class DatasetChoice extends HBox {
 
   private void loadDefaults() {
     selection.changed();
+    defaultsFailed = false;
     Optional<DatasetView> dataset = chosen();
 
     if (dataset.isEmpty()) {
@@ -154,8 +156,11 @@ final class DatasetChoice extends HBox {
         selection.guard(
             BackgroundTask.unlisted(id, progress -> api.defaults(id))
                 .onSuccess(defaults -> useDefaults(dataset.get(), defaults))
-                // The master checks the settings again, so the usual ones are good enough.
-                .onFailure(failure -> useUsualDefaults())));
+                .onFailure(
+                    failure -> {
+                      defaultsFailed = true;
+                      useUsualDefaults();
+                    })));
   }
 
   /** The master knows the settings that apply to MNIST before it has stored it. */
@@ -198,7 +203,10 @@ final class DatasetChoice extends HBox {
   }
 
   void showFacts() {
-    choice.setText(form.choice().map(why -> ReasonTexts.of(texts, why)).orElse(""));
+    choice.setText(
+        defaultsFailed
+            ? texts.get("training.defaultsUnknown")
+            : form.choice().map(why -> ReasonTexts.of(texts, why)).orElse(""));
     facts.setText(
         chosen()
             .map(this::factsOf)

@@ -73,7 +73,6 @@ final class HyperparameterField extends HBox {
       return box;
     } else if (hyperparameter.type() instanceof Switch) {
       CheckBox box = new CheckBox();
-
       bind(typed, box.selectedProperty(), new DefaultAsEmpty<>((Boolean) usual, Boolean::valueOf));
       return box;
     }
