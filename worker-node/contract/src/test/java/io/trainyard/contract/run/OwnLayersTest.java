@@ -3,6 +3,7 @@ package io.trainyard.contract.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchSpec;
@@ -10,6 +11,8 @@ import io.trainyard.contract.search.TrialSettingsGenerator;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * How {@code layers} combines with {@code units} and {@code filters} in runs, clones and trials.
@@ -79,6 +82,21 @@ class OwnLayersTest {
         .allMatch(trial -> !trial.containsKey("layers"));
     assertThatThrownBy(() -> trials(OWN, Map.of(), Map.of("layers", "lenet-5,resnet-8")))
         .hasMessageContaining("such as lenet-5/resnet-8");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'conv 8 padding 0, relu, maxpool 2', true",
+    "'dense 8, relu', true",
+    "'conv 8, relu, maxpool 2', false",
+    "'conv 8 padding 0, relu, avgpool 2', false",
+    "'whiten, relu', false"
+  })
+  void theGradientAppliesOnlyToLayersThatCanSampleIt(String layers, boolean applies) {
+    assertThat(
+            LayerSettings.applies(
+                HyperparameterCatalog.GRADIENT, ModelType.CNN, settings(Map.of("layers", layers))))
+        .isEqualTo(applies);
   }
 
   @Test

@@ -43,9 +43,16 @@ public final class LayerSettings {
         : SIZES.contains(setting.key());
   }
 
-  /** No item can skip the backward pass of such a layer. */
+  /** Of the layers on pictures, only those of {@code filters} let items skip the backward pass. */
   private static boolean needsWholeBatch(LayerSpec layer) {
-    return layer instanceof LayerSpec.BatchNorm || layer instanceof LayerSpec.Residual;
+    if (layer instanceof LayerSpec.Conv conv) {
+      return !conv.equals(new LayerSpec.Conv(conv.filters(), 3, 1, 0));
+    } else if (layer instanceof LayerSpec.Pool) {
+      return !layer.equals(new LayerSpec.Pool(true, 2, 2));
+    }
+    return layer instanceof LayerSpec.BatchNorm
+        || layer instanceof LayerSpec.Residual
+        || layer instanceof LayerSpec.Whiten;
   }
 
   /** Throws INVALID_HYPERPARAMETER if a user has given both ways. */
