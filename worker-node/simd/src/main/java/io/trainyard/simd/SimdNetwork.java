@@ -1,6 +1,7 @@
 package io.trainyard.simd;
 
 import io.trainyard.simd.Layer.Pass;
+import io.trainyard.simd.featuremap.BatchStatistics;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import io.trainyard.simd.optimizer.WholeGradientUpdate;
 import io.trainyard.simd.tile.GemmTile;
@@ -79,15 +80,6 @@ public final class SimdNetwork {
         normalizes
             ? options.normalizedItems
             : (int) Math.max(1, Math.min(MAX_MICRO_BATCH_SIZE, fitting));
-  }
-
-  /**
-   * Returns the first item of each micro-batch, followed by the batch size, for a network with
-   * batch normalization. The sizes are even, because a small remainder would have noisy statistics.
-   */
-  public static int[] normalizationGroups(int batchSize, int maxItems) {
-    int count = (batchSize + maxItems - 1) / maxItems;
-    return IntStream.rangeClosed(0, count).map(i -> (int) ((long) i * batchSize / count)).toArray();
   }
 
   /** Returns whether the layers take so little heap that they need no other check. */
@@ -185,7 +177,7 @@ public final class SimdNetwork {
     int count = (batchSize + microBatchSize - 1) / microBatchSize;
     int[] starts =
         normalizes && training
-            ? normalizationGroups(batchSize, microBatchSize)
+            ? BatchStatistics.groups(batchSize, microBatchSize)
             : IntStream.rangeClosed(0, count)
                 .map(i -> Math.min(batchSize, i * microBatchSize))
                 .toArray();

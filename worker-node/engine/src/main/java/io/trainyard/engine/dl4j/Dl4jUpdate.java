@@ -16,8 +16,18 @@ import org.nd4j.linalg.indexing.NDArrayIndex;
  * gradient, so this class has them, written with ND4J.
  */
 public record Dl4jUpdate(Dl4jModel network, WholeGradientUpdate.Settings settings) {
+  /**
+   * The settings of a step that DL4J's optimizer does not have. An {@link OptimizerStep} would need
+   * the Vector API.
+   */
+  public record Step(
+      double learningRate,
+      double weightDecay,
+      List<OptimizerStep.Group> groups,
+      double batchWeight) {}
+
   /** Updates the parameters with the network's gradient, which is the sum over the batch. */
-  public void apply(OptimizerStep step, int batchSize) {
+  public void apply(Step step, int batchSize) {
     INDArray parameters = network.model().params();
     INDArray gradient = Objects.requireNonNull(network.gradients());
     double factor =
@@ -59,13 +69,15 @@ public record Dl4jUpdate(Dl4jModel network, WholeGradientUpdate.Settings setting
   }
 
   /** Computes Muon's step, and returns the action that puts it in the place of Adam's. */
-  private Runnable muon(ParameterTensor tensor, INDArray gradient, OptimizerStep step) {
-    OptimizerStep.Group group = step.groupOf(tensor.first());
+  private Runnable muon(ParameterTensor tensor, INDArray gradient, Step step) {
+    OptimizerStep.Group group = OptimizerStep.Group.of(tensor.first(), step.groups());
     int momentumStart = group.firstMomentOf(tensor.first(), 2);
     INDArray state = network.updater().getStateViewArray();
     INDArray momentum = copy(state, momentumStart, tensor).muli(Muon.MOMENTUM).addi(gradient);
     INDArray weights = copy(network.model().params(), tensor.first(), tensor);
-    weights.muli(Muon.decayFactor(tensor, step, weights.norm2Number().doubleValue()));
+    weights.muli(
+        tensor.muonDecayFactor(
+            weights.norm2Number().doubleValue(), step.learningRate(), step.weightDecay()));
     weights.subi(
         orthogonalized(momentum.mul(Muon.MOMENTUM).addi(gradient))
             .muli(Muon.RATE_FACTOR * step.learningRate() * group.rateFactor()));

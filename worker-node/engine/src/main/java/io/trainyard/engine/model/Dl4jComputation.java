@@ -12,8 +12,7 @@ import io.trainyard.engine.network.NetworkLayer;
 import io.trainyard.engine.targets.ClassificationTarget;
 import io.trainyard.engine.targets.Dl4jTweedieLoss;
 import io.trainyard.engine.targets.Target;
-import io.trainyard.simd.SimdNetwork;
-import io.trainyard.simd.featuremap.BatchNormLayer;
+import io.trainyard.simd.featuremap.BatchStatistics;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import java.nio.FloatBuffer;
 import java.util.List;
@@ -40,7 +39,6 @@ final class Dl4jComputation implements Computation {
   private final Target target;
   private final NativeBatchArrays arrays;
   private final Dl4jUpdate update;
-  private final Optimizer optimizer;
   private final double weightDecay;
   private final int normalizedItems;
   private float @Nullable [] appliedClassWeights;
@@ -53,7 +51,6 @@ final class Dl4jComputation implements Computation {
     this.target = layout.target();
     this.arrays = new NativeBatchArrays(layout);
     this.update = new Dl4jUpdate(network, NetworkConfiguration.update(layout, settings));
-    this.optimizer = Optimizer.of(settings, layout.model());
     this.weightDecay = settings.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model());
     this.normalizedItems =
         layout.description().has(LayerSpec.BatchNorm.class)
@@ -97,12 +94,8 @@ final class Dl4jComputation implements Computation {
     Nd4j.getRandom().setSeed(settings.seed());
     double loss = backpropagate(arrays.features(batch), arrays.targets(batch), batch.items());
     update.apply(
-        optimizer.step(
-            settings,
-            layout.architecture().adamBeta2(),
-            network.iteration(),
-            weightDecay,
-            groups.all()),
+        new Dl4jUpdate.Step(
+            settings.learningRate(), weightDecay, groups.all(), settings.batchWeight()),
         batch.items());
     network.setIteration(network.iteration() + 1);
     return new StepResult(loss, score);
@@ -110,7 +103,7 @@ final class Dl4jComputation implements Computation {
 
   /** Sums the gradients of the same groups of items in which the fast path applies batch norm. */
   private double backpropagate(INDArray features, INDArray targets, int items) {
-    int[] starts = SimdNetwork.normalizationGroups(items, normalizedItems);
+    int[] starts = BatchStatistics.groups(items, normalizedItems);
     int count = starts.length - 1;
     if (count == 1) {
       return backpropagateGroup(features, targets, network.iteration());
@@ -164,9 +157,9 @@ final class Dl4jComputation implements Computation {
     float[] variances = new float[means.length];
     for (int i = 0, j = means.length; i < means.length; i++, j++) {
       means[i] = parameters.get(first + i) - gradient[i];
-      variances[i] = (float) BatchNormLayer.variance(parameters.get(first + j) - gradient[j]);
+      variances[i] = (float) BatchStatistics.variance(parameters.get(first + j) - gradient[j]);
     }
-    BatchNormLayer.updateStatistics(parameters, first, means, variances, earlierGroups);
+    BatchStatistics.update(parameters, first, means, variances, earlierGroups);
   }
 
   @Override

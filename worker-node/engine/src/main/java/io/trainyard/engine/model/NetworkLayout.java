@@ -20,7 +20,7 @@ import io.trainyard.engine.tags.MultiLabelTarget;
 import io.trainyard.engine.targets.ClassificationTarget;
 import io.trainyard.engine.targets.RegressionTarget;
 import io.trainyard.engine.targets.Target;
-import io.trainyard.simd.optimizer.Muon;
+import io.trainyard.simd.optimizer.ParameterTensor;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -205,7 +205,7 @@ public record NetworkLayout(
   /** Estimates the multiply-adds that Muon needs in each step; 0 for another optimizer. */
   public long muonMultiplyAdds(Hyperparameters settings) {
     return NetworkConfiguration.update(this, settings).tensors().stream()
-        .mapToLong(Muon::multiplyAdds)
+        .mapToLong(ParameterTensor::muonMultiplyAdds)
         .sum();
   }
 

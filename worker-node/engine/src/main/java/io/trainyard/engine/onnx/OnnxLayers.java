@@ -8,6 +8,7 @@ import io.trainyard.engine.network.NamedParameter;
 import io.trainyard.engine.network.NetworkLayer;
 import io.trainyard.simd.Activation;
 import io.trainyard.simd.featuremap.BatchNormLayer;
+import io.trainyard.simd.featuremap.BatchStatistics;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.FloatBuffer;
@@ -173,7 +174,7 @@ final class OnnxLayers {
         bytes(stored).asReadOnlyByteBuffer().order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer();
     float[] variances = new float[logarithms.remaining()];
     for (int i = 0; i < variances.length; i++) {
-      variances[i] = (float) BatchNormLayer.variance(logarithms.get(i));
+      variances[i] = (float) BatchStatistics.variance(logarithms.get(i));
     }
     return graph.floats(stored.shape(), variances);
   }

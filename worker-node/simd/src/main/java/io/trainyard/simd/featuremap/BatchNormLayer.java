@@ -4,7 +4,6 @@ import io.trainyard.simd.GradientReceiver;
 import io.trainyard.simd.Layer;
 import io.trainyard.simd.LayerParameters;
 import io.trainyard.simd.Matrix;
-import java.nio.FloatBuffer;
 import java.util.function.IntConsumer;
 
 /**
@@ -28,12 +27,6 @@ import java.util.function.IntConsumer;
 public final class BatchNormLayer implements Layer {
   public static final float EPSILON = 1e-5f;
 
-  /** The running statistics are a mean of about the last 40 micro-batches. */
-  private static final double MOMENTUM = 0.05;
-
-  /** It keeps the logarithm finite, and is negligible beside epsilon. */
-  private static final double MIN_VARIANCE = 1e-12;
-
   private final LayerParameters parameters;
   private final FeatureMap map;
   private final int channels;
@@ -49,33 +42,6 @@ public final class BatchNormLayer implements Layer {
     this.channels = map.channels();
     this.kernel = new BatchNormKernel(map, relu);
     this.variance = new float[channels];
-  }
-
-  /** Converts a stored logarithm of a standard deviation. */
-  public static double variance(double logDeviation) {
-    return StrictMath.pow(10, 2 * logDeviation);
-  }
-
-  /**
-   * Moves the running statistics, which begin at this index, towards those of a micro-batch. The
-   * first micro-batches move them further, so that nothing of the initial values remains after a
-   * short training.
-   */
-  public static void updateStatistics(
-      FloatBuffer parameters,
-      int first,
-      float[] means,
-      float[] variances,
-      long earlierMicroBatches) {
-    double momentum = Math.max(MOMENTUM, 2.0 / (earlierMicroBatches + 2));
-    for (int channel = 0; channel < variances.length; channel++) {
-      int at = first + channel;
-      parameters.put(at, (float) ((1 - momentum) * parameters.get(at) + momentum * means[channel]));
-      at += variances.length;
-      double running =
-          (1 - momentum) * variance(parameters.get(at)) + momentum * variances[channel];
-      parameters.put(at, (float) (StrictMath.log10(Math.max(MIN_VARIANCE, running)) / 2));
-    }
   }
 
   @Override
@@ -102,7 +68,7 @@ public final class BatchNormLayer implements Layer {
       parameters.read(2 * channels, kernel.center, 0, channels);
       parameters.read(3 * channels, variance, 0, channels);
       for (int channel = 0; channel < channels; channel++) {
-        variance[channel] = (float) variance(variance[channel]);
+        variance[channel] = (float) BatchStatistics.variance(variance[channel]);
       }
     }
     parameters.read(0, kernel.scale, 0, channels);
@@ -128,7 +94,7 @@ public final class BatchNormLayer implements Layer {
     }
     // A single item says nothing about the variance between items.
     if (pass.batchSize() > 1 || map.pixels() > 1) {
-      updateStatistics(
+      BatchStatistics.update(
           parameters.buffer(),
           parameters.offset() + 2 * channels,
           kernel.center,

@@ -57,21 +57,6 @@ public final class Muon {
     this.splitter = splitter;
   }
 
-  /** Counts the multiply-adds of a step; 0 for a tensor that Muon does not train. */
-  public static long multiplyAdds(ParameterTensor tensor) {
-    long side = Math.min(tensor.rows(), tensor.columns());
-    return tensor.update() == ParameterTensor.Update.RULE
-        ? 0
-        : NEWTON_SCHULZ_STEPS * side * (2L * tensor.size() + side * side);
-  }
-
-  /** Returns the factor by which a step multiplies a weight that has this norm. */
-  public static double decayFactor(ParameterTensor tensor, OptimizerStep step, double norm) {
-    return tensor.update() == ParameterTensor.Update.MUON_WITH_FIXED_NORM
-        ? Math.sqrt(tensor.rows()) / (norm + EPSILON)
-        : 1 - step.learningRate() * step.decoupledDecay();
-  }
-
   /** The gradient is the sum over the batch, at the indexes of the parameters. */
   void update(
       FloatBuffer parameters,
@@ -80,7 +65,7 @@ public final class Muon {
       OptimizerStep step,
       int batchSize) {
     int columns = tensor.columns();
-    OptimizerStep.Group group = step.groupOf(tensor.first());
+    OptimizerStep.Group group = OptimizerStep.Group.of(tensor.first(), step.groups());
     int momentum = group.firstMomentOf(tensor.first(), 2);
     weights.reserve(tensor.rows(), columns);
     direction.reserve(tensor.rows(), columns);
@@ -96,7 +81,8 @@ public final class Muon {
           parameters.get(tensor.first() + row * columns, buffer, 0, columns);
         });
     Matrix orthogonal = orthogonalize();
-    float decayFactor = (float) decayFactor(tensor, step, norm(weights));
+    float decayFactor =
+        (float) tensor.muonDecayFactor(norm(weights), step.learningRate(), step.decoupledDecay());
     float stepSize = (float) (RATE_FACTOR * step.learningRate() * group.rateFactor());
     splitter.forEachRow(
         tensor.rows(),

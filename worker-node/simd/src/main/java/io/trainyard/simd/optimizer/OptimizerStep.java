@@ -38,11 +38,6 @@ public record OptimizerStep(
         rule, learningRate, iteration, l2, decoupledDecay, groups, batchWeight * factor);
   }
 
-  /** Returns the group of a parameter that is trained. */
-  public Group groupOf(int parameter) {
-    return groups.stream().filter(group -> parameter < group.end).findFirst().orElseThrow();
-  }
-
   /**
    * A parameter group: consecutive parameters with the same learning rate. Its optimizer state
    * follows that of the group before it: the first moments, and then for Adam the second moments.
@@ -55,6 +50,11 @@ public record OptimizerStep(
   public record Group(int first, int end, double rateFactor, int untrainedBefore) {
     public Group(int first, int end, double rateFactor) {
       this(first, end, rateFactor, 0);
+    }
+
+    /** Returns the group of a parameter that is trained. */
+    public static Group of(int parameter, List<Group> groups) {
+      return groups.stream().filter(group -> parameter < group.end).findFirst().orElseThrow();
     }
 
     /**
