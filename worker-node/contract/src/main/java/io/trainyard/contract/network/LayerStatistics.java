@@ -1,0 +1,26 @@
+package io.trainyard.contract.network;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One layer at one iteration. A figure is null if the layer has no such thing, or if it is not
+ * finite.
+ *
+ * @param layer the name of its {@link io.trainyard.contract.model.LayerView}
+ * @param gradient the root mean square of the gradient of the mean loss by its weights
+ * @param updateRatio the norm of one step's change of its weights, divided by their norm
+ * @param activationMean the mean of its outputs
+ * @param activationDeviation their standard deviation
+ * @param deadShare the share of its units or channels that pass on no gradient for any measured
+ *     item, from 0 to 1: a ReLU that stays at 0, or a saturated sigmoid or tanh
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record LayerStatistics(
+    String layer,
+    @Nullable Double gradient,
+    @Nullable Double updateRatio,
+    @Nullable Double activationMean,
+    @Nullable Double activationDeviation,
+    @Nullable Double deadShare,
+    @Nullable Histogram weights) {}

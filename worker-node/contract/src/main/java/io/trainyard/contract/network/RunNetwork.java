@@ -1,0 +1,21 @@
+package io.trainyard.contract.network;
+
+import io.trainyard.contract.model.LayerView;
+import io.trainyard.contract.score.Finding;
+import java.util.List;
+
+/**
+ * The network of a run, and how it has learned so far.
+ *
+ * @param layers empty if the run has no network, or if it is not known yet
+ * @param samples oldest first; empty for a run of Trainyard 0.5.0 or older
+ * @param findings what keeps the network from learning, the cause first
+ */
+public record RunNetwork(
+    String runId, List<LayerView> layers, List<NetworkSample> samples, List<Finding> findings) {
+  public RunNetwork {
+    layers = List.copyOf(layers);
+    samples = List.copyOf(samples);
+    findings = List.copyOf(findings);
+  }
+}
