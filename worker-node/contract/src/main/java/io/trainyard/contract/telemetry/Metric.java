@@ -3,9 +3,12 @@ package io.trainyard.contract.telemetry;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Score;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +52,10 @@ public sealed interface Metric {
    *     before it trained on them; null from an older worker
    * @param load what the worker uses; null from an older worker
    * @param contributions what each of several workers contributes; null except about once a second
+   * @param learningRate the rate of the last step, after its schedule; null from an older worker
+   * @param network the statistics of the layers; null except at a few points of a run
+   * @param findings what keeps the network from learning; null unless that has changed, and empty
+   *     if the earlier findings no longer hold
    */
   record Iteration(
       String runId,
@@ -65,11 +72,56 @@ public sealed interface Metric {
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer workers,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double accuracy,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WorkerLoad load,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RunWorkers contributions)
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RunWorkers contributions,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double learningRate,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NetworkSample network,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Finding> findings)
       implements Metric {
+
+    public Iteration {
+      findings = findings == null ? null : List.copyOf(findings);
+    }
 
     public @Nullable Score trainingScore() {
       return Score.ofAccuracy(accuracy);
+    }
+
+    /** A metric without learning rate, statistics and findings. */
+    public Iteration(
+        String runId,
+        int attempt,
+        long sequence,
+        String workerId,
+        int epoch,
+        int epochs,
+        long iteration,
+        long totalIterations,
+        double loss,
+        double imagesPerSecond,
+        Instant at,
+        @Nullable Integer workers,
+        @Nullable Double accuracy,
+        @Nullable WorkerLoad load,
+        @Nullable RunWorkers contributions) {
+      this(
+          runId,
+          attempt,
+          sequence,
+          workerId,
+          epoch,
+          epochs,
+          iteration,
+          totalIterations,
+          loss,
+          imagesPerSecond,
+          at,
+          workers,
+          accuracy,
+          load,
+          contributions,
+          null,
+          null,
+          null);
     }
 
     /** A metric without contributions. */
@@ -182,7 +234,10 @@ public sealed interface Metric {
           workers,
           accuracy,
           load,
-          contributions);
+          contributions,
+          learningRate,
+          network,
+          findings);
     }
   }
 
