@@ -143,6 +143,8 @@ public record EstimateTexts(Translations texts) {
     return texts
         .sentences()
         .find("finding." + finding.code(), finding.values().toArray())
+        // An older version gave fewer values for some codes, which leaves their places unfilled.
+        .filter(text -> !text.matches(".*\\{\\d}.*"))
         .orElse(finding.text());
   }
 }

@@ -6,6 +6,7 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -36,10 +37,43 @@ class FindingTextsTest {
         .doesNotContain("{");
   }
 
+  @Test
+  void aFindingWithTheFewerValuesOfAnOlderVersionKeepsItsStoredText() {
+    Finding old =
+        new Finding("LEARNING_RATE_TOO_HIGH", List.of(0.2, 0.001), "Stored.", Remedy.none());
+
+    assertThat(text(Language.GERMAN, old)).isEqualTo("Stored.");
+  }
+
   private static Example example(FindingCode code) {
     return switch (code) {
       case LEARNING_RATE_TOO_HIGH ->
-          of("Lernrate 0,2 ist vielleicht zu hoch. Beginnen Sie neu mit 0,0005.", 0.2, 0.0005);
+          of(
+              "Schicht dense1 um 4,5 %, und der Trainingsverlust beträgt 98 % des Verlusts beim Raten. Verwenden Sie die Lernrate 0,0005.",
+              0.2, 0.0005, "dense1", 4.5, 98);
+      case LEARNING_RATE_TOO_LOW ->
+          of(
+              "Lernrate 0,00002 liegt weit unter der üblichen von 0,001",
+              2e-5,
+              0.001,
+              "dense1",
+              2500,
+              97);
+      case DEAD_UNITS -> of("Schicht relu2 sind 94 % der Einheiten tot", "relu2", 94, 1);
+      case VANISHING_GRADIENTS ->
+          of(
+              "dense1 sind sie 4.000-mal kleiner als in der Schicht output",
+              "dense1",
+              "output",
+              4000,
+              0);
+      case VALIDATION_LOSS_RISES ->
+          of(
+              "Epoche 4 ist sein Trainingsverlust um 80 % gesunken, sein Validierungsverlust aber um 35 %",
+              4, 35, 80);
+      case ENDS_TOO_EARLY ->
+          of("Epoche 4 von 5 senkte den Validierungsverlust noch um 12 %", 4, 5, 12);
+      case WORSE_THAN_GUESSING -> of("seine Genauigkeit 38 %, beim Raten 45 %", 600, 38.0, 45.0, 0);
       case NO_BETTER_THAN_GUESSING -> of("ob die Labels stimmen", 400);
       case PRETRAINED_WOULD_HELP ->
           of(

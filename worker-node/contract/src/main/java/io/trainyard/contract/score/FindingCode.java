@@ -8,7 +8,11 @@ import java.util.List;
  * all numbers are rounded for display.
  */
 public enum FindingCode {
-  /** The model only guesses, after a training with an unusual rate (that rate, a usual one). */
+  /**
+   * The learning rate is too high (that rate, a better one, a layer, percent by which one step
+   * changes its weights or 0 if that is unknown, the training loss in percent of that of guessing).
+   * Version 0.5.0 gave only the first two.
+   */
   LEARNING_RATE_TOO_HIGH,
   /** The interval includes the baseline (items). */
   NO_BETTER_THAN_GUESSING,
@@ -81,7 +85,37 @@ public enum FindingCode {
   /**
    * Fine-tuning reads only the start of long texts (cut texts, all texts, tokens that it reads).
    */
-  TEXTS_CUT;
+  TEXTS_CUT,
+  /**
+   * The learning rate is too low (that rate, a usual one, a layer, the size of its weights divided
+   * by that of a step or 0 if that is unknown, the training loss in percent of that of guessing).
+   */
+  LEARNING_RATE_TOO_LOW,
+  /**
+   * Most units of a layer pass on no gradient (layer, percent of its units, 0 if a lower rate is
+   * the remedy or 1 for other layers or 2 for less weight decay).
+   */
+  DEAD_UNITS,
+  /**
+   * The gradient shrinks on its way back (first layer, last layer, by which factor, 0 if ReLU is
+   * the remedy or 1 for batch norm).
+   */
+  VANISHING_GRADIENTS,
+  /**
+   * A run that still trains overfits (its best epoch, percent by which the validation loss has
+   * risen since, percent by which the training loss has fallen).
+   */
+  VALIDATION_LOSS_RISES,
+  /**
+   * A run that still trains will end too early (epochs that are done, planned epochs, percent by
+   * which the last one reduced the validation loss).
+   */
+  ENDS_TOO_EARLY,
+  /**
+   * The score is worse than that of guessing (items, score, score of guessing, 0 for accuracy or 1
+   * for F1 or 2 for error).
+   */
+  WORSE_THAN_GUESSING;
 
   public Finding with(Remedy remedy, Object... values) {
     return new Finding(

@@ -6,17 +6,21 @@ import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.TaskRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -24,10 +28,10 @@ import java.util.stream.Collectors;
  *
  * @param action {@code continue} or {@code clone} the run, {@code train} a new one, {@code
  *     fine-tune} its encoder in a new one, {@code inspect} its mistakes, {@code add-data}, {@code
- *     leave-out} columns, store a {@code threshold}, or {@code none} if the text says all. A newer
- *     node may send another one
- * @param request the body for the route that continues, clones or submits a run, or stores a
- *     threshold; else empty
+ *     leave-out} columns, store a {@code threshold}, {@code steer} a run that still trains, or
+ *     {@code none} if the text says all. A newer node may send another one
+ * @param request the body for the route that continues, clones, steers or submits a run, or stores
+ *     a threshold; else empty
  */
 public record Remedy(String action, Map<String, Object> request) {
 
@@ -39,6 +43,7 @@ public record Remedy(String action, Map<String, Object> request) {
   public static final String ADD_DATA = "add-data";
   public static final String LEAVE_OUT = "leave-out";
   public static final String THRESHOLD = "threshold";
+  public static final String STEER = "steer";
   public static final String NONE = "none";
 
   private static final int ID_PREFIX = 12;
@@ -55,6 +60,11 @@ public record Remedy(String action, Map<String, Object> request) {
   /** Takes fields of a {@link CloneRequest}. */
   public static Remedy cloneWith(Map<String, Object> settings) {
     return new Remedy(CLONE, settings);
+  }
+
+  /** Takes fields of a {@link SteerRequest}. Only a finding of a run that still trains has it. */
+  public static Remedy steer(Map<String, Object> settings) {
+    return new Remedy(STEER, settings);
   }
 
   /** Takes fields of a {@link TaskRequest} whose options have the same names. */
@@ -100,6 +110,21 @@ public record Remedy(String action, Map<String, Object> request) {
   }
 
   /**
+   * Returns the clone that has the settings of a steering from its start, and any other remedy as
+   * it is.
+   */
+  public Remedy withoutSteering() {
+    return action.equals(STEER) ? cloneWith(request) : this;
+  }
+
+  /**
+   * Returns what to offer while the run trains: this remedy, and after a steering also a new run.
+   */
+  public List<Remedy> alternatives() {
+    return action.equals(STEER) ? List.of(this, withoutSteering()) : List.of(this);
+  }
+
+  /**
    * The command line; empty for an unknown action.
    *
    * @param run the id of the run, or a prefix of it
@@ -107,13 +132,16 @@ public record Remedy(String action, Map<String, Object> request) {
   public Optional<String> command(String run) {
     return Optional.ofNullable(
         switch (action) {
-          case CONTINUE -> "trainyard continue " + run + options(" --%s %s");
-          case CLONE -> "trainyard clone " + run + options(" --set %s=%s");
+          case CONTINUE -> "trainyard continue " + run + options(Remedy::option);
+          case STEER -> "trainyard steer " + run + options(Remedy::option);
+          case CLONE ->
+              "trainyard clone "
+                  + run
+                  + options((key, value) -> "--set " + shellWord(key + "=" + text(value)));
 
-          case TRAIN, FINE_TUNE ->
-              "trainyard train"
-                  + request.entrySet().stream().map(Remedy::option).collect(Collectors.joining());
-          case THRESHOLD -> "trainyard model threshold " + run + options(" %2$s");
+          case TRAIN, FINE_TUNE -> "trainyard train" + options(Remedy::option);
+          case THRESHOLD ->
+              "trainyard model threshold " + run + options((key, value) -> shellWord(text(value)));
           case INSPECT -> "trainyard report " + run;
           case ADD_DATA -> "trainyard train LARGER_FILE_OR_FOLDER";
           default -> null;
@@ -130,28 +158,40 @@ public record Remedy(String action, Map<String, Object> request) {
     return action.equals(CLONE) ? Optional.of(requestAs(CloneRequest.class)) : Optional.empty();
   }
 
+  public Optional<SteerRequest> steerRequest() {
+    return action.equals(STEER) ? Optional.of(requestAs(SteerRequest.class)) : Optional.empty();
+  }
+
   public Optional<TaskRequest> trainRequest() {
     return action.equals(TRAIN) || action.equals(FINE_TUNE)
         ? Optional.of(requestAs(TaskRequest.class))
         : Optional.empty();
   }
 
-  private String options(String format) {
+  private String options(BiFunction<String, Object, String> option) {
     return request.entrySet().stream()
-        .map(field -> format.formatted(shellWord(field.getKey()), shellWord(field.getValue())))
+        .map(field -> " " + option.apply(field.getKey(), field.getValue()))
         .collect(Collectors.joining());
   }
 
-  private static String option(Map.Entry<String, Object> field) {
-    String name = shellWord(field.getKey()).replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
-    return " --"
-        + name
-        + (Boolean.TRUE.equals(field.getValue()) ? "" : " " + shellWord(field.getValue()));
+  private static String option(String key, Object value) {
+    String name = shellWord("--" + key.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT));
+    return Boolean.TRUE.equals(value) ? name : name + " " + shellWord(text(value));
   }
 
-  /** Users paste the command into a shell, and an imported run can say anything. */
-  private static String shellWord(Object value) {
-    return String.valueOf(value).replaceAll("[^\\w.,-]", "_");
+  private static String text(Object value) {
+    return value instanceof Double number && Double.isFinite(number)
+        ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
+        : String.valueOf(value);
+  }
+
+  /**
+   * Users paste the command into a shell, and an imported run can say anything. Only those
+   * characters are kept that sh, cmd and PowerShell all take literally between double quotes.
+   */
+  private static String shellWord(String text) {
+    String safe = text.replaceAll("[^\\w .,()=-]", "_");
+    return safe.matches("[\\w.=-]+") ? safe : '"' + safe + '"';
   }
 
   private <T> T requestAs(Class<T> type) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.ContinueRequest;
+import io.trainyard.contract.run.SteerRequest;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -32,8 +33,28 @@ class RemedyTest {
 
   @Test
   void aValueStaysOneWordOfTheCommand() {
-    assertThat(Remedy.cloneWith(Map.of("name", "a; b")).command("3f2a"))
-        .contains("trainyard clone 3f2a --set name=a__b");
+    assertThat(Remedy.cloneWith(Map.of("name", "a; $b `c` %d% \"e\\!")).command("3f2a"))
+        .contains("trainyard clone 3f2a --set \"name=a_ _b _c_ _d_ _e__\"");
+  }
+
+  @Test
+  void layersAreQuoted() {
+    assertThat(
+            Remedy.cloneWith(Map.of("layers", "dense 8, residual(dense 8, relu)")).command("3f2a"))
+        .contains("trainyard clone 3f2a --set \"layers=dense 8, residual(dense 8, relu)\"");
+  }
+
+  @Test
+  void aSteeringOffersANewRunToo() throws IOException {
+    Remedy steer = sent(Remedy.steer(Map.of("learningRate", 0.0002)));
+
+    assertThat(steer.steerRequest()).contains(new SteerRequest(0.0002, null));
+    assertThat(steer.alternatives())
+        .map(remedy -> remedy.command("3f2a").orElseThrow())
+        .containsExactly(
+            "trainyard steer 3f2a --learning-rate 0.0002",
+            "trainyard clone 3f2a --set learningRate=0.0002");
+    assertThat(Remedy.moreEpochs(3).alternatives()).containsExactly(Remedy.moreEpochs(3));
   }
 
   private static Remedy sent(Remedy remedy) throws IOException {

@@ -138,7 +138,8 @@ final class Findings {
     Remedy remedy = Remedy.cloneWith(Map.of(HyperparameterCatalog.LEARNING_RATE.key(), usual));
     return learningRate < HIGH_LEARNING_RATE
         ? Optional.empty()
-        : Optional.of(FindingCode.LEARNING_RATE_TOO_HIGH.with(remedy, learningRate, usual));
+        : Optional.of(
+            FindingCode.LEARNING_RATE_TOO_HIGH.with(remedy, learningRate, usual, "", 0, 100));
   }
 
   private Optional<Finding> pretrained() {

@@ -58,8 +58,7 @@ class FindingsTest {
         .hasValueSatisfying(clone -> assertThat(clone.learningRate()).isEqualTo(0.001));
     assertThat(noise.assess().findings().stream().map(Finding::text).limit(2))
         .satisfiesExactly(
-            rate ->
-                assertThat(rate).contains("rate of 0.2 may be too high. Start again with 0.001."),
+            rate -> assertThat(rate).contains("rate of 0.2 is too high"),
             guessing ->
                 assertThat(guessing)
                     .startsWith("On " + estimate(noise).items() + " held-out items"));
