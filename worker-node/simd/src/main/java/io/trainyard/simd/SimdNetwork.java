@@ -89,7 +89,12 @@ public final class SimdNetwork {
 
   /** Returns the most heap that the layers take, for batches of any size. */
   public long heapBytes() {
-    return Float.BYTES * (heapFloats(microBatchSize) + layers.extraHeapFloats(microBatchSize));
+    return heapBytes(microBatchSize);
+  }
+
+  /** Returns the heap that the layers take for a micro-batch of this size. */
+  public long heapBytes(int items) {
+    return Float.BYTES * (heapFloats(items) + layers.extraHeapFloats(items));
   }
 
   /** Returns whether the parameters are in this very buffer. */
@@ -106,7 +111,7 @@ public final class SimdNetwork {
   public float[] predict(float[] features, int batchSize) {
     int outputSize = layers.outputSize();
     float[] result = new float[batchSize * outputSize];
-    for (Pass pass : passes(batchSize, false, 0, 0)) {
+    for (Pass pass : passes(batchSize, microBatchSize, false, 0, 0)) {
       splitter.runAsBusyThread(() -> predictMicroBatch(features, pass, result, outputSize));
     }
     return result;
@@ -150,7 +155,7 @@ public final class SimdNetwork {
     allowReordering(stored ? List.of() : fused.firstGroupRegions());
     splitter.runAsBusyThread(
         () -> {
-          for (Pass pass : passes(batchSize, true, seed, step.iteration())) {
+          for (Pass pass : passes(batchSize, microBatchSize, true, seed, step.iteration())) {
             trainMicroBatch(
                 features,
                 pass,
@@ -165,6 +170,22 @@ public final class SimdNetwork {
         });
   }
 
+  /**
+   * Writes the gradient, summed over the items, into a buffer. Of the parameters, only the running
+   * statistics of batch norm change.
+   *
+   * @param maxItems limits the size of a micro-batch further
+   */
+  public void gradient(float[] features, int batchSize, int maxItems, Loss loss, FloatBuffer sum) {
+    GradientAccumulator accumulator = new GradientAccumulator(sum);
+    for (Pass pass : passes(batchSize, Math.min(maxItems, microBatchSize), true, 0, 0)) {
+      GradientReceiver receiver =
+          accumulator.forMicroBatch(
+              pass.position().isFirst(), pass.position().isLast(), accumulator.storing());
+      splitter.runAsBusyThread(() -> trainMicroBatch(features, pass, loss, receiver));
+    }
+  }
+
   private void trainMicroBatch(float[] features, Pass pass, Loss loss, GradientReceiver receiver) {
     Matrix logits = forward(features, pass);
     Matrix gradLogits = lossBackward(logits, pass, loss);
@@ -173,14 +194,13 @@ public final class SimdNetwork {
     layers.backward(backwardPass.select(gradLogits), backwardPass, receiver);
   }
 
-  private List<Pass> passes(int batchSize, boolean training, long seed, long iteration) {
-    int count = (batchSize + microBatchSize - 1) / microBatchSize;
+  private List<Pass> passes(
+      int batchSize, int maxItems, boolean training, long seed, long iteration) {
+    int count = (batchSize + maxItems - 1) / maxItems;
     int[] starts =
         normalizes && training
-            ? BatchStatistics.groups(batchSize, microBatchSize)
-            : IntStream.rangeClosed(0, count)
-                .map(i -> Math.min(batchSize, i * microBatchSize))
-                .toArray();
+            ? BatchStatistics.groups(batchSize, maxItems)
+            : IntStream.rangeClosed(0, count).map(i -> Math.min(batchSize, i * maxItems)).toArray();
     List<Pass> passes = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       var position = new Layer.Position(starts[i], i == 0, i == count - 1, iteration * count + i);

@@ -6,6 +6,7 @@ import io.trainyard.simd.convolution.GlobalMaxPool1dLayer;
 import io.trainyard.simd.featuremap.BatchNormLayer;
 import io.trainyard.simd.featuremap.ChannelOrderLayer;
 import io.trainyard.simd.featuremap.FeatureMap;
+import io.trainyard.simd.featuremap.ObserverLayer;
 import io.trainyard.simd.featuremap.Pool2d;
 import io.trainyard.simd.featuremap.Pool2dLayer;
 import io.trainyard.simd.featuremap.ResidualLayer;
@@ -171,6 +172,14 @@ public final class SimdNetworkBuilder {
 
   public void addDropout(double keepProbability) {
     add(new DropoutLayer(size(), keepProbability, layerCount));
+  }
+
+  /** Shows the output of the last layer to an observer. */
+  public void addObserver(ObserverLayer.Observer observer) {
+    layers.add(
+        map == null
+            ? new ObserverLayer(size(), size() / shape.get(0), 1, observer)
+            : new ObserverLayer(size(), 1, map.stride(), observer));
   }
 
   /** Lets the next layers take their input as one vector, with the channels first. */

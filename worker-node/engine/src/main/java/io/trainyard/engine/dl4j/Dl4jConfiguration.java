@@ -21,8 +21,11 @@ import org.nd4j.linalg.api.buffer.DataType;
 /**
  * DL4J's configuration of a network: a {@code ComputationGraph} if it has residual blocks, and
  * otherwise a {@code MultiLayerNetwork}. All values are float32.
+ *
+ * @param forOutputs whether it is the variant of {@link Dl4jLayerOutputs}
  */
-public record Dl4jConfiguration(NetworkDescription network, Dl4jSettings settings) {
+public record Dl4jConfiguration(
+    NetworkDescription network, Dl4jSettings settings, boolean forOutputs) {
   private static final String INPUT = "input";
 
   public static boolean isGraph(NetworkDescription network) {
@@ -58,7 +61,8 @@ public record Dl4jConfiguration(NetworkDescription network, Dl4jSettings setting
     NetworkLayer first = network.layers().get(0);
     boolean passesInput =
         first.parameters().isEmpty() && !(first.spec() instanceof LayerSpec.Repeat);
-    WorkspaceMode workspaces = passesInput ? WorkspaceMode.NONE : WorkspaceMode.ENABLED;
+    WorkspaceMode workspaces =
+        passesInput || forOutputs ? WorkspaceMode.NONE : WorkspaceMode.ENABLED;
     return new NeuralNetConfiguration.Builder()
         .inferenceWorkspaceMode(workspaces)
         .trainingWorkspaceMode(workspaces)
@@ -69,9 +73,13 @@ public record Dl4jConfiguration(NetworkDescription network, Dl4jSettings setting
         .activation(Activation.RELU);
   }
 
-  private MultiLayerConfiguration sequential() {
+  private List<Dl4jLayer> layersOf(List<NetworkLayer> layers) {
+    return forOutputs ? layers.stream().map(Dl4jLayer::alone).toList() : Dl4jLayer.of(layers);
+  }
+
+  MultiLayerConfiguration sequential() {
     NeuralNetConfiguration.ListBuilder list = defaults().list();
-    for (Dl4jLayer layer : Dl4jLayer.of(network.layers())) {
+    for (Dl4jLayer layer : layersOf(network.layers())) {
       layer
           .reshaping()
           .ifPresent(reshaping -> list.inputPreProcessor(list.getLayerwise().size(), reshaping));
@@ -80,7 +88,7 @@ public record Dl4jConfiguration(NetworkDescription network, Dl4jSettings setting
     return list.setInputType(inputType()).build();
   }
 
-  private ComputationGraphConfiguration graph() {
+  ComputationGraphConfiguration graph() {
     ComputationGraphConfiguration.GraphBuilder builder = defaults().graphBuilder().addInputs(INPUT);
     return builder
         .setOutputs(add(network.layers(), INPUT, builder))
@@ -92,7 +100,7 @@ public record Dl4jConfiguration(NetworkDescription network, Dl4jSettings setting
   private String add(
       List<NetworkLayer> layers, String input, ComputationGraphConfiguration.GraphBuilder graph) {
     String previous = input;
-    for (Dl4jLayer merged : Dl4jLayer.of(layers)) {
+    for (Dl4jLayer merged : layersOf(layers)) {
       NetworkLayer layer = merged.layer();
       if (layer.spec() instanceof LayerSpec.Residual) {
         String body = add(layer.body(), previous, graph);

@@ -60,9 +60,18 @@ record Dl4jLayer(NetworkLayer layer, double dropout, LayerSpec.@Nullable Activat
         activation = next;
         i++;
       }
-      merged.add(new Dl4jLayer(layer, dropout, activation));
+      merged.add(
+          new Dl4jLayer(
+              layer,
+              layer.spec() instanceof LayerSpec.Dropout own ? own.rate() : dropout,
+              activation));
     }
     return merged;
+  }
+
+  /** Returns the layer without its neighbours. A dropout layer passes its input on. */
+  static Dl4jLayer alone(NetworkLayer layer) {
+    return new Dl4jLayer(layer, 0, null);
   }
 
   private static boolean takesDropout(LayerSpec spec) {
@@ -156,8 +165,8 @@ record Dl4jLayer(NetworkLayer layer, double dropout, LayerSpec.@Nullable Activat
           .eps(BatchNormLayer.EPSILON)
           .activation(Activation.IDENTITY)
           .build();
-    } else if (spec instanceof LayerSpec.Dropout drop && drop.rate() > 0) {
-      return new DropoutLayer.Builder(1 - drop.rate()).activation(Activation.IDENTITY).build();
+    } else if (spec instanceof LayerSpec.Dropout && dropout > 0) {
+      return new DropoutLayer.Builder(1 - dropout).activation(Activation.IDENTITY).build();
     } else if (spec instanceof LayerSpec.Repeat repeat) {
       return new Upsampling2D.Builder().size(new int[] {1, repeat.copies()}).build();
     }

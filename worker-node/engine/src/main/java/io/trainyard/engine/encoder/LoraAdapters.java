@@ -7,6 +7,7 @@ import io.trainyard.engine.graph.Parameter;
 import io.trainyard.simd.transformer.LoraLinear;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -20,6 +21,7 @@ public record LoraAdapters(Encoder encoder, FloatArray values) {
 
   public static final String DOWN = ".down";
   static final String UP = ".up";
+  private static final String BLOCK = "encoder.layer.";
   private static final int RANK = LoraLinear.RANK;
 
   /** The hidden layer of a transformer block is this many times as wide as a token. */
@@ -42,13 +44,24 @@ public record LoraAdapters(Encoder encoder, FloatArray values) {
   }
 
   /** The last two linear layers of a block are its MLP, so one of their sides is wider. */
+  /** Returns the number of parameters in each block that has adapters, in their order. */
+  public static List<Integer> sizesOfBlocks(Encoder encoder) {
+    Map<String, Integer> sizes = new LinkedHashMap<>();
+    for (Parameter parameter : parametersOf(encoder)) {
+      String name = parameter.name();
+      sizes.merge(
+          name.substring(0, name.indexOf('.', BLOCK.length())), parameter.size(), Integer::sum);
+    }
+    return List.copyOf(sizes.values());
+  }
+
   private static List<Parameter> ofBlocks(
       Encoder encoder, int first, int end, List<String> layers) {
     List<Parameter> parameters = new ArrayList<>();
     int width = encoder.embeddingSize();
     for (int block = first; block < end; block++) {
       for (int i = 0; i < layers.size(); i++) {
-        String name = "encoder.layer." + block + "." + layers.get(i);
+        String name = BLOCK + block + "." + layers.get(i);
         parameters.add(
             new Parameter(name + DOWN, RANK, i == layers.size() - 1 ? MLP_RATIO * width : width));
         parameters.add(

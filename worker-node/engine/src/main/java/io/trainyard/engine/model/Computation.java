@@ -4,6 +4,7 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
+import io.trainyard.engine.probe.LayerProbe;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,12 @@ sealed interface Computation permits SimdComputation, Dl4jComputation, LoraCompu
 
   /** Runs forward pass, loss, backward pass and optimizer update, and counts the iteration. */
   StepResult trainStep(Batch batch, StepSettings settings);
+
+  /**
+   * Gives a probe the outputs and the gradient of the layers for these items, or for those of the
+   * next step. Of the parameters, only the running statistics of batch norm may change.
+   */
+  void measure(Batch items, float @Nullable [] classWeights, LayerProbe probe);
 
   /** Frees the native memory that the backend has allocated itself. */
   default void release() {}

@@ -5,10 +5,13 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
+import io.trainyard.engine.dl4j.Dl4jLayerOutputs;
 import io.trainyard.engine.dl4j.Dl4jModel;
 import io.trainyard.engine.dl4j.Dl4jUpdate;
 import io.trainyard.engine.network.LayerMemory;
 import io.trainyard.engine.network.NetworkLayer;
+import io.trainyard.engine.probe.LayerObserver;
+import io.trainyard.engine.probe.LayerProbe;
 import io.trainyard.engine.targets.ClassificationTarget;
 import io.trainyard.engine.targets.Dl4jTweedieLoss;
 import io.trainyard.engine.targets.Target;
@@ -34,6 +37,7 @@ final class Dl4jComputation implements Computation {
 
   private final Dl4jModel network;
   private final NetworkLayout layout;
+  private final Dl4jLayerOutputs layerOutputs;
   private final ParameterStore store;
   private final ParameterGroups groups;
   private final Target target;
@@ -46,6 +50,9 @@ final class Dl4jComputation implements Computation {
   Dl4jComputation(Dl4jModel network, NetworkLayout layout, Hyperparameters settings) {
     this.network = network;
     this.layout = layout;
+    this.layerOutputs =
+        new Dl4jLayerOutputs(
+            layout.description(), NetworkConfiguration.of(layout, settings).settings(), network);
     this.groups = new ParameterGroups(network, settings.learningRate());
     this.store = new ParameterStore(network, /* fast= */ false);
     this.target = layout.target();
@@ -80,14 +87,27 @@ final class Dl4jComputation implements Computation {
   }
 
   @Override
-  public StepResult trainStep(Batch batch, StepSettings settings) {
-    float[] classWeights = settings.classWeights();
+  public void measure(Batch items, float @Nullable [] classWeights, LayerProbe probe) {
+    applyClassWeights(classWeights);
+    INDArray features = arrays.features(items);
+    layerOutputs.observe(features, /* training= */ true, probe);
+    backpropagate(features, arrays.targets(items), items.items());
+    probe.addGradient(
+        ParameterStore.of(Objects.requireNonNull(network.gradients())).buffer(), items.items());
+  }
+
+  private void applyClassWeights(float @Nullable [] classWeights) {
     if (classWeights != null
         && classWeights != appliedClassWeights
         && target instanceof ClassificationTarget classes) {
       network.outputLayer().setLossFn(classes.weightedLoss(classWeights));
       appliedClassWeights = classWeights;
     }
+  }
+
+  @Override
+  public StepResult trainStep(Batch batch, StepSettings settings) {
+    applyClassWeights(settings.classWeights());
     groups.setDl4jRate(settings.learningRate());
     Score score =
         network.iteration() % SCORE_INTERVAL == 0 ? target.score(batch, predict(batch)) : null;
@@ -160,6 +180,10 @@ final class Dl4jComputation implements Computation {
       variances[i] = (float) BatchStatistics.variance(parameters.get(first + j) - gradient[j]);
     }
     BatchStatistics.update(parameters, first, means, variances, earlierGroups);
+  }
+
+  void observe(Batch batch, LayerObserver observer) {
+    layerOutputs.observe(arrays.features(batch), /* training= */ false, observer);
   }
 
   @Override

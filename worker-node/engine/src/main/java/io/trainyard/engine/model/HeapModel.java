@@ -4,6 +4,7 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.encoder.LoraAdapters;
 import io.trainyard.engine.novelty.NoveltyDetector;
+import io.trainyard.engine.probe.LayerObserver;
 import io.trainyard.engine.trees.BlendedTrees;
 import io.trainyard.engine.vectors.SharedThreads;
 import io.trainyard.simd.SimdAvailability;
@@ -11,7 +12,9 @@ import io.trainyard.simd.SimdNetwork;
 import java.lang.ref.SoftReference;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -104,6 +107,20 @@ public final class HeapModel implements PredictingModel {
     Request own = new Request(items.get(0));
     waiting.add(own);
     return new float[][] {predictWithWaiting(own)};
+  }
+
+  @Override
+  public Map<String, float[]> layerOutputs(float[] item) {
+    Map<String, float[]> outputs = new HashMap<>();
+    Batch batch = new Batch(1, featureOrder);
+    batch.add(item);
+    var unused =
+        SimdLayers.observed(
+                layout.description(),
+                FloatBuffer.wrap(parameters.get(0)),
+                LayerObserver.storingIn(outputs))
+            .predict(batch.features(), 1);
+    return outputs;
   }
 
   /**

@@ -1,18 +1,23 @@
 package io.trainyard.engine.model;
 
+import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.engine.dl4j.Dl4jModel;
 import io.trainyard.engine.graph.Parameter;
+import io.trainyard.engine.probe.LayerProbe;
 import io.trainyard.engine.tuning.ImportanceSampling;
 import io.trainyard.engine.tuning.TunableEncoder;
 import io.trainyard.simd.ParameterUpdate;
+import io.trainyard.simd.featuremap.ObserverLayer;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import java.nio.FloatBuffer;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Trains and predicts during fine-tuning. The DL4J network is only the head, and the LoRA adapters
@@ -30,6 +35,7 @@ final class LoraComputation implements Computation {
   private final double weightDecay;
   private final boolean importanceSampling;
   private final ParameterStore store;
+  private @Nullable LayerProbe probeOfNextStep;
 
   LoraComputation(
       Dl4jModel head, NetworkLayout layout, Hyperparameters settings, TunableEncoder encoder) {
@@ -69,6 +75,8 @@ final class LoraComputation implements Computation {
     encoder.setParameters(store.parameters().toArray());
     BatchLoss loss = new BatchLoss(layout.target(), batch, settings.classWeights());
     int[] positions = positions(batch);
+    LayerProbe probe = probeOfNextStep;
+    probeOfNextStep = null;
     float[] gradient =
         encoder.gradient(
             positions,
@@ -77,7 +85,11 @@ final class LoraComputation implements Computation {
               if (importanceSampling) {
                 ImportanceSampling.apply(logits, SeedMixer.mix(settings.seed(), positions[item]));
               }
-            });
+            },
+            probe == null ? outputs -> {} : headObserver(probe));
+    if (probe != null) {
+      probe.addGradient(FloatBuffer.wrap(gradient), batch.items());
+    }
     clipNorm(gradient, MAX_GRADIENT_NORM * batch.items());
     OptimizerStep step =
         optimizer.step(
@@ -92,6 +104,27 @@ final class LoraComputation implements Computation {
         .accept(0, gradient, 0, gradient.length, /* decays= */ true);
     head.setIteration(head.iteration() + 1);
     return loss.result();
+  }
+
+  /**
+   * Another pass through the encoder would take as long as a step, so the probe watches the next
+   * one.
+   */
+  @Override
+  public void measure(Batch items, float @Nullable [] classWeights, LayerProbe probe) {
+    probeOfNextStep = probe;
+  }
+
+  /** The head computes each dense layer together with its ReLU. */
+  private Consumer<List<float[]>> headObserver(LayerProbe probe) {
+    List<ObserverLayer.Observer> observers =
+        layout.description().layers().stream()
+            .filter(layer -> layer.isOutput() || layer.spec() == LayerSpec.Activation.RELU)
+            .map(layer -> probe.after(List.of(layer)))
+            .toList();
+    return outputs ->
+        IntStream.range(0, outputs.size())
+            .forEach(i -> observers.get(i).accept(outputs.get(i), 1, 1));
   }
 
   private static void clipNorm(float[] gradient, double maxNorm) {

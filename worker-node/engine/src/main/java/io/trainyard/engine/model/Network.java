@@ -1,14 +1,21 @@
 package io.trainyard.engine.model;
 
+import io.trainyard.contract.network.LayerStatistics;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.SeedMixer;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.dl4j.Dl4jModel;
+import io.trainyard.engine.network.NamedParameter;
+import io.trainyard.engine.probe.LayerObserver;
+import io.trainyard.engine.probe.LayerProbe;
+import io.trainyard.engine.probe.LayerRows;
 import io.trainyard.engine.tuning.TunableEncoder;
 import io.trainyard.simd.optimizer.OptimizerStep;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -208,6 +215,49 @@ public final class Network implements TrainableNetwork {
   private static double batchWeight(Batch batch, double shardsPerBatch) {
     double fraction = batch.items() * shardsPerBatch / batch.capacity();
     return fraction < TINY_BATCH_FRACTION ? fraction : 1;
+  }
+
+  /**
+   * Begins a measurement, which {@link #finish} ends after the next step. It changes nothing.
+   *
+   * @param items those that pass through the layers, see {@link ProbeSize}
+   */
+  public LayerProbe measure(Batch items) {
+    FloatArray parameters = liveState().parameters();
+    LayerProbe probe = new LayerProbe(rows(), parameters.buffer());
+    Map<Integer, float[]> runningStatistics = new HashMap<>();
+    for (NamedParameter tensor : layout.description().tensors()) {
+      if (tensor.role() == NamedParameter.Role.STATISTIC) {
+        runningStatistics.put(
+            (int) tensor.offset(),
+            parameters.slice((int) tensor.offset(), (int) tensor.size()).toArray());
+      }
+    }
+    computation.measure(items, classWeights, probe);
+    runningStatistics.forEach((offset, values) -> parameters.put(offset, values, values.length));
+    return probe;
+  }
+
+  public List<LayerStatistics> finish(LayerProbe probe) {
+    return probe.finish(liveParameters().buffer());
+  }
+
+  /** Only a fine-tuning network has adapters; a head of the same run may not. */
+  public LayerRows rows() {
+    return computation instanceof LoraComputation
+        ? layout.rows(hyperparameters)
+        : new LayerRows(layout.description(), null);
+  }
+
+  /** Shows the outputs of the layers to an observer, as they are in a prediction. */
+  void observe(Batch batch, LayerObserver observer) {
+    if (computation instanceof Dl4jComputation fallback) {
+      fallback.observe(batch, observer);
+    } else {
+      var unused =
+          SimdLayers.observed(layout.description(), liveParameters().buffer(), observer)
+              .predict(batch.features(), batch.items());
+    }
   }
 
   /** Counts an iteration in which this worker's shard had no items. */

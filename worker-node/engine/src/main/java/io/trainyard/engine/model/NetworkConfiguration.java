@@ -30,7 +30,8 @@ final class NetworkConfiguration {
                     hyperparameters.learningRate(), rateFactor, layout.architecture().adamBeta2()),
             optimizer.regularization(
                 hyperparameters.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model())),
-            layout.target().outputLayer()));
+            layout.target().outputLayer()),
+        /* forOutputs= */ false);
   }
 
   /** Returns the tensors that are trained, each with its formula, and the limit of the gradient. */

@@ -3,6 +3,7 @@ package io.trainyard.engine.model;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -16,6 +17,7 @@ import io.trainyard.engine.architecture.ShapeObstacle;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.network.LayerMemory;
 import io.trainyard.engine.network.NetworkDescription;
+import io.trainyard.engine.probe.LayerRows;
 import io.trainyard.engine.tags.MultiLabelTarget;
 import io.trainyard.engine.targets.ClassificationTarget;
 import io.trainyard.engine.targets.RegressionTarget;
@@ -207,6 +209,12 @@ public record NetworkLayout(
     return NetworkConfiguration.update(this, settings).tensors().stream()
         .mapToLong(ParameterTensor::muonMultiplyAdds)
         .sum();
+  }
+
+  /** Returns the table of layers of a run with these settings. */
+  public LayerRows rows(Hyperparameters settings) {
+    return new LayerRows(
+        description, settings.fineTunes() ? Encoder.of(settings).orElse(null) : null);
   }
 
   public boolean hasOwnLayers() {

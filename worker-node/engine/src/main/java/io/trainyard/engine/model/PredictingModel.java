@@ -3,6 +3,7 @@ package io.trainyard.engine.model;
 import io.trainyard.engine.encoder.LoraAdapters;
 import io.trainyard.engine.novelty.NoveltyDetector;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A model that is loaded for inference. */
@@ -28,6 +29,16 @@ public sealed interface PredictingModel permits TrainedModel, HeapModel {
    * @throws IllegalArgumentException if an item has the wrong size
    */
   float[][] predict(List<float[]> items);
+
+  /**
+   * Returns the outputs of the first network's layers for one item, by the name of the layer and
+   * with the channels first. Those of the output layer are logits. A layer is missing if the fast
+   * path must fuse it with the next, see {@link ProbeSize#fuses}, as it must with a convolution
+   * over time.
+   *
+   * @param item as for {@link #predict}
+   */
+  Map<String, float[]> layerOutputs(float[] item);
 
   /** Frees native memory at once. A model that had any cannot be used afterwards. */
   default void release() {}

@@ -5,6 +5,8 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.dl4j.Dl4jModel;
 import io.trainyard.engine.network.NetworkDescription;
+import io.trainyard.engine.probe.LayerProbe;
+import io.trainyard.engine.probe.ProbeSize;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.vectors.SharedThreads;
 import io.trainyard.simd.SimdAvailability;
@@ -115,6 +117,23 @@ final class SimdComputation implements Computation {
         buffers);
     network.setIteration(network.iteration() + 1);
     return loss.result();
+  }
+
+  /**
+   * The layers of the training are only softly reachable meanwhile, so a full heap needs no room
+   * for both.
+   */
+  @Override
+  public void measure(Batch items, float @Nullable [] classWeights, LayerProbe probe) {
+    FloatBuffer sum = trainingBuffers().gradient();
+    SimdLayers.observed(layout.description(), parameterStore().parameters().buffer(), probe)
+        .gradient(
+            items.features(),
+            items.items(),
+            ProbeSize.of(layout.description(), items.items()).itemsAtOnce(),
+            new BatchLoss(target, items, classWeights)::backward,
+            sum);
+    probe.addGradient(sum, items.items());
   }
 
   long heapBytes() {

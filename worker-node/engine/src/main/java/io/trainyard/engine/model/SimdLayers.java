@@ -5,7 +5,11 @@ import io.trainyard.engine.network.LayerMemory;
 import io.trainyard.engine.network.NetworkDescription;
 import io.trainyard.engine.network.NetworkLayer;
 import io.trainyard.engine.network.TensorShape;
+import io.trainyard.engine.probe.LayerObserver;
+import io.trainyard.engine.probe.ProbeSize;
+import io.trainyard.engine.vectors.SharedThreads;
 import io.trainyard.simd.Activation;
+import io.trainyard.simd.SimdNetwork;
 import io.trainyard.simd.SimdNetworkBuilder;
 import io.trainyard.simd.featuremap.Pool2d;
 import io.trainyard.simd.featuremap.convolution.Conv2d;
@@ -14,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the description of a network into the layers of module simd. It fuses a layer with the
@@ -22,11 +27,20 @@ import java.util.List;
 final class SimdLayers {
   private final SimdNetworkBuilder builder;
   private final int normalizedItems;
+  private final @Nullable LayerObserver observer;
+  private final boolean fuses;
   private final Deque<NetworkLayer> remaining;
 
-  private SimdLayers(SimdNetworkBuilder builder, int normalizedItems, List<NetworkLayer> layers) {
+  private SimdLayers(
+      SimdNetworkBuilder builder,
+      int normalizedItems,
+      @Nullable LayerObserver observer,
+      boolean fuses,
+      List<NetworkLayer> layers) {
     this.builder = builder;
     this.normalizedItems = normalizedItems;
+    this.observer = observer;
+    this.fuses = fuses;
     this.remaining = new ArrayDeque<>(layers);
   }
 
@@ -41,9 +55,21 @@ final class SimdLayers {
     new SimdLayers(
             builder,
             LayerMemory.normalizedItems(network),
+            /* observer= */ null,
+            /* fuses= */ true,
             layers.subList(3 * blocks.size(), layers.size()))
         .addAll();
     return builder;
+  }
+
+  /** Returns the network without dropout, which shows the outputs of its layers to an observer. */
+  static SimdNetwork observed(
+      NetworkDescription network, FloatBuffer parameters, LayerObserver observer) {
+    SimdNetworkBuilder builder = new SimdNetworkBuilder(parameters, network.input().dimensions());
+    boolean fuses = ProbeSize.of(network, 1).fuses();
+    new SimdLayers(builder, LayerMemory.normalizedItems(network), observer, fuses, network.layers())
+        .addAll();
+    return builder.build(SharedThreads.INSTANCE);
   }
 
   /**
@@ -80,8 +106,12 @@ final class SimdLayers {
 
   private void addAll() {
     while (!remaining.isEmpty()) {
+      List<NetworkLayer> before = List.copyOf(remaining);
       NetworkLayer layer = remaining.remove();
       layer.convolution().ifPresentOrElse(convolution -> add(layer, convolution), () -> add(layer));
+      if (observer != null) {
+        builder.addObserver(observer.after(before.subList(0, before.size() - remaining.size())));
+      }
     }
   }
 
@@ -107,7 +137,9 @@ final class SimdLayers {
     if (spec instanceof LayerSpec.Activation activation) {
       builder.addActivation(Activation.valueOf(activation.name()));
     } else if (spec instanceof LayerSpec.Dropout dropout) {
-      builder.addDropout(1 - dropout.rate());
+      if (observer == null) {
+        builder.addDropout(1 - dropout.rate());
+      }
     } else if (spec instanceof LayerSpec.Pool pool) {
       builder.addPool2d(window(pool));
     } else if (spec instanceof LayerSpec.GlobalPool pool && input.isPicture()) {
@@ -125,14 +157,17 @@ final class SimdLayers {
   }
 
   private void add(NetworkLayer layer, LayerSpec.Conv convolution) {
-    boolean relu = takesRelu();
     if (layer.input().isSequence()) {
+      // Its ReLU is always fused.
+      remaining.remove();
       builder.addConv1d(convolution.filters(), convolution.size(), convolution.stride());
       return;
     }
+    boolean relu = takesRelu();
     Pool2d window = null;
     // A ReLU gives the same before and after max pooling, but not average pooling.
-    if (!remaining.isEmpty()
+    if (fuses
+        && !remaining.isEmpty()
         && remaining.element().spec() instanceof LayerSpec.Pool pool
         && (pool.max() || !relu)) {
       window = window(pool);
@@ -152,12 +187,13 @@ final class SimdLayers {
   }
 
   private void addBranch(List<NetworkLayer> layers) {
-    new SimdLayers(builder, normalizedItems, layers).addAll();
+    new SimdLayers(builder, normalizedItems, observer, fuses, layers).addAll();
   }
 
-  /** Removes the next layer if it is a ReLU. */
+  /** Removes the next layer if it is a ReLU that may be fused. */
   private boolean takesRelu() {
-    boolean relu = !remaining.isEmpty() && remaining.element().spec() == LayerSpec.Activation.RELU;
+    boolean relu =
+        fuses && !remaining.isEmpty() && remaining.element().spec() == LayerSpec.Activation.RELU;
     if (relu) {
       remaining.remove();
     }

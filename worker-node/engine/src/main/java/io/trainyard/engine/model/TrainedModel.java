@@ -6,12 +6,15 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.encoder.LoraAdapters;
 import io.trainyard.engine.novelty.NoveltyDetector;
+import io.trainyard.engine.probe.LayerObserver;
 import io.trainyard.engine.trees.BlendedTrees;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -202,6 +205,15 @@ public final class TrainedModel implements PredictingModel {
           some.forEach(batch::add);
           return meanOutputsWithTrees(networks, batch);
         });
+  }
+
+  @Override
+  public Map<String, float[]> layerOutputs(float[] item) {
+    Map<String, float[]> outputs = new HashMap<>();
+    Batch batch = network().newBatch(1);
+    batch.add(item);
+    network().observe(batch, LayerObserver.storingIn(outputs));
+    return outputs;
   }
 
   /**

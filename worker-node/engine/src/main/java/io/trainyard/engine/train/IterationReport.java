@@ -1,5 +1,6 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.score.Score;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param loss the mean loss of the items of these iterations
  * @param score the mean training score, such as the accuracy; null if it was not measured
  * @param age how long ago the iteration ran; a round reports all its points at its end
+ * @param learningRate the rate of the last iteration, after its schedule
+ * @param network the statistics of the layers at one of these iterations; null for most points
  */
 public record IterationReport(
     int epoch,
@@ -19,4 +22,6 @@ public record IterationReport(
     double loss,
     double itemsPerSecond,
     @Nullable Score score,
-    Duration age) {}
+    Duration age,
+    double learningRate,
+    @Nullable NetworkSample network) {}

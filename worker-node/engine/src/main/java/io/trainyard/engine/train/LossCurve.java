@@ -86,14 +86,17 @@ public final class LossCurve {
    *
    * @param inEpoch the number of that batch within its epoch, from 1
    * @param total the iterations of the whole training
+   * @param urgent whether it may come sooner than a chart needs it
    */
-  boolean isDue(long inEpoch, long total) {
+  boolean isDue(long inEpoch, long total, boolean urgent) {
     long left = iterationsPerEpoch - inEpoch;
     long interval = Math.max(1, Math.min(DEFAULT_INTERVAL, total / MIN_POINTS));
     // The mean of a few items at the end of an epoch would be a spike.
     boolean tooCloseToEnd = 2 * left < interval || (left == 1 && endsWithSmallBatch);
     boolean longEnough =
-        seconds >= MIN_SECONDS_PER_POINT || iterations >= total / MIN_POINTS_OF_LONG_TRAINING;
+        urgent
+            || seconds >= MIN_SECONDS_PER_POINT
+            || iterations >= total / MIN_POINTS_OF_LONG_TRAINING;
     return left == 0 || (inEpoch % interval == 0 && longEnough && !tooCloseToEnd);
   }
 

@@ -1,5 +1,7 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.contract.network.LayerStatistics;
+import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.contract.score.ScoreMetric;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the batches and epochs of a training, reports them to the listener, applies steering, and
@@ -33,6 +36,8 @@ public final class ProgressTracker {
   private final HyperparameterUpdates updates;
   private final EarlyStoppingMonitor earlyStopping;
   private final LossCurve curve;
+  private final LearningRateSchedule rates;
+  private @Nullable NetworkSample unreportedSample;
   private int epochsDone;
   private long iteration;
   private EpochProgress epoch;
@@ -54,6 +59,9 @@ public final class ProgressTracker {
             job.hyperparameters(), from.applied(), job.recordedSteering(), steering);
     this.earlyStopping = earlyStopping;
     this.curve = curve;
+    this.rates =
+        LearningRateSchedule.of(
+            job.hyperparameters(), job.layout().model(), curve.iterationsPerEpoch());
     this.epochsDone = from.epochsDone();
     this.iteration = from.iteration();
     this.epoch = from.epoch();
@@ -136,6 +144,19 @@ public final class ProgressTracker {
     return applied;
   }
 
+  /** A point of the curve has room for one sample. */
+  boolean hasRoomForSample() {
+    return unreportedSample == null;
+  }
+
+  /** Adds the statistics of the next batch, unless the next point already has some. */
+  public void addSample(List<LayerStatistics> layers) {
+    if (unreportedSample == null) {
+      unreportedSample = new NetworkSample(iteration + 1, layers);
+      listener.layersMeasured(unreportedSample);
+    }
+  }
+
   public void addBatch(BatchMetrics batch) {
     iteration++;
     items += batch.items();
@@ -143,7 +164,7 @@ public final class ProgressTracker {
     curve.add(batch);
     listener.batchDone(batch);
     listener.stepDone(TrainingPhase.TRAIN);
-    if (curve.isDue(epoch.iterations(), totalIterations())) {
+    if (curve.isDue(epoch.iterations(), totalIterations(), !hasRoomForSample())) {
       reportPoint();
     }
   }
@@ -172,7 +193,11 @@ public final class ProgressTracker {
             point.loss(),
             point.itemsPerSecond(),
             point.score(),
-            point.age()));
+            point.age(),
+            rates.rate(
+                hyperparameters().learningRate(), position() - 1, hyperparameters().epochs()),
+            unreportedSample));
+    unreportedSample = null;
   }
 
   private long totalIterations() {

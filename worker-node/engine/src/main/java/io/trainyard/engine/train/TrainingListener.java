@@ -1,5 +1,6 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.data.item.Batch;
 import io.trainyard.engine.train.parallel.BatchMetrics;
 
@@ -18,6 +19,20 @@ public interface TrainingListener {
 
   /** Receives the loss and score of each training batch. */
   default void batchDone(BatchMetrics batch) {}
+
+  /**
+   * Returns whether the training should measure its layers now and then. That changes no bit of the
+   * network.
+   */
+  default boolean wantsLayerStatistics() {
+    return false;
+  }
+
+  /**
+   * Receives a sample before the {@link #batchDone} of its iteration. The next point of the curve
+   * has it, too.
+   */
+  default void layersMeasured(NetworkSample sample) {}
 
   /** Receives the outputs of each validation batch, see {@link SplitEvaluator.OutputSink}. */
   default void validationBatchDone(long first, Batch batch, float[] outputs) {}

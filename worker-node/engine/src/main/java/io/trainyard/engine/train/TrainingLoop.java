@@ -4,6 +4,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.probe.ProbeSchedule;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.train.parallel.BatchMetrics;
@@ -52,6 +53,7 @@ public final class TrainingLoop implements RunningTraining {
   private final double previousSeconds;
   private final EarlyStoppingMonitor earlyStopping;
   private final DivergenceMonitor divergence;
+  private final ProbeSchedule probes;
 
   public TrainingLoop(
       TrainingJob job,
@@ -81,6 +83,12 @@ public final class TrainingLoop implements RunningTraining {
     this.tracker = new ProgressTracker(job, earlyStopping, curve, listener, steering);
     this.schedule = new RoundSchedule(job, tracker, helpers, network);
     this.divergence = new DivergenceMonitor(job, network, tracker, earlyStopping);
+    this.probes =
+        new ProbeSchedule(
+            network.rows(),
+            job.hyperparameters().batchSize(),
+            from.iteration(),
+            from.continuesAnotherTraining());
   }
 
   private void restore(NetworkState state) {
@@ -209,11 +217,16 @@ public final class TrainingLoop implements RunningTraining {
 
   private Optional<TrainingOutcome> trainRound() throws IOException {
     Round round = schedule.next();
+    boolean due = probes.advanceTo(tracker.iteration() + round.iterations());
+    if (due && listener.wantsLayerStatistics() && tracker.hasRoomForSample()) {
+      batchTrainer.measureNextStep();
+    }
     Optional<List<BatchMetrics>> trained =
         roundTrainer.train(round, schedule.following(round), this::isStoppedWithinRound);
     if (trained.isEmpty()) {
       return Optional.of(stopped());
     }
+    batchTrainer.takeStatistics().ifPresent(tracker::addSample);
     curve.roundEnded(trained.get(), epochWatch.seconds());
     for (BatchMetrics batch : trained.get()) {
       Optional<TrainingOutcome> diverged = divergence.checkLoss(batch.loss());

@@ -165,6 +165,11 @@ public record TrainingProgress(
     return items / Math.max(1e-9, seconds);
   }
 
+  /** Returns whether it is the start of a training that continues another after a whole epoch. */
+  boolean continuesAnotherTraining() {
+    return iteration > 0 && items == 0;
+  }
+
   /** Returns the submitted hyperparameters with the steering so far. */
   public Hyperparameters effectiveHyperparameters(Hyperparameters submitted) {
     Hyperparameters steered = submitted;

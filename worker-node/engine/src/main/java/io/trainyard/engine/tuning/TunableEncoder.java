@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.ObjIntConsumer;
@@ -155,12 +156,14 @@ public final class TunableEncoder implements AutoCloseable {
    *
    * @param loss receives an item's logits and its index in {@code positions}, and replaces the
    *     logits with their gradient. It may be called on any thread.
+   * @param headOutputs receives the output of each layer of the head for an item, on any thread
    */
-  public float[] gradient(int[] positions, ObjIntConsumer<float[]> loss) {
+  public float[] gradient(
+      int[] positions, ObjIntConsumer<float[]> loss, Consumer<List<float[]>> headOutputs) {
     float[] sum = new float[Parameter.sizeOf(parameters())];
     compute(
         positions,
-        microBatch -> network.gradient(microBatch, loss),
+        microBatch -> network.gradient(microBatch, loss, headOutputs),
         (microBatch, term) -> {
           for (int i = 0; i < sum.length; i++) {
             sum[i] += term[i];

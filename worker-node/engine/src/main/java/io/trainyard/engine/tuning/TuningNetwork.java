@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
@@ -87,8 +88,14 @@ final class TuningNetwork implements AutoCloseable {
   }
 
   /** Computes {@link TunableEncoder#gradient} for one micro-batch. */
-  float[] gradient(MicroBatch microBatch, ObjIntConsumer<float[]> loss) {
-    return withPass(pass -> backward(pass, microBatch, forward(pass, microBatch), loss));
+  float[] gradient(
+      MicroBatch microBatch, ObjIntConsumer<float[]> loss, Consumer<List<float[]>> headOutputs) {
+    return withPass(
+        pass -> {
+          List<Deque<float[]>> items = forward(pass, microBatch);
+          items.forEach(item -> headOutputs.accept(item.stream().skip(1).toList()));
+          return backward(pass, microBatch, items, loss);
+        });
   }
 
   private List<Deque<float[]>> forward(TailPass pass, MicroBatch microBatch) {

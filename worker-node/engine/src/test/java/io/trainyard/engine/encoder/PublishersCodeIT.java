@@ -228,7 +228,9 @@ class PublishersCodeIT {
                   values.array()));
 
       assertClose(
-          own.parameters(), own.gradient(all, (outputs, item) -> {}), theirs.get("gradient"));
+          own.parameters(),
+          own.gradient(all, (outputs, item) -> {}, outputs -> {}),
+          theirs.get("gradient"));
       int size = Parameter.sizeOf(LoraAdapters.parametersOf(split.encoder()));
       LoraAdapters adapters =
           new LoraAdapters(

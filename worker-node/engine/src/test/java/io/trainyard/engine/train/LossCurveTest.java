@@ -72,7 +72,7 @@ class LossCurveTest implements TrainingListener {
     List<LossCurve.Point> taken = new ArrayList<>();
     for (int i = 1; i <= iterations; i++) {
       curve.add(new BatchMetrics(4, 1, ScoreMetric.ACCURACY.of(i % 2 == 0 ? 1 : 0.5)));
-      if (curve.isDue(i, total)) {
+      if (curve.isDue(i, total, false)) {
         LossCurve.Point point = curve.takePoint();
         taken.add(
             new LossCurve.Point(

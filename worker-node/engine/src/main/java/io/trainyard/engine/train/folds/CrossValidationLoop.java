@@ -218,6 +218,7 @@ public final class CrossValidationLoop implements RunningTraining {
     curve.roundEnded(batches, seconds);
     int epochs = 0;
     for (BatchMetrics batch : batches) {
+      means.layersAt(tracker.position()).ifPresent(tracker::addSample);
       tracker.addBatch(batch);
       epochSeconds += seconds / batches.size();
       if (tracker.iterationsLeftInEpoch() == 0) {

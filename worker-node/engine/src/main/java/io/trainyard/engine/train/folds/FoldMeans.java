@@ -1,5 +1,6 @@
 package io.trainyard.engine.train.folds;
 
+import io.trainyard.contract.network.LayerStatistics;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.targets.EvaluationResult;
@@ -7,6 +8,7 @@ import io.trainyard.engine.train.parallel.BatchMetrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -20,6 +22,11 @@ record FoldMeans(FoldTrainer trainer, FoldJob.Segment segment, List<FoldResult.R
     int items = steps.stream().mapToInt(FoldResult.Step::items).sum();
     double loss = steps.stream().mapToDouble(step -> step.loss() * step.items()).sum();
     return new BatchMetrics(items, loss / items, meanAccuracy(steps));
+  }
+
+  /** Returns the statistics of the one fold that is measured, if it has any at a position. */
+  Optional<List<LayerStatistics>> layersAt(long position) {
+    return stepsAt(position).stream().flatMap(step -> Stream.ofNullable(step.layers())).findFirst();
   }
 
   private static @Nullable Score meanAccuracy(List<FoldResult.Step> steps) {

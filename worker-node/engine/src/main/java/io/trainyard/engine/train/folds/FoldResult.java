@@ -1,5 +1,7 @@
 package io.trainyard.engine.train.folds;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.network.LayerStatistics;
 import io.trainyard.engine.targets.EvaluationResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,11 @@ public record FoldResult(Report report, @Nullable FoldState end) {
    * The metrics of one iteration.
    *
    * @param accuracy the accuracy of a recent batch; null for a regression
+   * @param layers null except for a few iterations of the first fold
    */
-  public record Step(int items, double loss, @Nullable Double accuracy) {}
+  public record Step(
+      int items,
+      double loss,
+      @Nullable Double accuracy,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<LayerStatistics> layers) {}
 }

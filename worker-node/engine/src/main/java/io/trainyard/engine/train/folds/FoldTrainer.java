@@ -3,6 +3,8 @@ package io.trainyard.engine.train.folds;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.network.LayerStatistics;
+import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
@@ -179,12 +181,15 @@ public final class FoldTrainer {
     private final OutOfFoldPredictions predictions;
     private final List<FoldResult.Step> steps = new ArrayList<>();
     private final List<EvaluationResult> validations = new ArrayList<>();
+    private final boolean measures;
     private boolean awaitsInitialValidation;
+    private @Nullable List<LayerStatistics> layersOfNextStep;
 
     Recorder(FoldJob job, TrainingJob training) {
       Fold fold = folds.get(job.fold());
       FoldJob.Segment segment = job.segment();
       this.name = job.name();
+      this.measures = job.fold() == 0;
       this.iterations =
           plan.iterationsOf(fold, segment.to()) - plan.iterationsOf(fold, segment.from());
       this.epochs = plan.epochsOf(segment);
@@ -214,7 +219,20 @@ public final class FoldTrainer {
 
     @Override
     public void batchDone(BatchMetrics batch) {
-      steps.add(new FoldResult.Step(batch.items(), batch.loss(), Score.accuracyOf(batch.score())));
+      steps.add(
+          new FoldResult.Step(
+              batch.items(), batch.loss(), Score.accuracyOf(batch.score()), layersOfNextStep));
+      layersOfNextStep = null;
+    }
+
+    @Override
+    public boolean wantsLayerStatistics() {
+      return measures;
+    }
+
+    @Override
+    public void layersMeasured(NetworkSample sample) {
+      layersOfNextStep = sample.layers();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.trainyard.engine.train.parallel;
 
+import io.trainyard.contract.network.LayerStatistics;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
@@ -9,6 +10,8 @@ import io.trainyard.data.item.augmentation.PictureAugmentation;
 import io.trainyard.data.item.augmentation.PictureAugmenter;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.probe.LayerProbe;
+import io.trainyard.engine.probe.ProbeSize;
 import io.trainyard.engine.train.ClassWeights;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingPhase;
@@ -16,6 +19,7 @@ import java.io.IOException;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +47,14 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   private double[] stepSeconds = {0};
   private int epoch;
   private long position;
+  private boolean measuresNextStep;
+  private Optional<List<LayerStatistics>> statistics = Optional.empty();
+
+  /**
+   * All measurements take the same items, without augmentation, so that they differ only by the
+   * network.
+   */
+  private @Nullable Batch measuredItems;
 
   /**
    * The hyperparameters give the size of a whole batch, the augmentation, and the seed that
@@ -98,6 +110,9 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
         network.skipIteration();
         continue;
       }
+      if (measuresNextStep && !ensureMeasuredItems(round.epoch(), step.firstItem(), stopped)) {
+        return Optional.empty();
+      }
       Optional<BatchLoader> items = seek(round.epoch(), step.firstItem(), stopped);
       if (items.isEmpty()) {
         return Optional.empty();
@@ -119,7 +134,54 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   private double trainStep(ShardStep step, BatchLoader items) throws IOException {
     Batch shard = loadBatch(items, step.items());
     network.setLearningRate(step.learningRate());
-    return timer.time(TrainingPhase.TRAIN, () -> network.trainStep(shard, step.shardsPerBatch()));
+    return timer.time(
+        TrainingPhase.TRAIN,
+        () ->
+            measuresNextStep
+                ? measuredStep(shard, step)
+                : network.trainStep(shard, step.shardsPerBatch()));
+  }
+
+  private double measuredStep(Batch shard, ShardStep step) {
+    LayerProbe probe = network.measure(Objects.requireNonNull(measuredItems));
+    double loss = network.trainStep(shard, step.shardsPerBatch());
+    statistics = Optional.of(network.finish(probe));
+    measuresNextStep = false;
+    return loss;
+  }
+
+  /**
+   * Reads ahead in the open stream, which a second one would double in memory. Returns false if
+   * stopped.
+   */
+  private boolean ensureMeasuredItems(int wantedEpoch, long nextItem, BooleanSupplier stopped)
+      throws IOException {
+    if (measuredItems == null) {
+      int count =
+          (int)
+              Math.min(
+                  training.items(),
+                  ProbeSize.of(network.layout().description(), batchSize).items());
+      Optional<BatchLoader> items =
+          seek(wantedEpoch, Math.min(nextItem, training.items() - count), stopped);
+      if (items.isPresent()) {
+        measuredItems = network.newBatch(count);
+        items.get().next(measuredItems);
+        position += count;
+      }
+    }
+    return measuredItems != null;
+  }
+
+  public void measureNextStep() {
+    measuresNextStep = true;
+  }
+
+  /** Returns the statistics of the step that was measured since the last call. */
+  public Optional<List<LayerStatistics>> takeStatistics() {
+    Optional<List<LayerStatistics>> taken = statistics;
+    statistics = Optional.empty();
+    return taken;
   }
 
   /** Sets the class weights before the first step. Returns false if the training was stopped. */

@@ -72,6 +72,11 @@ record EngineTrainingListener(
   }
 
   @Override
+  public boolean wantsLayerStatistics() {
+    return true;
+  }
+
+  @Override
   public void iterationReported(IterationReport report) {
     reporter.iterationDone(report);
   }

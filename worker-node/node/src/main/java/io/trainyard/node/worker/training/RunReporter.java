@@ -13,6 +13,8 @@ import io.trainyard.engine.train.IterationReport;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
 import io.trainyard.node.worker.WorkerLoadMeter;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Locale;
@@ -30,6 +32,8 @@ import org.slf4j.event.Level;
  */
 final class RunReporter {
   private static final Logger LOG = LoggerFactory.getLogger("run");
+
+  private static final MathContext RATE_DIGITS = new MathContext(3);
 
   private final AttemptSpec attemptSpec;
   private final String workerId;
@@ -184,7 +188,10 @@ final class RunReporter {
             measured == null ? null : measured.count(),
             rounded(Score.accuracyOf(report.score())),
             load.measure(nanoTime.getAsLong()),
-            unsentWorkers));
+            unsentWorkers,
+            new BigDecimal(report.learningRate(), RATE_DIGITS).doubleValue(),
+            report.network(),
+            /* findings= */ null));
     unsentWorkers = null;
   }
 

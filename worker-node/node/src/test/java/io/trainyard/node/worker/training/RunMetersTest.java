@@ -36,7 +36,7 @@ class RunMetersTest {
       assertThat(value(MetricNames.RUN_ACCURACY)).isNaN();
       reporter.iterationDone(
           new IterationReport(
-              1, 3, 10, 100, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5), Duration.ZERO));
+              1, 3, 10, 100, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5), Duration.ZERO, 0.001, null));
       reporter.epochDone(new EpochReport(1, 3, 10, 0.5, Optional.of(VALIDATED), 1, 2000));
 
       assertThat(value(MetricNames.RUN_LOSS)).isEqualTo(0.5);
@@ -60,7 +60,7 @@ class RunMetersTest {
     try (RunMeters runMeters = new RunMeters(registry, attemptSpec, reporter)) {
       reporter.iterationDone(
           new IterationReport(
-              1, 3, 10, 100, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5), Duration.ZERO));
+              1, 3, 10, 100, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5), Duration.ZERO, 0.001, null));
       reporter.enterPhase(RunProgress.Phase.VALIDATING);
 
       assertThat(value(MetricNames.RUN_SPEED)).isZero();
@@ -71,7 +71,16 @@ class RunMetersTest {
   void progressOfARunThatStoppedEarlyIsComplete() {
     reporter.iterationDone(
         new IterationReport(
-            7, 20, 700, 2_000, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5), Duration.ZERO));
+            7,
+            20,
+            700,
+            2_000,
+            0.5,
+            2000,
+            ScoreMetric.ACCURACY.of(0.5),
+            Duration.ZERO,
+            0.001,
+            null));
     reporter.enterPhase(RunProgress.Phase.VALIDATING);
 
     reporter.stoppedEarly(new EarlyStopReport(7, 20, 705, 4, ScoreMetric.ACCURACY));

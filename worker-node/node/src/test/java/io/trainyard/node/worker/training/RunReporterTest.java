@@ -83,8 +83,9 @@ class RunReporterTest {
   @Test
   void sendsAllPointsOfARoundWithTheTimesAtWhichTheyWereTrained() {
     reporter.iterationDone(
-        new IterationReport(1, 1, 10, 100, 0.9, 2_000, null, Duration.ofSeconds(2)));
-    reporter.iterationDone(new IterationReport(1, 1, 20, 100, 0.7, 2_000, null, Duration.ZERO));
+        new IterationReport(1, 1, 10, 100, 0.9, 2_000, null, Duration.ofSeconds(2), 0.001, null));
+    reporter.iterationDone(
+        new IterationReport(1, 1, 20, 100, 0.7, 2_000, null, Duration.ZERO, 0.001, null));
 
     assertThat(metrics).extracting(Metric.Iteration::at).containsExactly(NOW.minusSeconds(2), NOW);
     assertThat(metrics).extracting(Metric.Iteration::loss).containsExactly(0.9, 0.7);
@@ -116,6 +117,8 @@ class RunReporterTest {
             0.5,
             2_000,
             Double.isNaN(accuracy) ? null : ScoreMetric.ACCURACY.of(accuracy),
-            Duration.ZERO));
+            Duration.ZERO,
+            0.001,
+            null));
   }
 }
