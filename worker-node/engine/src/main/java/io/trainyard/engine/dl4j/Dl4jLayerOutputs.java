@@ -31,7 +31,7 @@ public record Dl4jLayerOutputs(
     NetworkDescription network, Dl4jSettings settings, Dl4jModel trained) {
 
   /**
-   * @param training whether batch norm takes its statistics from the items
+   * Shows the outputs to an observer. In training, batch norm takes its statistics from the items.
    */
   public void observe(INDArray features, boolean training, LayerObserver observer) {
     Function<INDArray, Map<String, INDArray>> forward = forward(training);
