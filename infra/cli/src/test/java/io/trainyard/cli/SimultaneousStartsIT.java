@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two users, or two homes of one user, start a local cluster in the same second. */
 @Tag("long")
+@Tag("release")
 class SimultaneousStartsIT {
   @TempDir Path firstHome;
   @TempDir Path secondHome;

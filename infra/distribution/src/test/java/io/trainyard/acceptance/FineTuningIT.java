@@ -101,6 +101,7 @@ class FineTuningIT {
 
   @ParameterizedTest
   @CsvSource({"number, 1.5, 7.5", "tags, warm|bright, cold"})
+  @Tag("release")
   void numbersAndTagsAreLearnedBesideAnotherColumn(String kind, String red, String blue)
       throws IOException {
     List<String> rows = new ArrayList<>(Files.readAllLines(Path.of(wordOrder(400))));

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
+@Tag("release")
 class LostDatabaseIT {
   @Test
   void aHomeWhoseDatabaseWasDestroyedPredictsAgain(@TempDir Path folder) throws IOException {

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Everything moves from the embedded mode into a cluster and back, also after a kill. */
 @OwnCluster
 @Tag("long")
+@Tag("release")
 class MoveIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
 

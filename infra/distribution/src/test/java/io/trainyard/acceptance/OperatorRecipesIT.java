@@ -60,6 +60,7 @@ class OperatorRecipesIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("release")
   void anInterruptedBackupLeavesNoFileAndTrainyardRunsAsBefore(boolean killed, @TempDir Path folder)
       throws IOException, InterruptedException {
     List<String> master = cluster.services(ServiceKind.MASTER);
@@ -115,6 +116,7 @@ class OperatorRecipesIT {
   }
 
   @Test
+  @Tag("release")
   void unshareReplacesTheSecretsAndKeepsDataWorkersAndPorts() {
     assertThat(cluster.trainyard("up", "--share", "--detach").exitCode()).isZero();
     String token = cluster.trainyard("token").out().strip();

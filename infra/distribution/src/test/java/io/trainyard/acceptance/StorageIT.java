@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code trainyard storage} in a home of its own, since it deletes what other tests fetch. */
 @Tag("long")
+@Tag("release")
 class StorageIT {
   private static final long WEIGHTS =
       Encoder.MINILM.files().stream().mapToLong(WeightsFile::bytes).sum();

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A bad line costs time but not accuracy; without any line, the verdict says what it costs. */
 @Tag("long")
+@Tag("release")
 class UnreliableHubIT {
   private static final String TOKEN = "hf_OnlyForTheHub";
 

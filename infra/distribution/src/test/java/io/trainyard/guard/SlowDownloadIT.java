@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * same library, so one waits while the other downloads it.
  */
 @Tag("long")
+@Tag("release")
 @ClassPosition(1) // It only waits, which costs nothing while other suites still run.
 class SlowDownloadIT {
   private static final Path ROOT = RepositoryTest.root();

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Builds a copy of the module {@code redis} with an empty cache, and conda-forge on loopback. */
 @Tag("long")
+@Tag("release")
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 @SuppressWarnings("NullAway.Init")
 class ValkeyDownloadIT {

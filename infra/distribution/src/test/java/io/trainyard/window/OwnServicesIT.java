@@ -77,6 +77,7 @@ class OwnServicesIT {
   }
 
   @Test
+  @Tag("release")
   void asksAboutTheRunOfAScriptAndLeavesWhatItHasNotStarted() throws Exception {
     limitToOneThread();
     try (ControlCenterRobot window = open("embedded mode")) {

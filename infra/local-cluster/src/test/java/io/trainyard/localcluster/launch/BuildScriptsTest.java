@@ -123,6 +123,7 @@ class BuildScriptsTest {
 
   @Test
   @Tag("long")
+  @Tag("release")
   void mavenAndItsWrapperDownloadThroughACompanysProxy() throws Exception {
     try (CompanyProxy proxy = new CompanyProxy(folder, "ann:p@s<&s")) {
       environment.put("JAVA_HOME", System.getProperty("java.home"));

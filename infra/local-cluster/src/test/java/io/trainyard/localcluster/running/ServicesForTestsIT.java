@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
+@Tag("release")
 class ServicesForTestsIT {
   /** The same time that a local cluster gives its services to start. */
   private static final Duration START = Duration.ofSeconds(150);

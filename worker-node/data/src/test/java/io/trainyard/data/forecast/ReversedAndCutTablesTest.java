@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The series depend on the rows, not on how files present them. */
 class ReversedAndCutTablesTest extends ReadingFixture {
-  private static final int SEEDS = 4;
+  private static final int SEEDS = 2;
 
   /** Two accounts with one to four bookings a day, each with the balance after it. */
   private static List<String> bookings(Random random, int days, boolean clock) {

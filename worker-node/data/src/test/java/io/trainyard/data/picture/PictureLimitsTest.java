@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tries files far beyond each limit in a process with a small heap. */
+@Tag("long")
 class PictureLimitsTest {
   private static final String HEAP = "-Xmx96m";
 

@@ -152,6 +152,7 @@ class PublishersCodeIT {
 
   @ParameterizedTest
   @CsvSource({"MINILM, 2", "MULTILINGUAL_MINILM, 1"})
+  @Tag("release")
   void textsGetPyTorchsGradients(Encoder encoder, int columns) throws Exception {
     List<List<String>> texts =
         IntStream.range(0, columns)
@@ -173,6 +174,7 @@ class PublishersCodeIT {
   }
 
   @Test
+  @Tag("release")
   void aRowThatIsTooLongForOnePassGetsPyTorchsGradients() throws Exception {
     List<String> texts = List.of("a good day ".repeat(80), "the bad night ".repeat(70));
     compareGradients(
@@ -183,6 +185,7 @@ class PublishersCodeIT {
   }
 
   @Test
+  @Tag("release")
   void picturesGetPyTorchsGradients() throws Exception {
     ItemShape shape = ItemShape.of(56, 224, 3);
     compareGradients(

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The largest kind of run, in two processes with the memory of a worker, and a real Redis. */
 @Tag("long")
+@Tag("release")
 @ExtendWith(RealServicesExtension.class)
 class LargeRunIT {
   @Test

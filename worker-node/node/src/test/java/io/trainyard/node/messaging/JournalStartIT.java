@@ -36,6 +36,7 @@ import org.junit.jupiter.params.Parameter;
 
 /** Measures how long a starting node needs to replay the journal of 10,000 old runs. */
 @Tag("long")
+@Tag("release")
 @WithBothStores
 @SuppressWarnings("NullAway.Init")
 class JournalStartIT {

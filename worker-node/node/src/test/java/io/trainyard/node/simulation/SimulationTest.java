@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
  */
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("simulation.seeds", 250);
-  private static final int QUICK_SEEDS = 60;
+  private static final int QUICK_SEEDS = 25;
+  private static final int FIRST_HELPER_SEEDS = 25;
   private static final int HELPER_SEEDS = Integer.getInteger("simulation.seeds", 100);
   private static final Long ONE = Long.getLong("simulation.seed");
 
@@ -31,14 +32,16 @@ class SimulationTest {
 
   @Test
   @Tag("long")
+  @Tag("release")
   void invariantsHoldForTheOtherSeeds() {
     assertInvariantsHold(ONE == null ? seeds().skip(QUICK_SEEDS) : seeds());
   }
 
   private static void assertInvariantsHold(LongStream seeds) {
-    List<Simulation.Report> reports =
-        seeds.parallel().mapToObj(SimulationTest::withFaults).toList();
+    assertNoViolations(seeds.parallel().mapToObj(SimulationTest::withFaults).toList());
+  }
 
+  private static void assertNoViolations(List<Simulation.Report> reports) {
     assertThat(reports.stream().filter(report -> !report.violations().isEmpty()))
         .as("replay one with -Dsimulation.seed=N")
         .isEmpty();
@@ -48,17 +51,24 @@ class SimulationTest {
   @Tag("long")
   void invariantsHoldWhenWorkersTrainRunsTogether() {
     List<Simulation.Report> reports =
-        seeds().limit(HELPER_SEEDS).mapToObj(Simulation::withHelpers).toList();
+        seeds().limit(FIRST_HELPER_SEEDS).mapToObj(Simulation::withHelpers).toList();
 
-    assertThat(reports.stream().filter(report -> !report.violations().isEmpty()))
-        .as("replay one with -Dsimulation.seed=N")
-        .isEmpty();
+    assertNoViolations(reports);
     if (ONE == null) {
       assertThat(kinds(reports.stream()))
           .containsKeys("late answer", "second answer")
           .containsKeys("helper killed", "helper frozen", "helper taken back within a round")
           .containsKeys("owner killed with 3 helpers", "Redis failed");
     }
+  }
+
+  @Test
+  @Tag("long")
+  @Tag("release")
+  void invariantsHoldForTheOtherSeedsWithHelpers() {
+    LongStream others = seeds().limit(HELPER_SEEDS).skip(FIRST_HELPER_SEEDS);
+
+    assertNoViolations(others.mapToObj(Simulation::withHelpers).toList());
   }
 
   @Test

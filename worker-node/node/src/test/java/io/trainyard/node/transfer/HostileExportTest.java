@@ -31,6 +31,7 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -185,6 +186,7 @@ class HostileExportTest {
   }
 
   @Test
+  @Tag("long")
   void rejectsAHistoryThatIsHighlyCompressed() throws IOException {
     byte[] blanks = new byte[150_000_000];
     Arrays.fill(blanks, (byte) '\n');
@@ -201,6 +203,7 @@ class HostileExportTest {
 
   /** 40 MB of empty objects, which are 40 kB in the file, must not take gigabytes of memory. */
   @Test
+  @Tag("long")
   void readsALargeIndexWithLittleMemory() throws IOException {
     String start = new String(Json.bytes(reindexed()), UTF_8).replaceFirst("}$", ",\"more\":[{}");
     byte[] json = (start + ",{}".repeat(13_000_000) + "]}").getBytes(UTF_8);

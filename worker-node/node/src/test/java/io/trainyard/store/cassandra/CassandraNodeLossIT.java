@@ -115,6 +115,7 @@ class CassandraNodeLossIT {
   }
 
   @Test
+  @Tag("release")
   void keepsWorkingWhenANodeFreezes() {
     BlobRecord before = store.put(BlobKind.MODEL, noise(2), Map.of());
 

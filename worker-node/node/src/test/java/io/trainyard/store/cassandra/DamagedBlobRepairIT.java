@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs two Cassandra nodes with two replicas, and damages one or both replicas of a blob. */
 @Tag("long")
+@Tag("release")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 class DamagedBlobRepairIT {

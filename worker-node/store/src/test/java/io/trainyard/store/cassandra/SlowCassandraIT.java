@@ -30,6 +30,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Stores large blobs in a Cassandra node of its own, with the settings of a local cluster. */
 @Tag("long")
+@Tag("release")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SlowCassandraIT {
   private static final long MIB = 1 << 20;

@@ -67,6 +67,7 @@ class ParquetWritersIT {
   }
 
   @Test
+  @Tag("release")
   void readsThePageOf75MegabytesThatDuckDbWritesForReviews() throws Exception {
     Path file = WrittenTables.write("reviews", folder).get(0);
 
