@@ -4,6 +4,7 @@ import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
 import io.trainyard.client.http.Timer;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
@@ -176,6 +177,14 @@ public final class RunsClient {
   /** Passes on all metrics of a run, in order, with one of them in memory at a time. */
   public void forEachMetric(String runId, Consumer<Metric> action) {
     calls.forEach(Call.of(Route.RUN_METRICS, runId), "metrics", Metric.class, action);
+  }
+
+  /**
+   * The layers of a run's network, their statistics so far, and what keeps it from learning. Takes
+   * about the same time for a run of any length.
+   */
+  public RunNetwork network(String runId) {
+    return calls.json(Call.of(Route.RUN_NETWORK, runId).within(REPORT), RunNetwork.class);
   }
 
   /** The last {@code limit} log lines, oldest first. */

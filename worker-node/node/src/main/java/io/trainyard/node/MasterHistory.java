@@ -78,6 +78,12 @@ record MasterHistory(
   }
 
   @Override
+  public List<Metric.Iteration> reports(Run run) {
+    complete.awaitLastRecords(run);
+    return samples.reports(run.id());
+  }
+
+  @Override
   public LogHistory logs(Run run, int limit) {
     complete.awaitLastRecords(run);
     return table.logs(run.id(), limit);

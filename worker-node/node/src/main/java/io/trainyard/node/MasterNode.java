@@ -17,6 +17,7 @@ import io.trainyard.node.http.WebServer;
 import io.trainyard.node.master.BackgroundDatasetLookup;
 import io.trainyard.node.master.CurrentResources;
 import io.trainyard.node.master.ModelService;
+import io.trainyard.node.master.NetworkFinder;
 import io.trainyard.node.master.OnDemandResources;
 import io.trainyard.node.master.RunService;
 import io.trainyard.node.master.SearchService;
@@ -117,7 +118,8 @@ final class MasterNode {
             core.workers(),
             core.waitReasons(),
             history,
-            models);
+            models,
+            new NetworkFinder(datasets, shared.blobs()::copyTo));
     HealthProbe health =
         shared.health(
             config,

@@ -39,6 +39,7 @@ import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
 import io.trainyard.contract.model.Threshold;
+import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
@@ -132,6 +133,7 @@ public final class RouteBodies {
           RUN_CLONE ->
           Optional.of(RunView.class);
       case RUN_METRICS -> Optional.of(MetricHistory.class);
+      case RUN_NETWORK -> Optional.of(RunNetwork.class);
       case RUN_LOGS -> Optional.of(LogHistory.class);
       case SEARCHES -> Optional.of(SearchList.class);
       case SEARCH, SEARCH_SUBMIT, SEARCH_PAUSE, SEARCH_RESUME, SEARCH_CANCEL ->

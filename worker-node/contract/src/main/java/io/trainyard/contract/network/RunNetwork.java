@@ -7,13 +7,21 @@ import java.util.List;
 /**
  * The network of a run, and how it has learned so far.
  *
- * @param layers empty if the run has no network, or if it is not known yet
+ * @param inputShape (values), (channels, time steps) or (channels, height, width); empty without
+ *     layers
+ * @param layers empty if both the dataset and the model are gone, or if the settings give no
+ *     network
  * @param samples oldest first; empty for a run of Trainyard 0.5.0 or older
  * @param findings what keeps the network from learning, the cause first
  */
 public record RunNetwork(
-    String runId, List<LayerView> layers, List<NetworkSample> samples, List<Finding> findings) {
+    String runId,
+    List<Integer> inputShape,
+    List<LayerView> layers,
+    List<NetworkSample> samples,
+    List<Finding> findings) {
   public RunNetwork {
+    inputShape = List.copyOf(inputShape);
     layers = List.copyOf(layers);
     samples = List.copyOf(samples);
     findings = List.copyOf(findings);

@@ -3,6 +3,9 @@ package io.trainyard.contract.score;
 import io.trainyard.contract.codec.Words;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Something that holds a model back, with its evidence and what to do.
@@ -15,6 +18,17 @@ import java.util.Objects;
 public record Finding(String code, List<Object> values, String text, Remedy remedy) {
 
   public static final int MAX_PER_RUN = 3;
+
+  private static final Set<String> LEARNING =
+      Stream.of(
+              FindingCode.LEARNING_RATE_TOO_HIGH,
+              FindingCode.TOO_FEW_EPOCHS,
+              FindingCode.TOO_FEW_ITERATIONS,
+              FindingCode.OVERFITTING,
+              FindingCode.OVERFITTING_NUMBERS,
+              FindingCode.OVERFITTING_TAGS)
+          .map(FindingCode::name)
+          .collect(Collectors.toUnmodifiableSet());
 
   public Finding {
     Objects.requireNonNull(code);
@@ -35,6 +49,11 @@ public record Finding(String code, List<Object> values, String text, Remedy reme
   public boolean rejectsFineTuning() {
     return code.equals(FindingCode.FINE_TUNING_NO_BETTER.name())
         || code.equals(FindingCode.FINE_TUNING_UNPROVEN.name());
+  }
+
+  /** Returns whether it is about how the network learns, and not about the data or the model. */
+  public boolean concernsLearning() {
+    return LEARNING.contains(code);
   }
 
   /** Returns false if it counts the cases that a model misses without a stored threshold. */

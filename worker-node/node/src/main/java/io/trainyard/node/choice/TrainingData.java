@@ -61,7 +61,7 @@ public record TrainingData(
     layout(model, settings).checkTrainable();
   }
 
-  NetworkLayout layout(ModelType model, Hyperparameters settings) {
+  public NetworkLayout layout(ModelType model, Hyperparameters settings) {
     ItemShape input =
         embedding(model, settings).map(step -> ItemShape.of(step.size())).orElse(shape());
     return NetworkLayout.of(model, input, view.classes(), manifest.preparation(), settings);

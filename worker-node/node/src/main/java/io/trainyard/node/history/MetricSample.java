@@ -11,8 +11,10 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A selection of a run's metrics from which a chart looks as if it had all of them. It keeps all
@@ -23,6 +25,10 @@ final class MetricSample {
   private final int maxPoints;
   private final List<CurveSegment> segments = new ArrayList<>();
   private final List<Metric.Epoch> epochs = new ArrayList<>();
+
+  /** The points with statistics or findings. A worker limits their number, so all are kept. */
+  private final List<Metric.Iteration> reports = new ArrayList<>();
+
   private long segmentSize = 1;
   private int points;
   private MetricPosition end = MetricPosition.START;
@@ -31,8 +37,13 @@ final class MetricSample {
     this.maxPoints = maxPoints;
   }
 
+  /** Version 0.5.0 and older stored no reports. */
   private record StoredSample(
-      long groupSize, MetricPosition end, List<CurveSegment> groups, List<Metric.Epoch> epochs) {}
+      long groupSize,
+      MetricPosition end,
+      List<CurveSegment> groups,
+      List<Metric.Epoch> epochs,
+      @Nullable List<Metric.Iteration> reports) {}
 
   static MetricSample read(byte[] stored, int maxPoints) throws IOException {
     try (GZIPInputStream json = new GZIPInputStream(new ByteArrayInputStream(stored))) {
@@ -42,6 +53,7 @@ final class MetricSample {
       sample.end = state.end();
       state.groups().forEach(sample::append);
       sample.epochs.addAll(state.epochs());
+      sample.reports.addAll(Objects.requireNonNullElse(state.reports(), List.of()));
       return sample;
     }
   }
@@ -49,7 +61,7 @@ final class MetricSample {
   byte[] toBytes() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
-      gzip.write(Json.bytes(new StoredSample(segmentSize, end, segments, epochs)));
+      gzip.write(Json.bytes(new StoredSample(segmentSize, end, segments, epochs, reports)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -65,9 +77,40 @@ final class MetricSample {
     if (metric instanceof Metric.Epoch epoch) {
       epochs.add(epoch);
     } else {
-      append(CurveSegment.of((Metric.Iteration) metric));
+      append(CurveSegment.of(setReportAside((Metric.Iteration) metric)));
       shrink();
     }
+  }
+
+  /** Returns the point without its statistics and findings, which a chart does not need. */
+  private Metric.Iteration setReportAside(Metric.Iteration point) {
+    if (point.network() == null && point.findings() == null) {
+      return point;
+    }
+    reports.add(point);
+    return new Metric.Iteration(
+        point.runId(),
+        point.attempt(),
+        point.sequence(),
+        point.workerId(),
+        point.epoch(),
+        point.epochs(),
+        point.iteration(),
+        point.totalIterations(),
+        point.loss(),
+        point.imagesPerSecond(),
+        point.at(),
+        point.workers(),
+        point.accuracy(),
+        point.load(),
+        point.contributions(),
+        point.learningRate(),
+        null,
+        null);
+  }
+
+  List<Metric.Iteration> reports() {
+    return List.copyOf(reports);
   }
 
   private void append(CurveSegment next) {
@@ -106,6 +149,7 @@ final class MetricSample {
       Metric.Iteration first = segments.get(counted).points().get(0);
       end = new MetricPosition(first.attempt(), first.sequence() - 1);
       epochs.removeIf(end::isBefore);
+      reports.removeIf(end::isBefore);
       List<CurveSegment> removed = segments.subList(counted, segments.size());
       points -= removed.stream().mapToInt(segment -> segment.points().size()).sum();
       removed.clear();

@@ -38,6 +38,15 @@ public record SampledMetrics(
    * @param max within the limits of {@link Runs}
    */
   public List<Metric> read(String runId, int max) {
+    return current(runId).metrics(max);
+  }
+
+  /** Returns all points of a run that have statistics of its layers or findings, in order. */
+  public List<Metric.Iteration> reports(String runId) {
+    return current(runId).reports();
+  }
+
+  private MetricSample current(String runId) {
     Counting current = counting.apply(runId);
     MetricSample sample = readStored(runId);
     sample.removeUncounted(current);
@@ -60,7 +69,7 @@ public record SampledMetrics(
       store(runId, sample);
     }
     latest.forEach(sample::add);
-    return sample.metrics(max);
+    return sample;
   }
 
   private MetricSample readStored(String runId) {
@@ -100,7 +109,7 @@ public record SampledMetrics(
 
   public void update(String runId) {
     try {
-      var unused = read(runId, MAX_POINTS);
+      var unused = current(runId);
     } catch (TrainyardException e) {
       LOG.atDebug()
           .addKeyValue("runId", runId)

@@ -9,6 +9,7 @@ import io.trainyard.contract.journal.JournalEvent.Removed;
 import io.trainyard.contract.journal.JournalEvent.ResumeRequested;
 import io.trainyard.contract.journal.JournalEvent.RunEvent;
 import io.trainyard.contract.journal.JournalEvent.SteerRequested;
+import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
@@ -27,6 +28,7 @@ import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
+import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.master.dispatch.WaitReasons;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.EndReasons;
@@ -39,6 +41,7 @@ import io.trainyard.node.run.StateExplanation;
 import io.trainyard.node.search.SearchLookup;
 import io.trainyard.node.service.MetricSource;
 import io.trainyard.node.service.Runs;
+import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +55,8 @@ public record RunService(
     WorkerRegistry workers,
     WaitReasons waitReasons,
     History history,
-    ModelService models)
+    ModelService models,
+    NetworkFinder networks)
     implements Runs {
   private static final Logger LOG = LoggerFactory.getLogger(RunService.class);
 
@@ -64,6 +68,9 @@ public record RunService(
     MetricSource metrics(Run run);
 
     MetricSource metrics(Run run, int points);
+
+    /** The points with statistics of the layers or with findings, oldest first. */
+    List<Metric.Iteration> reports(Run run);
 
     LogHistory logs(Run run, int limit);
 
@@ -231,6 +238,12 @@ public record RunService(
   @Override
   public MetricSource metrics(String runId, int points) {
     return history.metrics(requireRun(journal.registry(), runId), points);
+  }
+
+  @Override
+  public RunNetwork network(String runId) throws IOException {
+    Run run = requireRun(journal.registry(), runId);
+    return networks.find(run, history.reports(run));
   }
 
   @Override

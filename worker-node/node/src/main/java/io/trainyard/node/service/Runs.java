@@ -1,5 +1,6 @@
 package io.trainyard.node.service;
 
+import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
@@ -14,6 +15,7 @@ import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.telemetry.LogHistory;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** The runs of the cluster. Blocking; failures are TrainyardExceptions. */
@@ -88,6 +90,9 @@ public interface Runs {
    * @param points maximum number of other metrics, within the limits of this interface
    */
   MetricSource metrics(String runId, int points);
+
+  /** Returns the layers of the run's network with their statistics, and the current findings. */
+  RunNetwork network(String runId) throws IOException;
 
   LogHistory logs(String runId, int limit);
 }

@@ -2,6 +2,8 @@ package io.trainyard.node.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.network.NetworkSample;
+import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.store.table.MetricPosition;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +24,17 @@ class MetricSampleTest {
   static Metric.Iteration point(int attempt, long sequence, long iteration, Random random) {
     return new Metric.Iteration(
         "run", attempt, sequence, "w", 1, 9, iteration, 99, next(random), next(random), AT);
+  }
+
+  static Metric.Iteration report(
+      int attempt,
+      long sequence,
+      long iteration,
+      @Nullable NetworkSample sample,
+      @Nullable List<Finding> findings) {
+    return new Metric.Iteration(
+        "run", attempt, sequence, "w", 1, 9, iteration, 99, 1, 1, AT, null, null, null, null, 0.01,
+        sample, findings);
   }
 
   private static double next(Random random) {

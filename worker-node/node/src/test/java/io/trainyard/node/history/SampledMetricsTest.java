@@ -2,6 +2,7 @@ package io.trainyard.node.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.store.table.MetricPosition;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class SampledMetricsTest {
@@ -47,6 +49,35 @@ class SampledMetricsTest {
     assertThat(curve).hasSizeBetween(POINTS / 8, POINTS);
     assertThat(curve).startsWith(store.metrics.get(0)).endsWith(store.metrics.get(99_999));
     assertThat(store.samples.get("run")).hasSizeLessThan(1_000_000);
+  }
+
+  @Test
+  void keepsEveryReportThatCountsApartFromTheCurves() {
+    trainWithReports(1, 0, 21_000);
+    counting = Counting.EVERYTHING.started(2, 12_100, 0);
+    trainWithReports(2, 12_100, 11_000);
+    store.read = 0;
+
+    List<Metric.Iteration> reports = sampled.reports("run");
+
+    assertThat(store.read).isLessThan(10_000);
+    assertThat(reports)
+        .extracting(Metric::iteration)
+        .containsExactlyElementsOf(LongStream.rangeClosed(1, 231).mapToObj(i -> i * 100).toList());
+    assertThat(reports).filteredOn(report -> report.attempt() == 1).hasSize(121);
+    assertThat(sampled.read("run", POINTS))
+        .map(Metric.Iteration.class::cast)
+        .allMatch(point -> point.network() == null && point.learningRate() != null);
+  }
+
+  private void trainWithReports(int attempt, long resumedFrom, int length) {
+    for (int i = 1; i <= length; i++) {
+      long at = resumedFrom + i;
+      NetworkSample sample = at % 100 == 0 ? new NetworkSample(at, List.of()) : null;
+      Metric next = MetricSampleTest.report(attempt, i, at, sample, null);
+      store.metrics.add(next);
+      sampled.update(List.of(next));
+    }
   }
 
   @Test

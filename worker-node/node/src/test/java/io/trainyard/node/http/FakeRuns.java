@@ -2,6 +2,7 @@ package io.trainyard.node.http;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
@@ -155,6 +156,11 @@ record FakeRuns(FakeBackend backend) implements Runs {
     MetricHistory history = backend.answer(request, Route.RUN_METRICS, MetricHistory.class);
     return new MetricSource(
         history.runId(), history.partition(), null, history.end(), history.metrics()::forEach);
+  }
+
+  @Override
+  public RunNetwork network(String runId) {
+    return backend.answer("network " + runId, Route.RUN_NETWORK, RunNetwork.class);
   }
 
   @Override

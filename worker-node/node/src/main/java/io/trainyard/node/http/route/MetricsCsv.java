@@ -28,7 +28,8 @@ final class MetricsCsv {
           .add("validationAccuracy", MetricsCsv::epoch, Metric.Epoch::validationAccuracy)
           .add("validationError", MetricsCsv::epoch, Metric.Epoch::validationError)
           .add("seconds", MetricsCsv::epoch, Metric.Epoch::seconds)
-          .add("imagesPerSecond", MetricsCsv::speed);
+          .add("imagesPerSecond", MetricsCsv::speed)
+          .add("learningRate", MetricsCsv::iteration, Metric.Iteration::learningRate);
 
   private MetricsCsv() {}
 

@@ -17,11 +17,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The route that shows the metrics of a run. The JSON or CSV is written while it is sent.
+ * The routes that show the metrics of a run and its network. Metrics are written while they are
+ * sent.
  *
  * @param version version of the program, which determines the JSON and the selection of metrics
  */
@@ -29,8 +31,16 @@ public record RunMetricsRoute(
     Runs runs, RequestExecutor executor, HttpLimits limits, String version) {
   private static final String POINTS = "points";
 
+  /** Without the dataset, a large model file may have to be read. */
+  private static final Duration NETWORK_TIMEOUT = Duration.ofSeconds(30);
+
   public void addTo(RouteHandlers handlers) {
     handlers.onEventLoop(Route.RUN_METRICS, this::send);
+    handlers.onExecutor(
+        Route.RUN_NETWORK,
+        executor,
+        NETWORK_TIMEOUT,
+        request -> runs.network(runs.idOf(request.pathParameter("run"))));
   }
 
   private void send(RoutingContext routing) {

@@ -18,11 +18,13 @@ import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
+import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.choice.FakeResources;
 import io.trainyard.node.master.InMemoryDatasets;
 import io.trainyard.node.master.InMemoryJournal;
 import io.trainyard.node.master.ManualTimer;
 import io.trainyard.node.master.ModelService;
+import io.trainyard.node.master.NetworkFinder;
 import io.trainyard.node.master.RunService;
 import io.trainyard.node.master.StoredModelOnnxWriter;
 import io.trainyard.node.master.SubmissionService;
@@ -69,7 +71,8 @@ class RunServiceTest {
                 (id, out) -> false,
                 model -> new PicturePreparation(Fit.PAD),
                 file -> Path.of(file.name())),
-            (run, threshold) -> null));
+            (run, threshold) -> null),
+        new NetworkFinder(new InMemoryDatasets(), (id, out) -> false));
   }
 
   private void lostThrice(String run) {
@@ -213,6 +216,11 @@ class RunServiceTest {
 
     @Override
     public MetricSource metrics(Run run, int points) {
+      throw new UnsupportedOperationException("not used in this test");
+    }
+
+    @Override
+    public List<Metric.Iteration> reports(Run run) {
       throw new UnsupportedOperationException("not used in this test");
     }
 

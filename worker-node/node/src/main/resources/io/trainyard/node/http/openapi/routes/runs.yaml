@@ -195,13 +195,23 @@ routes:
         description: >-
           Maximum number of metrics of the type `iteration`. The answer then has the first, the
           last, the lowest and the highest values of each part of the run, so that a chart looks the
-          same, and it takes no longer for a long run. Epochs are always complete.
+          same, and it takes no longer for a long run. Epochs are always complete. The
+          fields `network` and `findings` are left out.
         schema:
           type: integer
           minimum: {{minSampledPoints}}
           maximum: {{maxSampledPoints}}
     response:
       csv: true
+    errors: [RUN_NOT_FOUND, CASSANDRA_UNAVAILABLE]
+
+  RUN_NETWORK:
+    summary: Show a run's network
+    description: >-
+      Returns the table of layers, all samples of their statistics that count, and the current
+      findings about how the network learns. It takes no longer for a long run. Later samples and
+      findings arrive in the run's metrics, as `network` and `findings`. The table is empty if both
+      the dataset and the model have been removed.
     errors: [RUN_NOT_FOUND, CASSANDRA_UNAVAILABLE]
 
   RUN_REPORT:
