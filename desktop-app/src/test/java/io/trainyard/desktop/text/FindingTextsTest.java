@@ -69,8 +69,8 @@ class FindingTextsTest {
               0);
       case VALIDATION_LOSS_RISES ->
           of(
-              "Epoche 4 ist sein Trainingsverlust um 80 % gesunken, sein Validierungsverlust aber um 35 %",
-              4, 35, 80);
+              "nur 8 % des Verlusts beim Raten, sein Validierungsverlust ist aber seit Epoche 4 auf 135 %",
+              4, 135, 8);
       case ENDS_TOO_EARLY ->
           of("Epoche 4 von 5 senkte den Validierungsverlust noch um 12 %", 4, 5, 12);
       case WORSE_THAN_GUESSING -> of("seine Genauigkeit 38 %, beim Raten 45 %", 600, 38.0, 45.0, 0);

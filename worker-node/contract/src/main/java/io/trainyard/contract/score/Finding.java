@@ -22,6 +22,11 @@ public record Finding(String code, List<Object> values, String text, Remedy reme
   private static final Set<String> LEARNING =
       Stream.of(
               FindingCode.LEARNING_RATE_TOO_HIGH,
+              FindingCode.LEARNING_RATE_TOO_LOW,
+              FindingCode.DEAD_UNITS,
+              FindingCode.VANISHING_GRADIENTS,
+              FindingCode.VALIDATION_LOSS_RISES,
+              FindingCode.ENDS_TOO_EARLY,
               FindingCode.TOO_FEW_EPOCHS,
               FindingCode.TOO_FEW_ITERATIONS,
               FindingCode.OVERFITTING,
@@ -54,6 +59,11 @@ public record Finding(String code, List<Object> values, String text, Remedy reme
   /** Returns whether it is about how the network learns, and not about the data or the model. */
   public boolean concernsLearning() {
     return LEARNING.contains(code);
+  }
+
+  /** Returns this finding for a run that has ended, and so can no longer be steered. */
+  public Finding withoutSteering() {
+    return new Finding(code, values, text, remedy.withoutSteering());
   }
 
   /** Returns false if it counts the cases that a model misses without a stored threshold. */

@@ -102,8 +102,8 @@ public enum FindingCode {
    */
   VANISHING_GRADIENTS,
   /**
-   * A run that still trains overfits (its best epoch, percent by which the validation loss has
-   * risen since, percent by which the training loss has fallen).
+   * A run that still trains overfits (its best epoch, its validation loss and its training loss in
+   * percent of the loss of guessing).
    */
   VALIDATION_LOSS_RISES,
   /**

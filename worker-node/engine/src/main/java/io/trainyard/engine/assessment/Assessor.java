@@ -2,6 +2,7 @@ package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.Scorer;
@@ -37,8 +38,7 @@ public final class Assessor {
    * items, but never their content.
    */
   public static Optional<Result> assess(
-      FinishedTraining training, ValidationLossCurve curve, DataChanges changes)
-      throws IOException {
+      FinishedTraining training, Diagnosis diagnosis, DataChanges changes) throws IOException {
     ItemPredictor predictor = new ItemPredictor(training);
     Scorer scorer = training.scorer();
     List<ScoredPrediction> heldOut =
@@ -53,7 +53,7 @@ public final class Assessor {
         ? Optional.empty()
         : Optional.of(
             new Result(
-                explain(training, predictor, heldOut, heldOutEstimate.get(), curve, changes),
+                explain(training, predictor, heldOut, heldOutEstimate.get(), diagnosis, changes),
                 StoredPredictions.of(training.job(), heldOutEstimate.get().predictions())));
   }
 
@@ -62,7 +62,7 @@ public final class Assessor {
       ItemPredictor predictor,
       List<ScoredPrediction> heldOut,
       HeldOutEstimate heldOutEstimate,
-      ValidationLossCurve curve,
+      Diagnosis diagnosis,
       DataChanges changes)
       throws IOException {
     boolean hasOutOfFold =
@@ -87,7 +87,7 @@ public final class Assessor {
     ItemDescriber describer = new ItemDescriber(training, List.of(worst, doubtful));
     return new Assessment(
         heldOutEstimate.verdict(training, changes),
-        new Findings(training, heldOutEstimate, onTrainingItems, curve).list(),
+        new Findings(training, heldOutEstimate, onTrainingItems, diagnosis).list(),
         scorer.classMetrics(heldOutEstimate.predictions()),
         scorer.thresholdCurve(heldOutEstimate.predictions()),
         scorer.scatterPoints(heldOutEstimate.predictions()),

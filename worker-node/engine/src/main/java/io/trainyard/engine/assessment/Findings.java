@@ -1,31 +1,31 @@
 package io.trainyard.engine.assessment;
 
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
-import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.score.Sums;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.targets.SampleMean;
 import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.Scorer;
-import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Diagnoses what limits a model, such as overfitting, too few epochs or too little data. Each rule
- * needs statistically significant evidence, and a good model gets no finding.
+ * Lists what limits a model: the causes that the {@link Diagnosis} of its training has found, and
+ * what only held-out items show, such as overfitting or too little data. Each rule needs
+ * statistically significant evidence, and a good model gets no finding.
  */
 final class Findings {
 
@@ -54,14 +54,13 @@ final class Findings {
   /** More data is advised if doubling it removes this fraction of the held-out error. */
   private static final double MIN_ERROR_REDUCTION = 0.08;
 
-  private static final double ADVISED_DROPOUT = 0.3;
   private static final double MIN_SUM_RATIO = 0.9;
-  private static final double HIGH_LEARNING_RATE = 0.05;
+
   private static final int MIN_ITERATIONS = 50;
 
   private final FinishedTraining training;
   private final HeldOutEstimate heldOut;
-  private final ValidationLossCurve curve;
+  private final Diagnosis diagnosis;
   private final Scorer scorer;
   private final SampleMean heldOutError;
   private final SampleMean trainingError;
@@ -70,49 +69,85 @@ final class Findings {
       FinishedTraining training,
       HeldOutEstimate heldOut,
       List<ScoredPrediction> onTrainingItems,
-      ValidationLossCurve curve) {
+      Diagnosis diagnosis) {
     this.training = training;
     this.heldOut = heldOut;
-    this.curve = curve;
+    this.diagnosis = diagnosis;
     this.scorer = training.scorer();
     this.heldOutError = SampleMean.errorOf(heldOut.predictions());
     this.trainingError = SampleMean.errorOf(onTrainingItems);
   }
 
-  /** Returns the findings, the most urgent first. */
+  /** Returns the findings, the cause first. */
   List<Finding> list() throws IOException {
     boolean atChance = isAtChanceLevel();
-    List<Finding> found = new ArrayList<>();
-    if (atChance) {
-      learningRateTooHigh().ifPresent(found::add);
+    List<Finding> causes = diagnosis.atTheEnd();
+    List<Finding> found = new ArrayList<>(causes);
+    if (causes.isEmpty()) {
+      tooFewEpochs().ifPresent(found::add);
+    }
+    // Advice about the data would mislead if the network has not learned them yet.
+    boolean learned = found.isEmpty();
+
+    if (atChance && learned) {
       found.add(
           FindingCode.NO_BETTER_THAN_GUESSING.with(Remedy.inspect(), heldOut.predictions().size()));
     }
-    sumsFallShort().ifPresent(found::add);
-    pretrained().ifPresent(found::add);
-
+    if (atChance || !learned) {
+      worseThanGuessing().ifPresent(found::add);
+    }
     RareClass rare = heldOut.estimate().rare();
+    Optional<Finding> rareMissed =
+        scorer.rareLabelMissed(heldOut.predictions(), heldOut.estimate());
     boolean proposesThreshold = rare != null && rare.threshold() != null;
-    tooFewEpochs().ifPresent(found::add);
-    if (proposesThreshold || setting(HyperparameterCatalog.CLASS_WEIGHTS).equals("equal")) {
-      // The verdict refers to a proposed threshold, so its finding goes first and is never cut off.
-      scorer
-          .rareLabelMissed(heldOut.predictions(), heldOut.estimate())
-          .ifPresent(finding -> found.add(proposesThreshold ? 0 : found.size(), finding));
+    if (proposesThreshold) {
+      // The verdict refers to a proposed threshold, so its finding is never cut off.
+      rareMissed.ifPresent(finding -> found.add(learned ? 0 : 1, finding));
     }
-    overfitting().ifPresent(found::add);
-    if (!atChance) {
-      scorer.labelsConfused(heldOut.predictions()).ifPresent(found::add);
-      FineTuningFindings.advice(training, relativeError()).ifPresent(found::add);
+    sumsFallShort().ifPresent(found::add);
+    if (learned) {
+      overfitting().ifPresent(found::add);
     }
-    // A fine-tuned model is assessed with only some of its training items, which give no learning
-    // curve.
-    if (!atChance
-        && !training.job().hyperparameters().fineTunes()
-        && found.size() < Finding.MAX_PER_RUN) {
-      moreData().ifPresent(found::add);
+    if (causes.isEmpty()) {
+      pretrained().ifPresent(found::add);
+    }
+    if (learned
+        && !proposesThreshold
+        && setting(HyperparameterCatalog.CLASS_WEIGHTS).equals("equal")) {
+      rareMissed.ifPresent(found::add);
+    }
+    if (learned && !atChance) {
+      addAdviceOnData(found);
     }
     return found.stream().limit(Finding.MAX_PER_RUN).toList();
+  }
+
+  private void addAdviceOnData(List<Finding> found) throws IOException {
+    scorer.labelsConfused(heldOut.predictions()).ifPresent(found::add);
+    FineTuningFindings.advice(training, relativeError()).ifPresent(found::add);
+    // A fine-tuned model is assessed with only some of its training items, which give no learning
+    // curve.
+    if (!training.job().hyperparameters().fineTunes() && found.size() < Finding.MAX_PER_RUN) {
+      moreData().ifPresent(found::add);
+    }
+  }
+
+  private Optional<Finding> worseThanGuessing() {
+    Estimate estimate = heldOut.estimate();
+    ScoreMetric metric = estimate.score().metric();
+    boolean worse =
+        metric.isShare()
+            ? estimate.high() < estimate.baseline()
+            : estimate.low() > estimate.baseline();
+    return worse
+        ? Optional.of(
+            FindingCode.WORSE_THAN_GUESSING.with(
+                Remedy.none(),
+                heldOut.predictions().size(),
+                FineTuningFindings.shown(estimate.score()),
+                FineTuningFindings.shown(metric.of(estimate.baseline())),
+                List.of(ScoreMetric.ACCURACY, ScoreMetric.F1, ScoreMetric.ERROR).indexOf(metric)))
+        : Optional.empty();
   }
 
   /** Checks more than the baseline, because with a rare class a useful model may hardly beat it. */
@@ -128,18 +163,6 @@ final class Findings {
     return Optional.ofNullable(heldOut.estimate().sums())
         .filter(sums -> sums.answer().equals(Sums.TYPICAL) && sums.share() < MIN_SUM_RATIO)
         .map(sums -> FindingCode.SUMS_FALL_SHORT.with(remedy, 100 - percent(sums.share())));
-  }
-
-  private Optional<Finding> learningRateTooHigh() {
-    double learningRate = training.provenance().hyperparameters().learningRate();
-    double usual =
-        Hyperparameters.usualLearningRate(
-            training.provenance().model(), training.provenance().itemShape());
-    Remedy remedy = Remedy.cloneWith(Map.of(HyperparameterCatalog.LEARNING_RATE.key(), usual));
-    return learningRate < HIGH_LEARNING_RATE
-        ? Optional.empty()
-        : Optional.of(
-            FindingCode.LEARNING_RATE_TOO_HIGH.with(remedy, learningRate, usual, "", 0, 100));
   }
 
   private Optional<Finding> pretrained() {
@@ -161,35 +184,26 @@ final class Findings {
     return FindingCode.PRETRAINED_WOULD_HELP.with(remedy, percent(relativeError()), encoder);
   }
 
-  private boolean trainedOnPixels() {
-    return training
-        .provenance()
-        .kind()
-        .offers(Encoder.Input.PICTURES, training.job().layout().itemShape());
-  }
-
   /** More epochs cannot help a model that already fits its training items. */
   private Optional<Finding> tooFewEpochs() {
     int epochs = training.provenance().epochs();
-    int moreEpochs = Math.min(Math.max(10, epochs), Hyperparameters.MAX_EPOCHS - epochs);
+    int moreEpochs = diagnosis.moreEpochs(epochs);
     boolean fitsTrainingItems =
         !hasHardlyBegun() && trainingError.value() < FITTED_ERROR_RATIO * heldOutError.value();
     if (moreEpochs < 1 || relativeError() < GOOD_RELATIVE_ERROR || fitsTrainingItems) {
       return Optional.empty();
     }
-    Target target = training.job().layout().target();
-    // For the Tweedie deviance, only an upper bound of the baseline's loss is known.
-    double gain = curve.recentGain(target.deviance().isPresent() ? 0 : target.baselineLoss());
+    double gain = diagnosis.recentGain();
     if (gain > 0) {
       return Optional.of(
           FindingCode.TOO_FEW_EPOCHS.with(
               Remedy.moreEpochs(moreEpochs),
               epochs,
-              curve.recentEpochs(),
+              diagnosis.recentEpochs(),
               Math.max(1, percent(gain))));
     }
     long iterations = iterations();
-    return hasHardlyBegun()
+    return hasHardlyBegun() || (diagnosis.isShort(epochs) && diagnosis.hasMuchToLearn())
         ? Optional.of(
             FindingCode.TOO_FEW_ITERATIONS.with(
                 Remedy.moreEpochs(
@@ -218,26 +232,11 @@ final class Findings {
    * epoch was better, or if it is huge.
    */
   private Optional<Finding> overfitting() {
-    boolean pastBest = !training.job().keepsBest() && curve.hasRisen();
+    boolean pastBest = diagnosis.isPastBest();
     return hasHardlyBegun() || generalisationGap() < (pastBest ? HARMFUL_GAP : HUGE_GAP)
         ? Optional.empty()
         : scorer.overfitting(
-            overfittingRemedy(pastBest), trainingError.value(), heldOutError.value());
-  }
-
-  private Remedy overfittingRemedy(boolean pastBest) {
-    Map<String, Object> settings = new HashMap<>();
-    if (pastBest) {
-      settings.put(HyperparameterCatalog.KEEP.key(), "best");
-    }
-    if (trainedOnPixels() && setting(HyperparameterCatalog.SHIFT) == 0) {
-      settings.put(HyperparameterCatalog.SHIFT.key(), 0.1);
-    }
-    if (setting(HyperparameterCatalog.DROPOUT) < ADVISED_DROPOUT
-        && !training.job().hyperparameters().fineTunes()) {
-      settings.put(HyperparameterCatalog.DROPOUT.key(), ADVISED_DROPOUT);
-    }
-    return settings.isEmpty() ? Remedy.addData() : Remedy.cloneWith(settings);
+            diagnosis.regularisation(pastBest), trainingError.value(), heldOutError.value());
   }
 
   /** More data helps only a model that does better on its training items than on held-out ones. */

@@ -141,7 +141,7 @@ public final class FineTuningFindings {
         Remedy.none(), items, shown(after), shown(before), metric, significant ? 1 : 0);
   }
 
-  private static double shown(Score score) {
+  static double shown(Score score) {
     return BigDecimal.valueOf(score.value() * (score.metric().isShare() ? 100 : 1))
         .round(new MathContext(3))
         .doubleValue();

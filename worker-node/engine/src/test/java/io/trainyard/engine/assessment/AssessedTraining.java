@@ -2,6 +2,7 @@ package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.Chunk;
@@ -12,16 +13,15 @@ import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.calibration.ModelCalibrator;
+import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.SampleMean;
-import io.trainyard.engine.train.EpochReport;
 import io.trainyard.engine.train.LocalTrees;
 import io.trainyard.engine.train.SteeringSource;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
-import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingOutcome;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -38,20 +38,15 @@ import java.util.stream.IntStream;
 record AssessedTraining(
     FinishedTraining training, Assessment assessment, double share, EvaluationResult test)
     implements AutoCloseable {
+  /** The rate with which the tests train, unless they are about it. */
+  static final Hyperparameters USUAL = new Hyperparameters(1, 32, 0.003, 1);
 
   static AssessedTraining of(ModelProvenance provenance, TrainingJob job) throws IOException {
-    ValidationLossCurve curve = new ValidationLossCurve();
-    TrainingListener listener =
-        new TrainingListener() {
-          @Override
-          public void epochDone(EpochReport report) {
-            report.validation().ifPresent(result -> curve.add(report.epoch(), result.loss()));
-          }
-        };
+    Diagnosis diagnosis = new Diagnosis(job, USUAL);
     long start = cpuTime();
     TrainingOutcome.Finished networks =
         (TrainingOutcome.Finished)
-            new Trainer(System::nanoTime).train(job, listener, () -> false, SteeringSource.none());
+            new Trainer(System::nanoTime).train(job, diagnosis, () -> false, SteeringSource.none());
     TrainingOutcome.Finished finished =
         job.hyperparameters().trees() ? LocalTrees.addTo(networks, job) : networks;
     long trained = cpuTime() - start;
@@ -64,7 +59,7 @@ record AssessedTraining(
     FinishedTraining training = new FinishedTraining(model, job, finished.heldOut(), () -> {});
     long before = cpuTime();
     Assessment assessment =
-        Assessor.assess(training, curve, DataChanges.NONE).orElseThrow().assessment();
+        Assessor.assess(training, diagnosis, DataChanges.NONE).orElseThrow().assessment();
     return new AssessedTraining(
         training, assessment, (double) (cpuTime() - before) / trained, finished.test());
   }

@@ -14,6 +14,7 @@ import io.trainyard.contract.score.ColumnImportance;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.diagnosis.Diagnosis;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -226,7 +227,11 @@ class AssessorTest {
           new FinishedTraining(was.model(), was.job(), was.heldOut(), cancel);
 
       assertThatThrownBy(
-              () -> Assessor.assess(cancelled, new ValidationLossCurve(), DataChanges.NONE))
+              () ->
+                  Assessor.assess(
+                      cancelled,
+                      new Diagnosis(was.job(), was.job().hyperparameters()),
+                      DataChanges.NONE))
           .hasMessage("cancelled");
     }
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.ClassificationTarget;
 import io.trainyard.engine.targets.HeldOutPrediction;
@@ -92,7 +93,10 @@ class ConservativeEstimateTest {
               new DataChanges(Map.of(), Set.of(), Map.of(Split.TEST, List.of(outlier)), null))) {
         Estimate found =
             Objects.requireNonNull(
-                Assessor.assess(run.training(), new ValidationLossCurve(), changes)
+                Assessor.assess(
+                        run.training(),
+                        new Diagnosis(run.training().job(), run.training().job().hyperparameters()),
+                        changes)
                     .orElseThrow()
                     .assessment()
                     .estimate());

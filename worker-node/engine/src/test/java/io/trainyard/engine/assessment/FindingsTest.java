@@ -45,29 +45,8 @@ class FindingsTest {
         .doesNotContain("NO_BETTER_THAN_GUESSING");
   }
 
-  @Test
-  void guessingAfterAnUnusualRateNamesTheRateFirst() throws IOException {
-    SampleTraining noise = SampleTraining.table(4, 2, SampleTraining.clusters(2, 0));
-
-    assertThat(codes(noise.learning(5, 0.2)))
-        .startsWith("LEARNING_RATE_TOO_HIGH", "NO_BETTER_THAN_GUESSING");
-    assertThat(
-            find(noise.learning(5, 0.2), FindingCode.LEARNING_RATE_TOO_HIGH)
-                .remedy()
-                .cloneRequest())
-        .hasValueSatisfying(clone -> assertThat(clone.learningRate()).isEqualTo(0.001));
-    assertThat(noise.assess().findings().stream().map(Finding::text).limit(2))
-        .satisfiesExactly(
-            rate -> assertThat(rate).contains("rate of 0.2 is too high"),
-            guessing ->
-                assertThat(guessing)
-                    .startsWith("On " + estimate(noise).items() + " held-out items"));
-    assertThat(codes(SampleTraining.table(6, 4, SampleTraining.clusters(4, 4)).learning(5, 0.05)))
-        .isEmpty();
-  }
-
   @ParameterizedTest
-  @CsvSource({"1, 0.01", "3, 0.002", "20, 0.0002"})
+  @CsvSource({"1, 0.01", "3, 0.002", "20, 0.0004"})
   void aTrainingThatEndsWhileItImprovesHasTooFewEpochs(int epochs, double rate) throws IOException {
     SampleTraining training = SampleTraining.table(6, 4, SampleTraining.clusters(4, 2.5f));
 

@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.score.Assessment;
@@ -17,7 +18,6 @@ import io.trainyard.engine.targets.ItemPosition;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -43,7 +43,7 @@ final class SampleTraining {
   private final int classes;
   private final Preparation preparation;
   private final Items items;
-  private final Map<String, Object> settings = new HashMap<>(Map.of("units", List.of(32)));
+  private Map<String, Object> settings = Map.of("units", List.of(32));
   private int epochs = 30;
   private double learningRate = 0.01;
   private int training = 400;
@@ -103,7 +103,7 @@ final class SampleTraining {
   }
 
   SampleTraining with(Map<String, Object> more) {
-    settings.putAll(more);
+    settings = LayerSettings.merged(settings, more);
     return this;
   }
 
@@ -114,15 +114,17 @@ final class SampleTraining {
   }
 
   AssessedTraining train(UnaryOperator<TrainingJob> change) throws IOException {
+    return AssessedTraining.of(provenance(), change.apply(job()));
+  }
+
+  TrainingJob job() {
     ModelProvenance model = provenance();
-    TrainingJob job =
-        TrainingJob.of(
-            model.layout(),
-            model.hyperparameters(),
-            split(Split.TRAINING),
-            split(Split.VALIDATION),
-            split(Split.TEST));
-    return AssessedTraining.of(model, change.apply(job));
+    return TrainingJob.of(
+        model.layout(),
+        model.hyperparameters(),
+        split(Split.TRAINING),
+        split(Split.VALIDATION),
+        split(Split.TEST));
   }
 
   private ModelProvenance provenance() {

@@ -23,8 +23,8 @@ import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.FinishedTraining;
-import io.trainyard.engine.assessment.ValidationLossCurve;
 import io.trainyard.engine.calibration.ModelCalibrator;
+import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TestModels;
@@ -144,7 +144,7 @@ class ExpectedValuesTest {
     Assessment found =
         Assessor.assess(
                 new FinishedTraining(model, job, finished.heldOut(), () -> {}),
-                new ValidationLossCurve(),
+                new Diagnosis(job, job.hyperparameters()),
                 DataChanges.NONE)
             .orElseThrow()
             .assessment();

@@ -6,6 +6,8 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.layers.LayerText;
+import io.trainyard.contract.run.FineTuningRecipe;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -17,6 +19,10 @@ import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.model.ModelKinds;
 import io.trainyard.engine.model.NetworkLayout;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -30,6 +36,59 @@ public record TrainingData(
   /** For a dataset whose pictures cannot be read. */
   public TrainingData(DatasetView view, DatasetManifest manifest) {
     this(view, manifest, () -> false);
+  }
+
+  /**
+   * For a dataset of which only the manifest is known. That is enough for the size of a training.
+   */
+  public static TrainingData of(String name, DatasetManifest manifest) {
+    DatasetView view =
+        new DatasetView(
+            name,
+            name,
+            name,
+            false,
+            Instant.EPOCH,
+            manifest.itemShape(),
+            manifest.classes(),
+            manifest.labels(),
+            manifest.training().items(),
+            manifest.validation().items(),
+            manifest.test().items(),
+            0,
+            0,
+            0,
+            0,
+            List.of(),
+            manifest.kind(),
+            List.of());
+    return new TrainingData(view, manifest);
+  }
+
+  /**
+   * Returns the learning rate, the epochs and the batch size that suit the network and the
+   * optimizer of a run.
+   */
+  public Hyperparameters usualFor(RunSpec run) {
+    Hyperparameters own = run.hyperparameters();
+    String optimizer = own.get(HyperparameterCatalog.OPTIMIZER, run.model());
+    GivenSettings given =
+        new GivenSettings(
+                Map.of(
+                    LayerText.KEY,
+                    LayerText.AUTO,
+                    HyperparameterCatalog.OPTIMIZER.key(),
+                    optimizer),
+                false)
+            .with(own.additional());
+    Hyperparameters usual =
+        given.encoderInFront().map(this::defaults).orElseGet(() -> defaults(run.model(), given));
+    usual = own.fineTunes() ? FineTuningRecipe.inPlaceOf(usual) : usual;
+    // SGD does not scale its steps as Adam does, and only the defaults of a convnet allow for that.
+    return optimizer.equals("sgd") && !new ConvnetDefaults(this, given).applyTo(run.model())
+        ? usual.withLearningRate(
+            BigDecimal.valueOf(usual.learningRate()).movePointRight(1).doubleValue())
+        : usual;
   }
 
   /** Returns the default hyperparameters of a model type that trains without an encoder. */

@@ -13,7 +13,6 @@ import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.node.choice.DatasetCompatibility;
 import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.service.Datasets;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,29 +95,6 @@ record DatasetFinder(Datasets datasets) {
             new DatasetSplit(splits.size(Split.TRAINING), List.of()),
             new DatasetSplit(splits.size(Split.VALIDATION), List.of()),
             new DatasetSplit(SyntheticDigits.TEST_ITEMS, List.of()));
-    return new TrainingData(mnistView(manifest), manifest);
-  }
-
-  private static DatasetView mnistView(DatasetManifest manifest) {
-    String name = TaskRequest.DEFAULT_DATASET;
-    return new DatasetView(
-        name,
-        name,
-        name,
-        false,
-        Instant.EPOCH,
-        MNIST_SHAPE,
-        MNIST_LABELS.size(),
-        MNIST_LABELS,
-        manifest.training().items(),
-        manifest.validation().items(),
-        manifest.test().items(),
-        0,
-        0,
-        0,
-        0,
-        List.of(),
-        manifest.kind(),
-        List.of());
+    return TrainingData.of(TaskRequest.DEFAULT_DATASET, manifest);
   }
 }

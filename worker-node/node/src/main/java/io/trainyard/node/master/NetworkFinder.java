@@ -46,7 +46,10 @@ public record NetworkFinder(Datasets datasets, StoredFiles models) {
     return reports.stream()
         .map(Metric.Iteration::findings)
         .filter(Objects::nonNull)
-        .reduce(List.of(), (earlier, later) -> later);
+        .reduce(List.of(), (earlier, later) -> later)
+        .stream()
+        .map(finding -> run.state().isTerminal() ? finding.withoutSteering() : finding)
+        .toList();
   }
 
   /** Asks the dataset first, because a model file can be large. */

@@ -11,6 +11,7 @@ import io.trainyard.contract.model.LayerView;
 import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
@@ -100,6 +101,21 @@ class NetworkFinderTest {
     assertThat(network.findings()).containsExactly(TOO_HIGH);
     assertThat(network.samples()).extracting(NetworkSample::iteration).containsExactly(1L, 2L);
     assertThat(find(warning, report(2, List.of())).findings()).isEmpty();
+  }
+
+  @Test
+  void aFailedRunKeepsItsAdviceAsANewRun() throws IOException {
+    Remedy steer = Remedy.steer(Map.of("learningRate", 0.001));
+    Metric.Iteration warning =
+        report(1, List.of(FindingCode.LEARNING_RATE_TOO_HIGH.with(steer, 1.0, 0.001, "", 0, 400)));
+    scenario.running("run", owner);
+    assertThat(find(warning).findings()).extracting(Finding::remedy).containsExactly(steer);
+
+    scenario.then(new JournalEvent.Failed("run", 1, owner, new RunError("DIVERGED", "NaN"), 1));
+
+    assertThat(find(warning).findings())
+        .extracting(Finding::remedy)
+        .containsExactly(Remedy.cloneWith(steer.request()));
   }
 
   @Test

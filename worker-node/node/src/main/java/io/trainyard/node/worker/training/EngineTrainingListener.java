@@ -1,7 +1,6 @@
 package io.trainyard.node.worker.training;
 
 import io.trainyard.contract.run.RunProgress;
-import io.trainyard.engine.assessment.ValidationLossCurve;
 import io.trainyard.engine.train.AppliedSteering;
 import io.trainyard.engine.train.EarlyStopReport;
 import io.trainyard.engine.train.EpochReport;
@@ -19,7 +18,7 @@ record EngineTrainingListener(
     TrainingControl control,
     TrainingSessionListener listener,
     CheckpointSaver checkpointSaver,
-    ValidationLossCurve curve,
+    LiveFindings findings,
     AttemptTrees trees,
     Runnable beforeTest)
     implements TrainingListener {
@@ -43,6 +42,7 @@ record EngineTrainingListener(
    */
   @Override
   public void steeringApplied(AppliedSteering steering) {
+    findings.steeringApplied(steering);
     reporter.info(
         String.format(
             Locale.ROOT,
@@ -78,13 +78,13 @@ record EngineTrainingListener(
 
   @Override
   public void iterationReported(IterationReport report) {
-    reporter.iterationDone(report);
+    reporter.iterationDone(report, findings.at(report));
   }
 
   @Override
   public void epochDone(EpochReport report) {
     reporter.epochDone(report);
-    report.validation().ifPresent(result -> curve.add(report.epoch(), result.loss()));
+    findings.epochDone(report);
     report
         .validation()
         .ifPresent(

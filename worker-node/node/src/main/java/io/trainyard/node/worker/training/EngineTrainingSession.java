@@ -2,6 +2,7 @@ package io.trainyard.node.worker.training;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
@@ -10,10 +11,11 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.DatasetLabels;
-import io.trainyard.engine.assessment.ValidationLossCurve;
+import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.dataset.loading.LoadedDataset;
 import io.trainyard.node.dataset.version.OriginalLabels;
 import io.trainyard.node.helper.ExchangeKeys;
@@ -48,7 +50,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   private final RunReporter reporter;
   private final WorkLedger ledger;
   private final TrainingControl control;
-  private final ValidationLossCurve curve = new ValidationLossCurve();
+
   private final TrainingThreads threads = new TrainingThreads();
 
   EngineTrainingSession(
@@ -262,6 +264,9 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       long loadStart,
       ModelMaker modelMaker)
       throws IOException {
+    Hyperparameters usual =
+        TrainingData.of(attemptSpec.datasetId(), prepared.manifest()).usualFor(attemptSpec.spec());
+    Diagnosis diagnosis = new Diagnosis(job, usual);
     double loadSeconds = (System.nanoTime() - loadStart) / NANOS_PER_SECOND;
     DataChanges changes =
         new OriginalLabels(resources.data().versions(prepared.manifest(), control::retryUntilStop))
@@ -296,7 +301,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
                       control,
                       listener,
                       checkpointSaver,
-                      curve,
+                      new LiveFindings(diagnosis),
                       trees,
                       () -> modelMaker.beforeTest(predictions)),
                   predictions);
@@ -307,8 +312,12 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       }
       return outcome instanceof TrainingOutcome.Finished finished
           ? finish(
-              modelMaker.make(trees.addTo(finished), predictions), changes, labels, loadSeconds)
-          : diverged((TrainingOutcome.Diverged) outcome, checkpointSaver);
+              modelMaker.make(trees.addTo(finished), predictions),
+              diagnosis,
+              changes,
+              labels,
+              loadSeconds)
+          : diverged((TrainingOutcome.Diverged) outcome, checkpointSaver, usual);
     } finally {
       // Checkpoints that are still being stored have copies.
       outcome.release();
@@ -330,11 +339,15 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   }
 
   private SessionOutcome finish(
-      ModelSaver.Candidate candidate, DataChanges changes, DatasetLabels labels, double loadSeconds)
+      ModelSaver.Candidate candidate,
+      Diagnosis diagnosis,
+      DataChanges changes,
+      DatasetLabels labels,
+      double loadSeconds)
       throws IOException {
     ModelAssessor assessor =
         new ModelAssessor(
-            curve, resources.weights(), changes, candidate.helperPredictions(), labels);
+            diagnosis, resources.weights(), changes, candidate.helperPredictions(), labels);
     reporter.enterPhase(RunProgress.Phase.SAVING);
     try {
       RunResult result =
@@ -346,30 +359,12 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
     }
   }
 
-  private SessionOutcome diverged(TrainingOutcome.Diverged diverged, CheckpointSaver saver) {
-    Optional<Long> stored =
-        diverged
-            .kept()
-            .filter(kept -> store(kept, saver))
-            .map(TrainingOutcome.KeptNetwork::iteration);
+  private SessionOutcome diverged(
+      TrainingOutcome.Diverged diverged, CheckpointSaver saver, Hyperparameters usual) {
+    Optional<Long> stored = DivergenceAdvice.storeBest(diverged, saver, reporter, control);
     return new SessionOutcome.PermanentFailure(
-        DivergenceAdvice.of(attemptSpec, diverged, stored), diverged.iteration());
-  }
-
-  /**
-   * Stores the best network as a checkpoint, because a failed run keeps only its newest checkpoint.
-   */
-  private boolean store(TrainingOutcome.KeptNetwork kept, CheckpointSaver saver) {
-    reporter.enterPhase(RunProgress.Phase.SAVING);
-    try {
-      saver.saveNow(kept.state().progress(), kept::state, control);
-      return true;
-    } catch (TrainingStoppedException e) {
-      throw e;
-    } catch (RuntimeException e) {
-      reporter.warn("the best network could not be stored: " + e.getMessage());
-      return false;
-    }
+        DivergenceAdvice.of(attemptSpec, diverged, stored, usual.learningRate()),
+        diverged.iteration());
   }
 
   /** Sends the last metrics and log lines before the result is announced. */

@@ -11,8 +11,8 @@ import io.trainyard.engine.assessment.DatasetLabels;
 import io.trainyard.engine.assessment.FinishedTraining;
 import io.trainyard.engine.assessment.StoredPredictions;
 import io.trainyard.engine.assessment.TrainingPredictions;
-import io.trainyard.engine.assessment.ValidationLossCurve;
 import io.trainyard.engine.calibration.ModelCalibrator;
+import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.encoder.Chronos;
 import io.trainyard.engine.encoder.ChronosTokens;
 import io.trainyard.engine.encoder.WeightsSource;
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * uses it.
  */
 record ModelAssessor(
-    ValidationLossCurve curve,
+    Diagnosis diagnosis,
     WeightsSource weights,
     DataChanges changes,
     TrainingPredictions helperPredictions,
@@ -123,7 +123,7 @@ record ModelAssessor(
     try {
       return Assessor.assess(
           new FinishedTraining(model, job, heldOut, helperPredictions, labels, () -> step(control)),
-          curve,
+          diagnosis,
           changes);
     } catch (TrainingStoppedException e) {
       throw e;

@@ -3,6 +3,7 @@ package io.trainyard.node.worker.training;
 import io.trainyard.contract.run.EncodingProgress;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.data.threads.ComputeThreads;
@@ -17,6 +18,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -160,7 +162,7 @@ final class RunReporter {
   }
 
   /** Updates the progress, and sends a metric with the same values. */
-  void iterationDone(IterationReport report) {
+  void iterationDone(IterationReport report, @Nullable List<Finding> findings) {
     setProgress(
         RunProgress.Phase.TRAINING,
         report.epoch(),
@@ -191,7 +193,7 @@ final class RunReporter {
             unsentWorkers,
             new BigDecimal(report.learningRate(), RATE_DIGITS).doubleValue(),
             report.network(),
-            /* findings= */ null));
+            findings));
     unsentWorkers = null;
   }
 

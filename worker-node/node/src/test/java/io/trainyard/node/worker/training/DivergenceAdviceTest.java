@@ -17,7 +17,7 @@ class DivergenceAdviceTest {
 
   @Test
   void advisesToGoOnFromTheKeptNetworkWithTheSubmittedRate() {
-    RunError error = DivergenceAdvice.of(attempt, diverged(5), Optional.of(100L));
+    RunError error = DivergenceAdvice.of(attempt, diverged(5), Optional.of(100L), 0.001);
 
     assertThat(error.code()).isEqualTo("DIVERGED");
     assertThat(error.message())
@@ -29,8 +29,14 @@ class DivergenceAdviceTest {
 
   @Test
   void advisesToStartAgainWithATenthOfTheRateIfNothingIsKept() {
-    assertThat(DivergenceAdvice.of(attempt, diverged(0.001), Optional.empty()).message())
+    assertThat(DivergenceAdvice.of(attempt, diverged(0.001), Optional.empty(), 0.001).message())
         .endsWith("trainyard clone run-1 --set learning-rate=0.0001");
+  }
+
+  @Test
+  void aNewRunGetsAtMostTheUsualRate() {
+    assertThat(DivergenceAdvice.of(attempt, diverged(0.001), Optional.empty(), 0.00003).message())
+        .endsWith("trainyard clone run-1 --set learning-rate=0.00003");
   }
 
   private static TrainingOutcome.Diverged diverged(double rate) {

@@ -12,9 +12,9 @@ import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.DatasetLabels;
 import io.trainyard.engine.assessment.TrainingPredictions;
-import io.trainyard.engine.assessment.ValidationLossCurve;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
+import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.SoftwareVersions;
@@ -121,7 +121,7 @@ public final class LargeNetworkMain implements TrainingListener {
             (kind, content, attributes) ->
                 store(kind == BlobKind.MODEL ? model : folder.resolve("answers"), content),
             new ModelAssessor(
-                new ValidationLossCurve(),
+                new Diagnosis(job, job.hyperparameters()),
                 file -> folder,
                 DataChanges.NONE,
                 TrainingPredictions.NONE,

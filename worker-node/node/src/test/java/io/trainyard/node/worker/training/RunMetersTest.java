@@ -36,7 +36,8 @@ class RunMetersTest {
       assertThat(value(MetricNames.RUN_ACCURACY)).isNaN();
       reporter.iterationDone(
           new IterationReport(
-              1, 3, 10, 100, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5), Duration.ZERO, 0.001, null));
+              1, 3, 10, 100, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5), Duration.ZERO, 0.001, null),
+          null);
       reporter.epochDone(new EpochReport(1, 3, 10, 0.5, Optional.of(VALIDATED), 1, 2000));
 
       assertThat(value(MetricNames.RUN_LOSS)).isEqualTo(0.5);
@@ -60,7 +61,8 @@ class RunMetersTest {
     try (RunMeters runMeters = new RunMeters(registry, attemptSpec, reporter)) {
       reporter.iterationDone(
           new IterationReport(
-              1, 3, 10, 100, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5), Duration.ZERO, 0.001, null));
+              1, 3, 10, 100, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5), Duration.ZERO, 0.001, null),
+          null);
       reporter.enterPhase(RunProgress.Phase.VALIDATING);
 
       assertThat(value(MetricNames.RUN_SPEED)).isZero();
@@ -71,16 +73,8 @@ class RunMetersTest {
   void progressOfARunThatStoppedEarlyIsComplete() {
     reporter.iterationDone(
         new IterationReport(
-            7,
-            20,
-            700,
-            2_000,
-            0.5,
-            2000,
-            ScoreMetric.ACCURACY.of(0.5),
-            Duration.ZERO,
-            0.001,
-            null));
+            7, 20, 700, 2_000, 0.5, 2000, ScoreMetric.ACCURACY.of(0.5), Duration.ZERO, 0.001, null),
+        null);
     reporter.enterPhase(RunProgress.Phase.VALIDATING);
 
     reporter.stoppedEarly(new EarlyStopReport(7, 20, 705, 4, ScoreMetric.ACCURACY));

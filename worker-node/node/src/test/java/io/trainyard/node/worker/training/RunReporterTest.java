@@ -83,9 +83,10 @@ class RunReporterTest {
   @Test
   void sendsAllPointsOfARoundWithTheTimesAtWhichTheyWereTrained() {
     reporter.iterationDone(
-        new IterationReport(1, 1, 10, 100, 0.9, 2_000, null, Duration.ofSeconds(2), 0.001, null));
+        new IterationReport(1, 1, 10, 100, 0.9, 2_000, null, Duration.ofSeconds(2), 0.001, null),
+        null);
     reporter.iterationDone(
-        new IterationReport(1, 1, 20, 100, 0.7, 2_000, null, Duration.ZERO, 0.001, null));
+        new IterationReport(1, 1, 20, 100, 0.7, 2_000, null, Duration.ZERO, 0.001, null), null);
 
     assertThat(metrics).extracting(Metric.Iteration::at).containsExactly(NOW.minusSeconds(2), NOW);
     assertThat(metrics).extracting(Metric.Iteration::loss).containsExactly(0.9, 0.7);
@@ -119,6 +120,7 @@ class RunReporterTest {
             Double.isNaN(accuracy) ? null : ScoreMetric.ACCURACY.of(accuracy),
             Duration.ZERO,
             0.001,
-            null));
+            null),
+        null);
   }
 }

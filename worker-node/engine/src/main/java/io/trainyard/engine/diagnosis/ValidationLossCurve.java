@@ -1,4 +1,4 @@
-package io.trainyard.engine.assessment;
+package io.trainyard.engine.diagnosis;
 
 import java.util.Collections;
 import java.util.List;
@@ -7,12 +7,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/**
- * The validation loss after each epoch that one attempt has seen. Only findings depend on it, and
- * they are not in the model file, so a resumed run still gives the same file. It is not
- * thread-safe.
- */
-public final class ValidationLossCurve {
+/** The validation loss after each epoch that one attempt knows. Not thread-safe. */
+final class ValidationLossCurve {
 
   /** These are fractions of the loss that the recent epochs have removed. */
   private static final double MIN_GAIN = 0.005;
@@ -24,7 +20,7 @@ public final class ValidationLossCurve {
 
   private final NavigableMap<Integer, Double> losses = new TreeMap<>();
 
-  public void add(int epoch, double loss) {
+  void add(int epoch, double loss) {
     losses.put(epoch, loss);
   }
 
@@ -67,8 +63,20 @@ public final class ValidationLossCurve {
     return IntStream.range(1, all.size()).allMatch(i -> all.get(i) < all.get(i - 1));
   }
 
+  /** Returns the last loss, or 0 if there is none. */
+  double last() {
+    return losses.isEmpty() ? 0 : losses.lastEntry().getValue();
+  }
+
+  /** Returns the epoch with the lowest loss, or 0 if there is none. */
+  int bestEpoch() {
+    return losses.entrySet().stream()
+        .min(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey)
+        .orElse(0);
+  }
+
   boolean hasRisen() {
-    return !losses.isEmpty()
-        && losses.lastEntry().getValue() > OVERFITTING_RATIO * Collections.min(losses.values());
+    return !losses.isEmpty() && last() > OVERFITTING_RATIO * Collections.min(losses.values());
   }
 }

@@ -1,4 +1,4 @@
-package io.trainyard.engine.assessment;
+package io.trainyard.engine.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;

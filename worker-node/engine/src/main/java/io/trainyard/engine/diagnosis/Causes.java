@@ -1,0 +1,155 @@
+package io.trainyard.engine.diagnosis;
+
+import io.trainyard.contract.internal.layers.LayerSpec;
+import io.trainyard.contract.internal.layers.LayerText;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.engine.diagnosis.LayerEvidence.Figure;
+import io.trainyard.engine.train.TrainingJob;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The rules for what keeps a network from fitting its training items. Each needs a training loss
+ * that is still high, and evidence for its own cause. docs/decisions/0025-assessment.md explains
+ * the limits.
+ *
+ * @param rate the learning rate that is set now, before its schedule
+ * @param highestRate the highest one that the network has been trained with
+ * @param loss the recent training loss
+ */
+record Causes(
+    TrainingJob job,
+    double rate,
+    double highestRate,
+    double usualRate,
+    double loss,
+    LossScale scale,
+    LayerEvidence layers) {
+  /** A rate is unusual from this factor above or below the usual one. */
+  private static final double UNUSUAL_RATE = 8;
+
+  // These are levels of LossScale.unlearned.
+  private static final double LEARNED = 0.15;
+  private static final double PARTLY_LEARNED = 0.4;
+
+  private static final double LARGE_STEP = 0.05;
+  private static final double MOSTLY_DEAD = 0.9;
+  private static final double VANISHING = 30;
+  private static final double STRONG_DECAY = 0.01;
+
+  /** Returns the findings, a cause before its consequences. */
+  List<Finding> list() {
+    if (scale.unlearned(loss) < LEARNED) {
+      return List.of();
+    }
+    Optional<Finding> dead = deadUnits();
+    if (rate >= UNUSUAL_RATE * usualRate
+        && layers
+            .largestStep()
+            .map(step -> step.value() >= LARGE_STEP || dead.isPresent())
+            .orElse(true)) {
+      // A lower rate does not revive dead units, so only a new run helps then.
+      Remedy remedy = dead.isPresent() ? steerToUsualRate().withoutSteering() : steerToUsualRate();
+      return Stream.concat(Stream.of(rateTooHigh(remedy)), dead.stream()).toList();
+    }
+    return Stream.concat(dead.or(this::vanishingGradients).stream(), rateTooLow().stream())
+        .toList();
+  }
+
+  private Finding rateTooHigh(Remedy remedy) {
+    Optional<Figure> step = layers.largestStep();
+    return FindingCode.LEARNING_RATE_TOO_HIGH.with(
+        remedy,
+        rate,
+        usualRate,
+        step.map(Figure::layer).orElse(""),
+        step.map(found -> rounded(100 * found.value())).orElse(0.0),
+        scale.percentOfGuessing(loss));
+  }
+
+  private Optional<Finding> rateTooLow() {
+    if (rate > usualRate / UNUSUAL_RATE || scale.unlearned(loss) < PARTLY_LEARNED) {
+      return Optional.empty();
+    }
+    Optional<Figure> step = layers.largestStep().filter(found -> found.value() > 0);
+    return Optional.of(
+        FindingCode.LEARNING_RATE_TOO_LOW.with(
+            steerToUsualRate(),
+            rate,
+            usualRate,
+            step.map(Figure::layer).orElse(""),
+            step.map(found -> rounded(1 / found.value())).orElse(0.0),
+            scale.percentOfGuessing(loss)));
+  }
+
+  private Remedy steerToUsualRate() {
+    return Remedy.steer(Map.of(HyperparameterCatalog.LEARNING_RATE.key(), usualRate));
+  }
+
+  private Optional<Finding> deadUnits() {
+    return layers
+        .mostDead()
+        .filter(dead -> dead.value() >= MOSTLY_DEAD && scale.unlearned(loss) >= PARTLY_LEARNED)
+        .map(this::deadUnits);
+  }
+
+  private Finding deadUnits(Figure dead) {
+    int percent = (int) Math.round(100 * dead.value());
+    double decay =
+        job.hyperparameters().get(HyperparameterCatalog.WEIGHT_DECAY, job.layout().model());
+    Remedy remedy = steerToUsualRate().withoutSteering();
+    int kind = 0;
+    if (highestRate < UNUSUAL_RATE * usualRate) {
+      kind = decay >= STRONG_DECAY && LayerRepairs.widened(hidden()).equals(hidden()) ? 2 : 1;
+      remedy =
+          kind == 2
+              ? Remedy.cloneWith(Map.of(HyperparameterCatalog.WEIGHT_DECAY.key(), 0.0))
+              : cloneWith(LayerRepairs.normalised(LayerRepairs.widened(hidden())));
+    }
+    return FindingCode.DEAD_UNITS.with(remedy, dead.layer(), percent, kind);
+  }
+
+  /**
+   * Trainyard's usual layers and the adapters of an encoder have gradients of unlike sizes by
+   * design.
+   */
+  private Optional<Finding> vanishingGradients() {
+    List<LayerSpec> relu = LayerRepairs.withRelu(hidden());
+    boolean saturates = !relu.equals(hidden());
+    return layers
+        .typicalShrinkage()
+        .filter(found -> found.factor() >= VANISHING && job.layout().hasOwnLayers())
+        .map(
+            found ->
+                FindingCode.VANISHING_GRADIENTS.with(
+                    cloneWith(saturates ? relu : LayerRepairs.normalised(hidden())),
+                    found.first(),
+                    found.last(),
+                    rounded(found.factor()),
+                    saturates ? 0 : 1));
+  }
+
+  private List<LayerSpec> hidden() {
+    return job.layout().description().hiddenLayers();
+  }
+
+  /** Gives no remedy that would change nothing, or that the master would refuse. */
+  private Remedy cloneWith(List<LayerSpec> repaired) {
+    return repaired.equals(hidden())
+            || repaired.size() > LayerText.MAX_LAYERS
+            || job.hyperparameters().fineTunes()
+        ? Remedy.none()
+        : Remedy.cloneWith(Map.of(LayerText.KEY, LayerText.of(repaired)));
+  }
+
+  private static double rounded(double value) {
+    return new BigDecimal(value, new MathContext(2)).doubleValue();
+  }
+}

@@ -1,0 +1,234 @@
+package io.trainyard.engine.diagnosis;
+
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.engine.train.AppliedSteering;
+import io.trainyard.engine.train.BestEpoch;
+import io.trainyard.engine.train.EpochReport;
+import io.trainyard.engine.train.IterationReport;
+import io.trainyard.engine.train.SteerableHyperparameter;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingListener;
+import io.trainyard.engine.train.TrainingProgress;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Listens to a training and says why its network does not learn well. A resumed training starts
+ * from the losses in its checkpoint, and so soon finds the same again. Nothing of it is in the
+ * model file. Not thread-safe.
+ */
+public final class Diagnosis implements TrainingListener {
+  /** The recent loss is a mean over so many iterations, or over a share of all if that is more. */
+  private static final int RECENT_ITERATIONS = 20;
+
+  private static final double RECENT_SHARE = 0.1;
+
+  /** A warning waits for a tenth of the run, but for no more than so many iterations. */
+  private static final int SETTLING_ITERATIONS = 300;
+
+  /** These are levels of the validation loss minus the training loss, by {@link LossScale}. */
+  private static final double HARMFUL_GAP = 0.5;
+
+  private static final double HUGE_GAP = 1;
+
+  // These are levels of the training loss, by LossScale.unlearned.
+  private static final double MUCH_TO_LEARN = 0.3;
+  private static final double EXPLODING = 2;
+
+  private static final double ADVISED_DROPOUT = 0.3;
+  private static final int MIN_MORE_EPOCHS = 10;
+
+  private final TrainingJob job;
+  private final Hyperparameters usual;
+  private final LossScale scale;
+  private final LayerEvidence layers = new LayerEvidence();
+  private final ValidationLossCurve curve = new ValidationLossCurve();
+  private final long firstIteration;
+  private Optional<BestEpoch> best;
+  private double rate;
+  private double highestRate;
+  private double loss;
+  private long iteration;
+  private long totalIterations;
+  private int epochsDone;
+  private int epochs;
+
+  /**
+   * @param usual the defaults for such a network on this dataset
+   * @throws IOException if the labels cannot be read
+   */
+  public Diagnosis(TrainingJob job, Hyperparameters usual) throws IOException {
+    TrainingProgress start = job.startProgress();
+    this.job = job;
+    this.usual = usual;
+    this.scale = LossScale.of(job);
+    this.firstIteration = start.iteration();
+    this.iteration = firstIteration;
+    this.epochsDone = start.epochsDone();
+    this.loss = start.lastLoss();
+    this.best = start.best();
+    this.rate = start.effectiveHyperparameters(job.hyperparameters()).learningRate();
+    this.highestRate =
+        job.recordedSteering().stream()
+            .filter(steering -> steering.key() == SteerableHyperparameter.LEARNING_RATE)
+            .mapToDouble(AppliedSteering::value)
+            .reduce(job.hyperparameters().learningRate(), Math::max);
+    best.ifPresent(epoch -> curve.add(epoch.epoch(), epoch.loss()));
+    start.validation().ifPresent(result -> curve.add(epochsDone, result.loss()));
+  }
+
+  @Override
+  public boolean wantsLayerStatistics() {
+    return true;
+  }
+
+  @Override
+  public void iterationReported(IterationReport report) {
+    double recent = Math.max(RECENT_ITERATIONS, RECENT_SHARE * report.iteration());
+    double weight =
+        (report.iteration() - iteration)
+            / Math.min(recent, (double) Math.max(1, report.iteration() - firstIteration));
+    loss += Math.min(1, weight) * (report.loss() - loss);
+    iteration = report.iteration();
+    totalIterations = report.totalIterations();
+    epochs = report.epochs();
+    Optional.ofNullable(report.network()).ifPresent(layers::add);
+  }
+
+  @Override
+  public void epochDone(EpochReport report) {
+    epochsDone = report.epoch();
+    report
+        .validation()
+        .ifPresent(
+            result -> {
+              curve.add(epochsDone, result.loss());
+              best = Optional.of(BestEpoch.better(best, epochsDone, result, job.layout().target()));
+            });
+  }
+
+  @Override
+  public void steeringApplied(AppliedSteering steering) {
+    if (steering.key() == SteerableHyperparameter.LEARNING_RATE) {
+      rate = steering.value();
+      highestRate = Math.max(highestRate, rate);
+      layers.forgetSteps();
+    }
+  }
+
+  /** Returns the findings of a run that still trains, or empty if it is too early to tell. */
+  public Optional<List<Finding>> whileTraining() {
+    boolean settled =
+        iteration >= Math.min(SETTLING_ITERATIONS, totalIterations / 10)
+            || scale.unlearned(loss) > EXPLODING;
+    if (iteration - firstIteration < RECENT_ITERATIONS || !settled) {
+      return Optional.empty();
+    }
+    List<Finding> causes = causes().list();
+    return Optional.of(
+        causes.isEmpty() ? overfitting().or(this::endsTooEarly).stream().toList() : causes);
+  }
+
+  /** Returns what has kept the network of a finished run from fitting its training items. */
+  public List<Finding> atTheEnd() {
+    return causes().list().stream().map(Finding::withoutSteering).toList();
+  }
+
+  private Causes causes() {
+    return new Causes(job, rate, highestRate, usual.learningRate(), loss, scale, layers);
+  }
+
+  /** A run that keeps its best epoch takes no harm from the later ones. */
+  private Optional<Finding> overfitting() {
+    double gap = scale.unlearned(curve.last()) - scale.unlearned(loss);
+    return job.keepsBest()
+            || gap < (curve.hasRisen() ? HARMFUL_GAP : HUGE_GAP)
+            || curve.bestEpoch() == epochsDone
+        ? Optional.empty()
+        : Optional.of(
+            FindingCode.VALIDATION_LOSS_RISES.with(
+                regularisation(true),
+                curve.bestEpoch(),
+                scale.percentOfGuessing(curve.last()),
+                scale.percentOfGuessing(loss)));
+  }
+
+  private Optional<Finding> endsTooEarly() {
+    boolean nearTheEnd = epochs - epochsDone <= Math.max(1, epochs / 4);
+    int gain = (int) Math.round(100 * recentGain());
+    return nearTheEnd
+            && gain > 0
+            && scale.unlearned(loss) > MUCH_TO_LEARN
+            && isShort(epochs)
+            && moreEpochs(epochs) > 0
+        ? Optional.of(
+            FindingCode.ENDS_TOO_EARLY.with(
+                Remedy.steer(
+                    Map.of(HyperparameterCatalog.EPOCHS.key(), epochs + moreEpochs(epochs))),
+                epochsDone,
+                epochs,
+                gain))
+        : Optional.empty();
+  }
+
+  /** Returns whether a run has at most a third of the usual iterations. */
+  public boolean isShort(int runEpochs) {
+    return 3.0 * runEpochs / job.hyperparameters().batchSize()
+        <= (double) usual.epochs() / usual.batchSize();
+  }
+
+  /** Returns whether the training loss is still far from that of the right answers. */
+  public boolean hasMuchToLearn() {
+    return scale.unlearned(loss) > MUCH_TO_LEARN;
+  }
+
+  /** Returns how many epochs to add to a run that is too short; 0 if it cannot have more. */
+  public int moreEpochs(int runEpochs) {
+    int wanted = Math.max(Math.max(MIN_MORE_EPOCHS, runEpochs), usual.epochs() - runEpochs);
+    return Math.min(wanted, Hyperparameters.MAX_EPOCHS - runEpochs);
+  }
+
+  /**
+   * Returns the fraction of the validation loss that the {@link #recentEpochs} have removed; 0 if
+   * the model is of an earlier epoch, or has stopped improving.
+   */
+  public double recentGain() {
+    boolean keepsEarlier =
+        job.keepsBest() && best.filter(epoch -> epoch.epoch() < epochsDone).isPresent();
+    return keepsEarlier ? 0 : curve.recentGain(scale.guessing());
+  }
+
+  public int recentEpochs() {
+    return curve.recentEpochs();
+  }
+
+  /** Returns whether the last network becomes the model, although an earlier one was far better. */
+  public boolean isPastBest() {
+    return !job.keepsBest() && curve.hasRisen();
+  }
+
+  /** Returns the remedy for overfitting. */
+  public Remedy regularisation(boolean keepBest) {
+    Map<String, Object> settings = new HashMap<>();
+    if (keepBest) {
+      settings.put(HyperparameterCatalog.KEEP.key(), "best");
+    }
+    Hyperparameters own = job.hyperparameters();
+    ModelType model = job.layout().model();
+    if (job.layout().classifiesPictures() && own.get(HyperparameterCatalog.SHIFT, model) == 0) {
+      settings.put(HyperparameterCatalog.SHIFT.key(), 0.1);
+    }
+    if (own.get(HyperparameterCatalog.DROPOUT, model) < ADVISED_DROPOUT && !own.fineTunes()) {
+      settings.put(HyperparameterCatalog.DROPOUT.key(), ADVISED_DROPOUT);
+    }
+    return settings.isEmpty() ? Remedy.addData() : Remedy.cloneWith(settings);
+  }
+}

@@ -1,0 +1,78 @@
+package io.trainyard.engine.diagnosis;
+
+import io.trainyard.contract.network.LayerStatistics;
+import io.trainyard.contract.network.NetworkSample;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What the samples of a training say about its layers. Not thread-safe. */
+final class LayerEvidence {
+  /** The figure of one layer. */
+  record Figure(String layer, double value) {}
+
+  /** By which factor the gradient of the first layer is smaller than that of the last. */
+  record Shrinkage(String first, String last, double factor) {}
+
+  private final List<Shrinkage> shrinkages = new ArrayList<>();
+  private List<LayerStatistics> latest = List.of();
+  private Optional<Figure> largestStep = Optional.empty();
+
+  void add(NetworkSample sample) {
+    latest = sample.layers();
+    List<Figure> gradients = figures(LayerStatistics::gradient);
+    // A gradient of 0 comes from dead units, or from an output layer that starts at 0.
+    if (gradients.size() > 2 && gradients.get(0).value() > 0) {
+      Figure last = gradients.get(gradients.size() - 1);
+      shrinkages.add(
+          new Shrinkage(
+              gradients.get(0).layer(), last.layer(), last.value() / gradients.get(0).value()));
+    }
+    largestStep =
+        Stream.concat(
+                largestStep.stream(),
+                median(figures(LayerStatistics::updateRatio), Figure::value).stream())
+            .max(Comparator.comparingDouble(Figure::value));
+  }
+
+  /** The steps so far say nothing about another learning rate. */
+  void forgetSteps() {
+    largestStep = Optional.empty();
+  }
+
+  /**
+   * Returns the largest update ratio of a sample's median layer. Later steps shrink with the
+   * schedule, or as the weights grow.
+   */
+  Optional<Figure> largestStep() {
+    return largestStep;
+  }
+
+  Optional<Shrinkage> typicalShrinkage() {
+    return median(shrinkages, Shrinkage::factor);
+  }
+
+  /** Returns the first of the layers that now have the largest share of dead units. */
+  Optional<Figure> mostDead() {
+    return figures(LayerStatistics::deadShare).stream()
+        .reduce((first, later) -> later.value() > first.value() ? later : first);
+  }
+
+  private List<Figure> figures(Function<LayerStatistics, @Nullable Double> figure) {
+    return latest.stream()
+        .flatMap(
+            layer ->
+                Stream.ofNullable(figure.apply(layer))
+                    .map(value -> new Figure(layer.layer(), value)))
+        .toList();
+  }
+
+  private static <T> Optional<T> median(List<T> all, ToDoubleFunction<T> value) {
+    return all.stream().sorted(Comparator.comparingDouble(value)).skip(all.size() / 2).findFirst();
+  }
+}

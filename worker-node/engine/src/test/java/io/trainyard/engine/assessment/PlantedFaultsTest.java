@@ -1,0 +1,177 @@
+package io.trainyard.engine.assessment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.run.CloneRequest;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.engine.diagnosis.Diagnosis;
+import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.train.EpochReport;
+import io.trainyard.engine.train.HyperparameterRequest;
+import io.trainyard.engine.train.SteerableHyperparameter;
+import io.trainyard.engine.train.SteeringSource;
+import io.trainyard.engine.train.Trainer;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingOutcome;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.assertj.core.data.Offset;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Real trainings with one fault each. infra/benchmarks/diagnosis.py plants many more. */
+class PlantedFaultsTest {
+  private final SampleTraining training =
+      SampleTraining.table(6, 4, SampleTraining.clusters(4, 4)).learning(15, 0.003);
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      LEARNING_RATE_TOO_LOW  | 2e-5  | dense 32, relu    | 1  | layer \\w+ by only 1/[\\d,]+ of
+      LEARNING_RATE_TOO_HIGH | 0.4   | dense 32, relu    | 3  | layer \\w+ by [\\d,.]+ %
+      DEAD_UNITS             | 0.003 | dense 1, relu     | 6  | layer relu\\d, 100 % .* batch norm
+      VANISHING_GRADIENTS    | 0.003 | dense 16, sigmoid | 10 | dense1, they are [\\d,]+ times smaller than in layer output
+      """)
+  void theFirstFindingNamesTheCauseAndItsRemedyHelps(
+      String code, double rate, String block, int blocks, String evidence) throws IOException {
+    training.learning(15, rate).with(Map.of("layers", repeated(block, blocks)));
+
+    Assessment before = training.assess();
+    Finding cause = before.findings().get(0);
+    CloneRequest clone = cause.remedy().cloneRequest().orElseThrow();
+    Assessment after =
+        training
+            .learning(15, Objects.requireNonNullElse(clone.learningRate(), rate))
+            .with(clone.additional())
+            .assess();
+
+    assertThat(cause.code()).isEqualTo(code);
+    assertThat(cause.text()).containsPattern(evidence);
+    assertThat(before.findings())
+        .extracting(found -> found.remedy().action())
+        .isSubsetOf(Remedy.CLONE, Remedy.NONE);
+    assertThat(accuracy(after)).isGreaterThan(0.9).isGreaterThan(accuracy(before) + 0.1);
+    assertThat(after.findings()).isEmpty();
+  }
+
+  @Test
+  void anUnusualRateThatWorksIsNoFault() throws IOException {
+    assertThat(training.learning(15, 0.05).assess().findings()).isEmpty();
+  }
+
+  @Test
+  void aModelThatIsWorseThanGuessingIsToldSo() throws IOException {
+    SampleTraining mostlyOneClass =
+        SampleTraining.table(6, 4, (x, random) -> Math.max(0, random.nextInt(12) - 8));
+
+    assertThat(mostlyOneClass.learning(2, 1e-6).assess().findings())
+        .extracting(Finding::code)
+        .containsExactly("LEARNING_RATE_TOO_LOW", "WORSE_THAN_GUESSING");
+  }
+
+  @Test
+  void aLiveFindingIsWithdrawnAfterItsSteering() throws IOException {
+    TrainingJob job = training.learning(15, 2e-5).job();
+    Diagnosis diagnosis = new Diagnosis(job, AssessedTraining.USUAL);
+    List<HyperparameterRequest> requests = new ArrayList<>();
+    SteeringSource followsAdvice =
+        () -> {
+          if (requests.isEmpty()) {
+            diagnosis.whileTraining().orElse(List.of()).stream()
+                .map(finding -> finding.remedy().steerRequest().orElseThrow())
+                .map(steer -> Objects.requireNonNull(steer.learningRate()))
+                .forEach(
+                    rate ->
+                        requests.add(
+                            new HyperparameterRequest(
+                                SteerableHyperparameter.LEARNING_RATE, rate, 1)));
+          }
+          return requests;
+        };
+
+    new Trainer(System::nanoTime).train(job, diagnosis, () -> false, followsAdvice).release();
+
+    assertThat(requests).extracting(HyperparameterRequest::value).containsExactly(0.003);
+    assertThat(diagnosis.whileTraining()).contains(List.of());
+    assertThat(diagnosis.atTheEnd()).isEmpty();
+  }
+
+  @Test
+  void aResumedTrainingFindsTheSameWithoutWithdrawingIt() throws IOException {
+    TrainingJob job = training.with(Map.of("layers", repeated("dense 16, sigmoid", 10))).job();
+    Diagnosis first = new Diagnosis(job, AssessedTraining.USUAL);
+    Trainer trainer = new Trainer(System::nanoTime);
+    TrainingOutcome paused =
+        trainer.train(job, first, () -> first.whileTraining().isPresent(), SteeringSource.none());
+    TrainingJob resumed =
+        job.resumingFrom(((TrainingOutcome.Stopped) paused).training().copyState(), List.of());
+    paused.release();
+    Diagnosis second = new Diagnosis(resumed, AssessedTraining.USUAL);
+
+    trainer
+        .train(resumed, second, () -> second.whileTraining().isPresent(), SteeringSource.none())
+        .release();
+
+    assertThat(List.of(first, second))
+        .allSatisfy(
+            diagnosis ->
+                assertThat(diagnosis.whileTraining().orElseThrow())
+                    .extracting(Finding::code)
+                    .containsExactly("VANISHING_GRADIENTS"));
+  }
+
+  @Test
+  void overfittingIsReportedWhileTheRunTrains() throws IOException {
+    TrainingJob job =
+        SampleTraining.table(20, 2, SampleTraining.clusters(2, 1.2f))
+            .sizes(200, 200)
+            .learning(60, 0.01)
+            .job();
+    Diagnosis diagnosis = new Diagnosis(job, AssessedTraining.USUAL);
+
+    new Trainer(System::nanoTime)
+        .train(job, diagnosis, () -> false, SteeringSource.none())
+        .release();
+
+    assertThat(diagnosis.whileTraining().orElseThrow())
+        .extracting(Finding::code)
+        .containsExactly("VALIDATION_LOSS_RISES");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"best, 0", "last, 0.25"})
+  void aModelOfAnEarlierEpochIsNotStillImproving(String keep, double gain) throws IOException {
+    Diagnosis diagnosis =
+        new Diagnosis(training.with(Map.of("keep", keep)).job(), AssessedTraining.USUAL);
+
+    diagnosis.epochDone(epoch(1, 0.7, 0.8));
+    diagnosis.epochDone(epoch(2, 0.6, 0.6));
+
+    assertThat(diagnosis.recentGain()).isCloseTo(gain, Offset.offset(1e-9));
+  }
+
+  private static EpochReport epoch(int number, double accuracy, double loss) {
+    EvaluationResult validation =
+        new EvaluationResult(100, ScoreMetric.ACCURACY.of(accuracy), loss, List.of(), null, null);
+    return new EpochReport(number, 2, 13L * number, loss, Optional.of(validation), 1, 1);
+  }
+
+  private static String repeated(String block, int count) {
+    return String.join(", ", Collections.nCopies(count, block));
+  }
+
+  private static double accuracy(Assessment assessment) {
+    return Objects.requireNonNull(assessment.estimate()).value();
+  }
+}
