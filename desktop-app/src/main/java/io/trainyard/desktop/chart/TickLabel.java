@@ -6,7 +6,7 @@ import java.math.MathContext;
 import java.util.Locale;
 
 /** Short labels for the values of an axis, also for very small ones. */
-final class TickLabel {
+public final class TickLabel {
   /** Smaller values need an exponent to fit beside an axis. */
   private static final double SMALLEST_PLAIN = 0.001;
 
@@ -26,6 +26,11 @@ final class TickLabel {
 
   private static int decimals(double step) {
     return (int) Math.max(0, -Math.floor(Math.log10(step) + 1e-9));
+  }
+
+  /** Shows a measured value with two digits, such as 0.042 or 3.1e-7. */
+  public static String brief(double value, Locale locale) {
+    return of(new BigDecimal(value, new MathContext(2)).doubleValue(), locale);
   }
 
   /** Shows the value with a point or comma, such as 0.02, 1000 or 5e-5. */

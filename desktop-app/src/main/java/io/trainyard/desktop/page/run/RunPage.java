@@ -18,6 +18,7 @@ import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.log.LogCard;
 import io.trainyard.desktop.page.Page;
+import io.trainyard.desktop.page.run.network.NetworkViewModel;
 import io.trainyard.desktop.shared.command.RunCommand;
 import io.trainyard.desktop.shared.command.RunCommandExecutor;
 import io.trainyard.desktop.shared.curves.ChartPreferences;
@@ -59,6 +60,7 @@ public final class RunPage extends Page {
   private final RunFiles files;
 
   private final RunViewModel viewModel;
+  private final NetworkViewModel network;
   private final SharedChartSettings chartSettings = new SharedChartSettings();
   private final KeyFiguresCard figures = new KeyFiguresCard();
   private final ChartPreferences chartPreferences;
@@ -93,6 +95,7 @@ public final class RunPage extends Page {
     setContent(page);
 
     this.viewModel = new RunViewModel(context);
+    this.network = new NetworkViewModel(context);
     this.chartPreferences = new ChartPreferences(context.preferences(), "run.view", chartSettings);
     this.charts = new RunChartsView(context, chartSettings);
     this.timeline = new TimelineCard(context);
@@ -113,7 +116,7 @@ public final class RunPage extends Page {
     VBox training =
         new VBox(preparation, figures, failure, queued, items, charts, timeline, networkOnly);
     training.getStyleClass().add("run-column");
-    this.views = new RunViews(context, training, details.card(), files);
+    this.views = new RunViews(context, training, details.card(), files, network);
     build();
     buildActions();
     bind();
@@ -194,6 +197,7 @@ public final class RunPage extends Page {
 
   private void runChanged(@Nullable RunView before, @Nullable RunView now) {
     showState(now);
+    network.show(now, viewModel.telemetry().get().network());
     views.show(before, now);
     networkOnly.setVisible(now != null && EstimateTexts.isForecast(now));
     failure.setVisible(now != null && now.state() == RunState.FAILED);
@@ -268,6 +272,7 @@ public final class RunPage extends Page {
       queued.show(run, context.snapshot().runs());
     }
     chartSettings.expectedEnd().set(now.axisEnd());
+    network.refresh();
     log.refresh();
     charts.refreshLog();
     timeline.show(run);

@@ -5,6 +5,9 @@ import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.page.run.network.FindingBanner;
+import io.trainyard.desktop.page.run.network.NetworkView;
+import io.trainyard.desktop.page.run.network.NetworkViewModel;
 import io.trainyard.desktop.page.run.result.ResultView;
 import io.trainyard.desktop.shared.change.ChangeBar;
 import io.trainyard.desktop.shared.change.DatasetChanges;
@@ -27,8 +30,8 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2MZ;
 
 /**
- * The tabs of a run's page: its training and its log, and once it has succeeded, its result and its
- * model.
+ * The tabs of a run's page: its training, its network and its log, and once it has succeeded, its
+ * result and its model.
  */
 final class RunViews extends VBox implements AutoCloseable {
   private final CardTabs tabs = new CardTabs();
@@ -41,10 +44,11 @@ final class RunViews extends VBox implements AutoCloseable {
   private final ToggleButton resultTab;
   private final ToggleButton tryTab;
   private final ToggleButton trainingTab;
+  private final NetworkView network;
   private final ModelUseView use;
   private final ToggleButton useTab;
 
-  RunViews(PageContext context, Node training, Node log, RunFiles files) {
+  RunViews(PageContext context, Node training, Node log, RunFiles files, NetworkViewModel layers) {
     Translations texts = context.texts();
     changes = new DatasetChanges(context);
     result = new ResultView(changes, this::openNewItems);
@@ -54,6 +58,8 @@ final class RunViews extends VBox implements AutoCloseable {
     tryTab = add("run-try", texts.get("run.view.try"), tryPane);
     addTab = add("run-add", texts.get("change.newItems"), newItems);
     trainingTab = add("run-training", texts.get("run.view.training"), training);
+    network = new NetworkView(context, layers);
+    ToggleButton networkTab = add("run-network", texts.get("network.title"), network);
     add("run-log", texts.get("run.view.log"), log);
     use = new ModelUseView(context, files.saveDialog(), files::saveReport);
     useTab = add("run-use", texts.get("run.view.use"), use);
@@ -73,7 +79,12 @@ final class RunViews extends VBox implements AutoCloseable {
     views.setAlignment(Pos.TOP_LEFT);
     setVgrow(views, Priority.ALWAYS);
     getStyleClass().add("run-column");
-    getChildren().addAll(tabs, views, new ChangeBar(changes, this, /* savesOnly= */ false));
+    getChildren()
+        .addAll(
+            tabs,
+            new FindingBanner(context, layers, networkTab),
+            views,
+            new ChangeBar(changes, this, /* savesOnly= */ false));
     takeNewItems();
     show(null, null);
   }
@@ -111,6 +122,7 @@ final class RunViews extends VBox implements AutoCloseable {
 
   @Override
   public void close() {
+    network.close();
     tryPane.close();
     changes.close();
   }

@@ -6,6 +6,7 @@ import io.trainyard.contract.run.AnnotateRequest;
 import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
+import io.trainyard.contract.score.Remedy;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.UserNotifications.Action;
 import io.trainyard.desktop.context.UserNotifications.Kind;
@@ -81,6 +82,41 @@ public final class RunCommandExecutor {
 
   public void proceed(List<RunView> runs, ContinueRequest request) {
     callForEach(RunCommand.CONTINUE, runs, (client, id) -> client.proceed(id, request));
+  }
+
+  /** Steers a run as a finding proposes, or starts the run that it proposes and opens that. */
+  public void follow(Remedy remedy, RunView run, @Nullable Window over) {
+    List<Object> key = List.of(remedy, run.runId());
+    if (remedy.steerRequest().isPresent()) {
+      steer(run, remedy.steerRequest().get());
+    } else if (pending.add(key)) {
+      context
+          .run(
+              texts.get("result.remedy.train"),
+              progress -> start(remedy, run.runId()),
+              started -> {
+                context.openNewRun(started);
+                offerToCancel(run, over);
+              })
+          .onEnd(() -> pending.remove(key));
+    }
+  }
+
+  private RunView start(Remedy remedy, String runId) {
+    RunsClient runs = context.client().runs();
+    return remedy
+        .continueRequest()
+        .map(more -> runs.proceed(runId, more))
+        .or(() -> remedy.cloneRequest().map(changes -> runs.vary(runId, changes)))
+        .orElseGet(() -> runs.find(runs.submit(remedy.trainRequest().orElseThrow()).runId()));
+  }
+
+  private void offerToCancel(RunView replaced, @Nullable Window over) {
+    List<RunView> runs = List.of(context.snapshot().run(replaced.runId()).orElse(replaced));
+    if (RunCommand.CANCEL.appliesTo(runs)) {
+      dialogs.offerToCancel(
+          over, replaced, () -> callForEach(RunCommand.CANCEL, runs, RunsClient::cancel));
+    }
   }
 
   private interface RunCall {

@@ -45,6 +45,19 @@ record RunDialogs(Translations texts) {
     show(dialog, action);
   }
 
+  /** Asks whether to end a run whose successor has just been started. */
+  void offerToCancel(@Nullable Window over, RunView run, Runnable cancel) {
+    String title = texts.get("runs.confirm.cancel", 1, RunTexts.name(run));
+    Dialog<ButtonType> dialog = dialog(over, title, texts.get(RunCommand.CANCEL.key()));
+    dialog
+        .getDialogPane()
+        .getButtonTypes()
+        .set(1, new ButtonType(texts.get("network.keep"), ButtonData.CANCEL_CLOSE));
+    ConfirmationDialogs.preferNo(dialog);
+    dialog.getDialogPane().setContent(LabelFactory.wrapped(texts.get("network.replaced"), "muted"));
+    show(dialog, cancel);
+  }
+
   private static void show(Dialog<ButtonType> dialog, Runnable onYes) {
     Node yes = dialog.getDialogPane().lookupButton(dialog.getDialogPane().getButtonTypes().get(0));
     yes.addEventHandler(ActionEvent.ACTION, event -> onYes.run());

@@ -25,6 +25,7 @@ public final class RunTelemetry implements FeedListener {
   private final PointSeries throughput = new PointSeries();
   private final PointSeries processor = new PointSeries();
   private final PointSeries memory = new PointSeries();
+  private final LiveNetwork network = new LiveNetwork();
   private final LogBuffer logs = new LogBuffer();
   private volatile Metric.@Nullable Iteration newest;
 
@@ -42,6 +43,7 @@ public final class RunTelemetry implements FeedListener {
           add(processor, iteration, processorPercent(load));
           add(memory, iteration, memoryMegabytes(load));
         }
+        network.add(iteration);
         newest = iteration;
       } else if (point instanceof Metric.Epoch epoch) {
         add(validationLoss, epoch, epoch.validationLoss());
@@ -80,6 +82,7 @@ public final class RunTelemetry implements FeedListener {
   @Override
   public void reset() {
     all().forEach(PointSeries::clear);
+    network.clear();
     logs.clear();
     newest = null;
   }
@@ -88,6 +91,7 @@ public final class RunTelemetry implements FeedListener {
   public void updateAttempts(List<AttemptView> attempts) {
     Counting counting = Counting.of(attempts);
     all().forEach(series -> series.recount(counting));
+    network.recount(counting);
   }
 
   private List<PointSeries> all() {
@@ -131,6 +135,10 @@ public final class RunTelemetry implements FeedListener {
   /** Items trained per second. */
   public PointSeries throughput() {
     return throughput;
+  }
+
+  public LiveNetwork network() {
+    return network;
   }
 
   public LogBuffer logBuffer() {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.trainyard.contract.api.Golden;
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.run.RunState;
@@ -60,6 +62,9 @@ class RunPageTest {
           .on("/api/v1/runs/" + ExampleRun.ID, ExampleRun.run(RunState.SUCCEEDED))
           .on("/api/v1/runs/" + ExampleRun.ID + "/metrics", ExampleRun.metrics())
           .on("/api/v1/runs/" + ExampleRun.ID + "/logs", ExampleRun.logs())
+          .on(
+              "/api/v1/runs/" + ExampleRun.ID + "/network",
+              Golden.answer(Route.RUN_NETWORK).orElseThrow())
           .on("/api/v1/models", new ModelList(List.of()));
   private final List<String> opened = new ArrayList<>();
   private final List<UserNotifications.Action> offered = new ArrayList<>();

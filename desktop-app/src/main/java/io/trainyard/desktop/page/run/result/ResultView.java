@@ -6,6 +6,7 @@ import io.trainyard.contract.score.Remedy;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.shared.change.DatasetChanges;
+import io.trainyard.desktop.shared.command.RunCommandExecutor;
 import io.trainyard.desktop.shared.model.ImprovementLine;
 import java.util.Objects;
 import javafx.scene.layout.Priority;
@@ -19,6 +20,7 @@ public final class ResultView extends VBox {
   private final PageContext context;
   private final Runnable addItems;
   private final ResultViewModel viewModel;
+  private final RunCommandExecutor commands;
   private final ImprovementLine improvement;
   private final FineTuneButton fineTune;
   private final VerdictCard verdict;
@@ -30,6 +32,7 @@ public final class ResultView extends VBox {
     this.context = changes.context();
     this.addItems = addItems;
     this.viewModel = new ResultViewModel(context);
+    this.commands = new RunCommandExecutor(context);
     this.improvement = new ImprovementLine(context);
     this.fineTune = new FineTuneButton(context, this::apply);
     this.verdict = new VerdictCard(context.texts(), improvement, fineTune.node(), this::apply);
@@ -87,8 +90,8 @@ public final class ResultView extends VBox {
     } else if (remedy.request().get(Remedy.THRESHOLD) instanceof Number proposed) {
       viewModel.storeThreshold(proposed.doubleValue());
       evidence.openThreshold();
-    } else if (!viewModel.busy().get()) {
-      viewModel.train(remedy);
+    } else {
+      commands.follow(remedy, Objects.requireNonNull(run), null);
     }
   }
 }

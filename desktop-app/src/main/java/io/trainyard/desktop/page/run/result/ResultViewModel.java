@@ -1,12 +1,10 @@
 package io.trainyard.desktop.page.run.result;
 
-import io.trainyard.client.RunsClient;
 import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
-import io.trainyard.contract.score.Remedy;
 import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -152,20 +150,6 @@ final class ResultViewModel {
         "result.threshold.store",
         id -> context.client().models().setThreshold(id, value),
         model -> load());
-  }
-
-  /** Starts the run that a finding proposes, and opens it. */
-  void train(Remedy remedy) {
-    request("result.remedy.train", id -> start(remedy, id), context::openNewRun);
-  }
-
-  private RunView start(Remedy remedy, String runId) {
-    RunsClient runs = context.client().runs();
-    return remedy
-        .continueRequest()
-        .map(more -> runs.proceed(runId, more))
-        .or(() -> remedy.cloneRequest().map(changes -> runs.vary(runId, changes)))
-        .orElseGet(() -> runs.find(runs.submit(remedy.trainRequest().orElseThrow()).runId()));
   }
 
   private <T> void request(String key, Function<String, T> call, Consumer<T> answer) {

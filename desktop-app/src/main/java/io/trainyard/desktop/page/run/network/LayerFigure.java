@@ -1,0 +1,99 @@
+package io.trainyard.desktop.page.run.network;
+
+import io.trainyard.contract.network.LayerStatistics;
+import io.trainyard.contract.network.NetworkSample;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.desktop.chart.AxisRange;
+import io.trainyard.desktop.chart.ItemAxis;
+import io.trainyard.desktop.chart.ItemAxis.Tick;
+import io.trainyard.desktop.chart.TickLabel;
+import io.trainyard.desktop.text.Translations;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The figures by which the overview compares the layers, each with its scale. */
+enum LayerFigure {
+  GRADIENT,
+  UPDATE,
+  SPREAD,
+  DEAD;
+
+  /** The rule of thumb for the update ratio is a thousandth, give or take a factor of ten. */
+  static final AxisRange USUAL_UPDATE = new AxisRange(1e-4, 1e-2);
+
+  private static final AxisRange UPDATES = new AxisRange(1e-6, 1);
+
+  /** A shorter scale would make the small differences of a healthy network look alarming. */
+  private static final int MIN_DECADES = 4;
+
+  private static final int MAX_DECADES = 12;
+
+  @Nullable Double of(LayerStatistics layer) {
+    return switch (this) {
+      case GRADIENT -> layer.gradient();
+      case UPDATE -> layer.updateRatio();
+      case SPREAD -> layer.activationDeviation();
+      case DEAD -> layer.deadShare();
+    };
+  }
+
+  /** Whether the figure shows what a finding says. */
+  boolean isEvidenceOf(Finding finding) {
+    List<FindingCode> codes =
+        switch (this) {
+          case GRADIENT -> List.of(FindingCode.VANISHING_GRADIENTS);
+          case UPDATE ->
+              List.of(FindingCode.LEARNING_RATE_TOO_LOW, FindingCode.LEARNING_RATE_TOO_HIGH);
+          case SPREAD -> List.of();
+          case DEAD -> List.of(FindingCode.DEAD_UNITS);
+        };
+    return codes.stream().anyMatch(code -> code.name().equals(finding.code()));
+  }
+
+  String title(Translations texts) {
+    return texts.of("network.figure.", this);
+  }
+
+  /** How to read it, in one sentence. */
+  String help(Translations texts) {
+    return texts.of("network.help.", this);
+  }
+
+  String format(Translations texts, double value) {
+    return this == DEAD ? texts.formats().percent(value) : TickLabel.brief(value, texts.locale());
+  }
+
+  /** One scale for the whole run, so that bars of different iterations can be compared. */
+  ItemAxis axis(Translations texts, List<NetworkSample> samples) {
+    AxisRange range =
+        switch (this) {
+          case DEAD -> new AxisRange(0, 1);
+          case UPDATE -> UPDATES;
+          case GRADIENT, SPREAD -> decades(samples);
+        };
+    double middle = Math.sqrt(range.from() * range.to());
+    List<Tick> ticks =
+        Stream.of(range.from(), middle, range.to())
+            .distinct()
+            .map(at -> new Tick(at, format(texts, at)))
+            .toList();
+    return new ItemAxis(title(texts), range, this != DEAD, ticks);
+  }
+
+  /** Their number is even, so that the middle of the scale is a power of ten, too. */
+  private AxisRange decades(List<NetworkSample> samples) {
+    DoubleSummaryStatistics exponents =
+        samples.stream()
+            .flatMap(sample -> sample.layers().stream())
+            .flatMap(layer -> Stream.ofNullable(of(layer)))
+            .filter(value -> value > 0)
+            .collect(Collectors.summarizingDouble(Math::log10));
+    double top = exponents.getCount() == 0 ? 0 : Math.ceil(exponents.getMax());
+    double span = Math.max(MIN_DECADES, Math.min(MAX_DECADES, top - exponents.getMin()));
+    return new AxisRange(Math.pow(10, top - 2 * Math.ceil(span / 2)), Math.pow(10, top));
+  }
+}

@@ -1,0 +1,214 @@
+package io.trainyard.desktop.page.run.network;
+
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.model.LayerView;
+import io.trainyard.contract.network.RunNetwork;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.cluster.ClusterApi;
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.EmptyStatePanel;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.control.PanelCard;
+import io.trainyard.desktop.page.run.network.NetworkViewModel.Shown;
+import io.trainyard.desktop.shared.network.NetworkDiagram;
+import io.trainyard.desktop.text.FailureMessage;
+import io.trainyard.desktop.text.Translations;
+import io.trainyard.desktop.theme.StyleSheets;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.Slider;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.material2.Material2AL;
+
+/** The tab Network: the diagram, the overview of all layers, and the charts of one. */
+public final class NetworkView extends VBox implements AutoCloseable {
+  private final Translations texts;
+  private final NetworkViewModel viewModel;
+  private final HBox picture = new HBox(24);
+  private final LayerList layers;
+  private final LayerCharts charts;
+  private final Label title = LabelFactory.of("", "card-title");
+  private final Label note = LabelFactory.of("", "card-note");
+  private final Label status = LabelFactory.optional("caption");
+  private final Slider time = new Slider(0, 0, 0);
+  private final Label iteration = LabelFactory.of("", "card-note");
+  private final PanelCard card;
+  private @Nullable NetworkDiagram diagram;
+  private @Nullable RunNetwork network;
+
+  public NetworkView(PageContext context, NetworkViewModel viewModel) {
+    this.texts = context.texts();
+    this.viewModel = viewModel;
+    this.layers = new LayerList(texts);
+    this.charts = new LayerCharts(context);
+    Button back = Buttons.small(texts.get("network.back"), layers::close);
+    back.setId("network-back");
+    Nodes.showWhile(back, layers.open());
+    this.card = new PanelCard(back, title, note).tools(iteration, time);
+    build();
+    bind();
+  }
+
+  private void build() {
+    HBox body = new HBox(16, layers, charts);
+    Nodes.fillWidth(charts);
+    Nodes.showWhile(charts, layers.open());
+    HBox.setHgrow(layers, Priority.SOMETIMES);
+    picture.getStyleClass().add("network-picture");
+    Nodes.showWhile(picture, layers.open().not());
+    setVgrow(picture, Priority.ALWAYS);
+    setVgrow(body, Priority.SOMETIMES);
+    status.visibleProperty().bind(status.managedProperty());
+    setVgrow(card.body(new VBox(8, picture, body, status)), Priority.ALWAYS);
+    time.setId("network-time");
+    time.setAccessibleText(texts.get("network.time"));
+    time.setBlockIncrement(1);
+    Nodes.showWhile(time, layers.open().not().and(time.maxProperty().greaterThan(0)));
+    Nodes.showWhile(iteration, time.visibleProperty());
+    StyleSheets.addTo(this, "page/run/network/network.css");
+  }
+
+  private void bind() {
+    viewModel.shown().addListener((o, before, now) -> update());
+    visibleProperty().addListener((o, before, now) -> update());
+    layers.open().addListener((o, before, now) -> update());
+    layers.selected().addListener((o, before, now) -> showSelected());
+    time.valueProperty().addListener((o, before, now) -> showOverview());
+    addEventFilter(
+        KeyEvent.KEY_PRESSED,
+        key -> {
+          if (key.getCode() == KeyCode.ESCAPE && layers.open().get()) {
+            layers.close();
+            key.consume();
+          }
+        });
+  }
+
+  private void update() {
+    Shown shown = viewModel.shown().get().orElse(null);
+    network = shown == null ? null : shown.network();
+    if (shown == null) {
+      forget();
+    } else if (isVisible() && (network == null || network.layers().isEmpty())) {
+      getChildren().setAll(withoutLayers(shown));
+    } else if (isVisible() && network != null) {
+      show(shown.run(), network);
+    }
+    charts.setActive(isVisible() && layers.open().get());
+  }
+
+  private void forget() {
+    diagram = null;
+    getChildren().clear();
+    layers.open().set(false);
+    layers.show(List.of(), Overview.EMPTY);
+    time.setMax(0);
+    charts.resetZoom();
+  }
+
+  private Node withoutLayers(Shown shown) {
+    Exception failure = shown.failure();
+    if (failure != null) {
+      return new EmptyStatePanel(
+          Material2AL.ERROR_OUTLINE,
+          texts.get("network.failed"),
+          ClusterApi.isNotFound(failure)
+              ? texts.get("network.oldMaster")
+              : FailureMessage.of(texts, failure).happened(),
+          Buttons.small(texts.get("models.retry"), viewModel::load));
+    }
+    String key =
+        shown.network() == null
+            ? "network.loading"
+            : shown.run().state().isTerminal() ? "network.unknown" : "network.notYet";
+    return new EmptyStatePanel(Material2AL.LAYERS, texts.get(key), texts.get(key + ".hint"));
+  }
+
+  private void show(RunView run, RunNetwork now) {
+    Nodes.setIfChanged(getChildren(), List.of(card));
+    if (diagram == null) {
+      diagram = new NetworkDiagram(run.model(), Encoder.of(run.hyperparameters()).isPresent());
+      Nodes.fillWidth(diagram);
+      picture.getChildren().setAll(diagram);
+    }
+    diagram.show(now.inputShape(), now.layers());
+    status.setText(layers.open().get() ? "" : status(run, now));
+    boolean follows = sampleIndex() == time.getMax();
+    time.setMax(Math.max(0, now.samples().size() - 1));
+    time.setValue(follows ? time.getMax() : time.getValue());
+    showOverview();
+    showSelected();
+  }
+
+  /** Says why there are no figures, or whose they are and what they have shown. */
+  private String status(RunView run, RunNetwork now) {
+    if (now.samples().isEmpty()) {
+      return texts.get(run.state().isTerminal() ? "network.unmeasured" : "network.waiting");
+    }
+    Hyperparameters settings = run.hyperparameters();
+    return Stream.of(
+            now.findings().isEmpty() ? texts.get("network.healthy") : "",
+            settings.folds() > 1 ? texts.get("network.folds", settings.folds()) : "",
+            Encoder.of(settings).isEmpty()
+                ? ""
+                : texts.get(settings.fineTunes() ? "network.fineTuned" : "network.frozen"),
+            texts.get("network.open"))
+        .filter(sentence -> !sentence.isEmpty())
+        .collect(Collectors.joining(" "));
+  }
+
+  private int sampleIndex() {
+    return (int) Math.round(time.getValue());
+  }
+
+  private void showOverview() {
+    if (network != null) {
+      Overview overview = Overview.of(texts, network, sampleIndex());
+      layers.show(LayerGroup.of(network.layers()), overview);
+      iteration.setText(
+          texts.get("chart.iteration", texts.formats().integer(overview.sample().iteration())));
+    }
+  }
+
+  private void showSelected() {
+    LayerGroup layer = layers.selected().get();
+    if (network == null || diagram == null) {
+      return;
+    }
+    diagram.mark(layer == null ? 0 : Objects.requireNonNullElse(layer.first().number(), 0));
+    if (layer != null && layers.open().get()) {
+      title.setText(layer.first().name());
+      note.setText(
+          texts.get(
+              "network.layer",
+              layer.text(),
+              NetworkDiagram.shapeOf(layer.first().outputShape()),
+              layer.first().parameters()));
+      charts.show(layer, network.samples());
+    } else {
+      title.setText(texts.get("network.layers"));
+      note.setText(
+          texts.get(
+              "layers.parameters",
+              network.layers().stream().mapToLong(LayerView::parameters).sum()));
+    }
+  }
+
+  @Override
+  public void close() {
+    charts.close();
+  }
+}
