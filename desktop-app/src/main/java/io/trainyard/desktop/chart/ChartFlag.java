@@ -9,6 +9,9 @@ package io.trainyard.desktop.chart;
  */
 public record ChartFlag(long iteration, long atMillis, String text, Kind kind) {
 
+  /** A run has many checkpoints, so each is only a short mark on the axis. */
+  public static final double CHECKPOINT_HEIGHT = 5;
+
   public ChartFlag withText(String other) {
     return new ChartFlag(iteration, atMillis, other, kind);
   }

@@ -68,7 +68,9 @@ final class FlagLayer extends Pane {
   }
 
   private void line(ChartFlag flag, double x) {
-    Line line = new Line(x, PlotArea.TOP, x, PlotArea.TOP + plotArea.height());
+    double bottom = PlotArea.TOP + plotArea.height();
+    boolean quiet = flag.kind() == ChartFlag.Kind.CHECKPOINT;
+    Line line = new Line(x, quiet ? bottom - ChartFlag.CHECKPOINT_HEIGHT : PlotArea.TOP, x, bottom);
     line.getStyleClass().addAll("flag-line", style(flag));
     getChildren().add(0, line);
   }

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.compare;
 
 import io.trainyard.client.compare.Comparison;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.desktop.chart.LiveChart;
 import io.trainyard.desktop.chart.SharedChartSettings;
 import io.trainyard.desktop.context.PageContext;
@@ -19,12 +20,12 @@ import io.trainyard.desktop.shared.curves.ComparisonCharts;
 import io.trainyard.desktop.shared.model.ImprovementLine;
 import io.trainyard.desktop.shared.model.TryPane;
 import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.collections.ListChangeListener;
 import javafx.geometry.Side;
@@ -47,13 +48,13 @@ import org.kordamp.ikonli.material2.Material2OutlinedMZ;
 public final class ComparePage extends Page {
   private static final double MAX_NAME_WIDTH = 220;
   private static final int MAX_OFFERED = 25;
-  private static final double WIDTH_FOR_SMOOTHING = 350;
 
   private final CompareViewModel viewModel;
   private final SharedChartSettings chartSettings = new SharedChartSettings();
   private final ChartFactory factory;
   private final ChartPreferences chartPreferences;
   private final ComparisonCharts curves;
+  private final LiveChart validationLoss;
   private final FlowPane runChips = new FlowPane();
   private final Label hint = LabelFactory.placeholder("");
   private final ImprovementLine improvement;
@@ -74,6 +75,9 @@ public final class ComparePage extends Page {
     this.chartPreferences =
         new ChartPreferences(context.preferences(), "compare.view", chartSettings);
     this.curves = ComparisonCharts.of(factory, texts.get("compare.empty"));
+    ScoreTexts loss = new ScoreTexts(texts, ScoreMetric.LOSS);
+    this.validationLoss =
+        factory.chart(LiveChart.Config.of(loss, loss.get("validation"), curves.hint()));
     this.table = new CompareTable(texts, context.activeTheme());
     this.improvement = new ImprovementLine(context);
     this.tableScroll = new ScrollPane(table);
@@ -93,17 +97,17 @@ public final class ComparePage extends Page {
 
     tableScroll.setFitToWidth(true);
     tableScroll.getStyleClass().add("facts-pane");
-    PanelCard loss = card(curves.loss());
-    Stream<Node> smoothing = Stream.of(factory.smoothing(loss, WIDTH_FOR_SMOOTHING));
-    loss.tools(Stream.concat(smoothing, factory.buttons().stream()).toArray(Node[]::new));
-    HBox charts = new HBox(loss, card(curves.score()));
+    table.keepHeadsIn(tableScroll);
+    HBox charts = new HBox(card(curves.loss()), card(validationLoss), card(curves.score()));
+    HBox top = factory.toolBar(runChips);
+    Nodes.showWhile(top.getChildren().get(1), charts.visibleProperty());
     charts.getStyleClass().add("run-columns");
-    charts.setPrefHeight(440);
+    charts.setPrefHeight(340);
     charts.setMinHeight(200);
     VBox.setVgrow(charts, Priority.ALWAYS);
     VBox figures = new VBox(hint, improvement, tableScroll);
     figures.getStyleClass().add("run-card");
-    figures.setPrefHeight(330);
+    figures.setPrefHeight(380);
     figures.setMinHeight(130);
     VBox.setVgrow(figures, Priority.ALWAYS);
     VBox.setVgrow(tableScroll, Priority.ALWAYS);
@@ -123,7 +127,7 @@ public final class ComparePage extends Page {
     nothing.visibleProperty().bind(Bindings.isEmpty(viewModel.runs()));
     charts.visibleProperty().bind(nothing.visibleProperty().or(trying.selectedProperty()).not());
     figures.visibleProperty().bind(charts.visibleProperty());
-    page.getChildren().addAll(nothing, runChips, charts, figures, tryPane);
+    page.getChildren().addAll(nothing, top, charts, figures, tryPane);
     StyleSheets.addTo(page, "chart/chart.css", "page/run/run.css", "page/compare/compare.css");
   }
 
@@ -144,6 +148,7 @@ public final class ComparePage extends Page {
     List<ComparedRun> runs = List.copyOf(viewModel.runs());
     runChips.getChildren().setAll(runs.stream().map(this::chip).toList());
     curves.show(runs.stream().map(ComparedRun::curves).toList());
+    validationLoss.setSeries(runs.stream().map(ComparedRun::validationLoss).toList());
     showComparison(viewModel.comparison().get());
     if (trying.isSelected()) {
       tryPane.show(
@@ -217,11 +222,13 @@ public final class ComparePage extends Page {
   @Override
   public void onShown() {
     curves.setActive(true);
+    validationLoss.setActive(true);
   }
 
   @Override
   public void onHidden() {
     curves.setActive(false);
+    validationLoss.setActive(false);
     chartPreferences.save();
   }
 
@@ -229,6 +236,7 @@ public final class ComparePage extends Page {
   public void close() {
     chartPreferences.save();
     curves.close();
+    validationLoss.close();
     tryPane.close();
     changes.close();
     viewModel.close();

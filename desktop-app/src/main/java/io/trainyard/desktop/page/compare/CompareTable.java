@@ -23,10 +23,16 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
+import javafx.beans.property.DoubleProperty;
+import javafx.beans.property.SimpleDoubleProperty;
 import javafx.geometry.HPos;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.shape.Circle;
 import javafx.scene.text.TextAlignment;
 import org.jspecify.annotations.Nullable;
@@ -43,12 +49,18 @@ final class CompareTable extends GridPane {
 
   private final Translations texts;
   private final ActiveTheme theme;
+  private final DoubleProperty scrolled = new SimpleDoubleProperty();
   private int row;
 
   CompareTable(Translations texts, ActiveTheme theme) {
     this.texts = texts;
     this.theme = theme;
     getStyleClass().add("compare-table");
+  }
+
+  /** Keeps the names of the runs in view while this pane scrolls the table. */
+  void keepHeadsIn(ScrollPane scroll) {
+    scrolled.bind(scroll.viewportBoundsProperty().map(view -> -view.getMinY()));
   }
 
   /**
@@ -152,10 +164,13 @@ final class CompareTable extends GridPane {
   private void columns(int runs) {
     ColumnConstraints names = new ColumnConstraints();
     names.setMinWidth(190);
+    names.setMaxWidth(360);
     getColumnConstraints().add(names);
     for (int i = 0; i < runs; i++) {
       ColumnConstraints column = new ColumnConstraints();
-      column.setPrefWidth(260);
+      column.setPrefWidth(90);
+      column.setMaxWidth(300);
+      column.setHgrow(Priority.ALWAYS);
       column.setHalignment(HPos.RIGHT);
       column.setMinWidth(90);
       getColumnConstraints().add(column);
@@ -163,6 +178,9 @@ final class CompareTable extends GridPane {
   }
 
   private void heads(Comparison comparison, List<ComparedRun> runs) {
+    Region backdrop = new Region();
+    backdrop.getStyleClass().add("compare-heads");
+    add(pinned(backdrop), 0, row, comparison.outcomes().size() + 1, 1);
     int column = 1;
     for (Outcome outcome : comparison.outcomes()) {
       Label head = LabelFactory.of(RunTexts.shortId(outcome.runId()), "compare-head");
@@ -177,9 +195,15 @@ final class CompareTable extends GridPane {
                 head.setText(run.label());
                 head.setGraphic(new Circle(DOT, theme.palette().series(run.colour())));
               });
-      add(head, column++, row);
+      add(pinned(head), column++, row);
     }
     row++;
+  }
+
+  private Node pinned(Node head) {
+    head.translateYProperty().bind(scrolled);
+    head.setViewOrder(-1);
+    return head;
   }
 
   private void test(
@@ -240,7 +264,7 @@ final class CompareTable extends GridPane {
   }
 
   private void cells(String name, List<String> values) {
-    Label label = LabelFactory.of(name, "compare-name");
+    Label label = LabelFactory.wrapped(name, "compare-name");
     add(label, 0, row);
     int column = 1;
     for (String value : values) {

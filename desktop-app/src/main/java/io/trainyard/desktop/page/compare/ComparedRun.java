@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.compare;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.chart.ChartSeries;
 import io.trainyard.desktop.live.LiveFeeds.Feed;
 import io.trainyard.desktop.shared.curves.ComparisonCharts;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
@@ -21,6 +22,10 @@ record ComparedRun(RunView run, int colour, RunTelemetry data, Feed feed) {
 
   String label() {
     return RunTexts.name(run);
+  }
+
+  ChartSeries validationLoss() {
+    return curves().series(data.validationLoss(), false);
   }
 
   ComparisonCharts.Curves curves() {

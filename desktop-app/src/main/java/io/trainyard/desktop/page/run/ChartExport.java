@@ -47,6 +47,7 @@ final class ChartExport {
     if (metric instanceof Metric.Iteration iteration) {
       values.put("training_loss", iteration.loss());
       values.put("training_accuracy", iteration.accuracy());
+      values.put("learning_rate", iteration.learningRate());
       values.put("images_per_second", iteration.imagesPerSecond());
       Metric.WorkerLoad load = iteration.load();
       if (load != null) {

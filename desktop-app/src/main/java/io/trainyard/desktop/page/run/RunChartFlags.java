@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Marks attempts, changed hyperparameters and checkpoints on the charts of a run. */
 record RunChartFlags(Translations texts) {
@@ -20,7 +19,9 @@ record RunChartFlags(Translations texts) {
     List<ChartFlag> flags = new ArrayList<>();
     attempts(run, flags);
     run.steering().forEach(steering -> steering(run, steering, flags));
-    checkpoint(new TreeMap<>(checkpoints), flags);
+    checkpoints.forEach(
+        (iteration, at) ->
+            flags.add(new ChartFlag(iteration, at.toEpochMilli(), "", ChartFlag.Kind.CHECKPOINT)));
     return flags;
   }
 
@@ -73,15 +74,5 @@ record RunChartFlags(Translations texts) {
       }
     }
     return value;
-  }
-
-  /** Labels only the newest checkpoint, because a run has many. */
-  private void checkpoint(TreeMap<Long, Instant> checkpoints, List<ChartFlag> flags) {
-    String text = texts.get("run.flag.checkpoint");
-    checkpoints.forEach(
-        (iteration, at) -> {
-          String label = iteration.equals(checkpoints.lastKey()) ? text : "";
-          flags.add(new ChartFlag(iteration, at.toEpochMilli(), label, ChartFlag.Kind.CHECKPOINT));
-        });
   }
 }

@@ -19,32 +19,39 @@ import io.trainyard.desktop.shared.curves.ComparisonCharts;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
-import javafx.scene.Node;
+import java.util.function.DoubleFunction;
+import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import javafx.scene.shape.Line;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The charts of a run: the loss, and beside it the score, the speed, what the worker uses, or the
- * log.
+ * The charts of a run: the loss, and beside it the score, the learning rate, the speed, what the
+ * worker uses, or the log.
  */
-final class RunChartsView extends HBox implements AutoCloseable {
+final class RunChartsView extends VBox implements AutoCloseable {
   private static final int TRAINING = 0;
   private static final int VALIDATION = 1;
   private static final int OTHERS = 2;
 
-  /** Below this width, the tabs leave no space for the smoothing. */
-  private static final double NARROW = 430;
+  private static final MathContext RATE_DIGITS = new MathContext(3);
 
   private final PageContext context;
   private final Translations texts;
   private final ChartFactory factory;
   private final LiveChart loss;
   private final LiveChart score;
+  private final LiveChart rate;
   private final LiveChart throughput;
   private final LiveChart processor;
   private final LiveChart memory;
+  private final List<LiveChart> others;
+  private final Label checkpoints;
   private final LogCard log;
   private boolean active;
   private @Nullable LiveChart selected;
@@ -55,47 +62,67 @@ final class RunChartsView extends HBox implements AutoCloseable {
     this.factory = new ChartFactory(context, chartSettings);
     this.loss = factory.chart(config(new ScoreTexts(texts, ScoreMetric.LOSS)));
     this.score = factory.chart(config(ScoreTexts.usual(texts)));
-    this.throughput = chart("throughput");
-    this.processor = chart("cpu");
-    this.memory = chart("memory");
+    this.rate = chart("rate", this::rateText, true);
+    DoubleFunction<String> whole = value -> texts.formats().integer(Math.round(value));
+    this.throughput = chart("throughput", whole, false);
+    this.processor = chart("cpu", whole, false);
+    this.memory = chart("memory", whole, false);
+    this.others = List.of(score, rate, throughput, processor, memory);
+    this.checkpoints = LabelFactory.of(texts.get("run.flag.checkpoint"), "legend-name");
     this.log = LogCard.ofRun(texts, context.tasks());
-    getStyleClass().add("run-columns");
+    build();
+  }
+
+  private void build() {
+    HBox cards = new HBox();
+    cards.getStyleClass().add("run-columns");
     for (PanelCard card : List.of(lossCard(), otherCard())) {
-      setHgrow(card, Priority.ALWAYS);
+      HBox.setHgrow(card, Priority.ALWAYS);
       card.setPrefWidth(400);
-      getChildren().add(card);
+      cards.getChildren().add(card);
     }
+    Line mark = new Line(0, 0, 0, ChartFlag.CHECKPOINT_HEIGHT);
+    mark.getStyleClass().add("flag-checkpoint");
+    checkpoints.setGraphic(mark);
+    checkpoints.setMaxWidth(Double.MAX_VALUE);
+    checkpoints.setVisible(false);
+    setVgrow(cards, Priority.ALWAYS);
+    setSpacing(4);
+    getChildren().addAll(cards, factory.toolBar(checkpoints));
+  }
+
+  private String rateText(double value) {
+    return texts.formats().shortest(new BigDecimal(value, RATE_DIGITS).doubleValue());
   }
 
   private static LiveChart.Config config(ScoreTexts scores) {
     return LiveChart.Config.of(scores, scores.get("name"), scores.get("empty"));
   }
 
-  private LiveChart chart(String key) {
+  private LiveChart chart(String key, DoubleFunction<String> format, boolean hasLogarithm) {
     return factory.chart(
         new LiveChart.Config(
             texts.get("run.chart." + key),
             texts.get("run.chart." + key + ".axis"),
             texts.get("run.chart." + key + ".empty"),
             ValueAxisRange.FROM_ZERO,
-            value -> texts.formats().integer(Math.round(value)),
-            false));
+            format,
+            hasLogarithm));
   }
 
   private PanelCard lossCard() {
     ChartLegend chartLegend = new ChartLegend(context.activeTheme());
     chartLegend.add(texts.get("run.curve.training"), TRAINING);
     chartLegend.add(texts.get("run.curve.validation"), VALIDATION);
-    return new PanelCard(loss.titling(LabelFactory.of("", "card-title")), chartLegend)
-        .tools(factory.buttons().toArray(Node[]::new))
-        .body(loss);
+    return new PanelCard(loss.titling(LabelFactory.of("", "card-title")), chartLegend).body(loss);
   }
 
   private PanelCard otherCard() {
     CardTabs choice = new CardTabs();
     PanelCard card = new PanelCard(choice);
-    card.tools(factory.smoothing(card, NARROW));
+    card.setMinWidth(USE_COMPUTED_SIZE);
     score.titling(choice.add("", () -> select(card, score)));
+    choice.add(texts.get("run.chart.rate"), () -> select(card, rate));
     choice.add(texts.get("run.chart.throughput"), () -> select(card, throughput));
     choice.add(texts.get("run.chart.cpu"), () -> select(card, processor));
     choice.add(texts.get("run.chart.memory"), () -> select(card, memory));
@@ -137,6 +164,9 @@ final class RunChartsView extends HBox implements AutoCloseable {
         List.of(
             new ChartSeries(training, TRAINING, telemetry.trainingScore(), true, origin),
             new ChartSeries(validation, VALIDATION, telemetry.validationScore(), false, origin)));
+    String rateName = texts.get("run.chart.rate");
+    rate.setSeries(
+        List.of(new ChartSeries(rateName, OTHERS, telemetry.learningRate(), false, origin)));
     showOne(throughput, "run.curve.speed", telemetry.throughput(), origin);
     showOne(processor, "run.chart.cpu", telemetry.processor(), origin);
     showOne(memory, "run.chart.memory", telemetry.memory(), origin);
@@ -148,21 +178,22 @@ final class RunChartsView extends HBox implements AutoCloseable {
 
   void flags(List<ChartFlag> flags) {
     loss.setFlags(flags);
+    checkpoints.setVisible(flags.stream().anyMatch(f -> f.kind() == ChartFlag.Kind.CHECKPOINT));
     // The first chart shows the texts; here lines are enough.
     List<ChartFlag> silent = flags.stream().map(f -> f.withText("")).toList();
-    List.of(score, throughput, processor, memory).forEach(chart -> chart.setFlags(silent));
+    others.forEach(chart -> chart.setFlags(silent));
   }
 
   /** Redraws charts only while they are visible. */
   void setActive(boolean now) {
     active = now;
     loss.setActive(now);
-    List.of(score, throughput, processor, memory)
-        .forEach(chart -> chart.setActive(now && chart.equals(selected)));
+    others.forEach(chart -> chart.setActive(now && chart.equals(selected)));
   }
 
   @Override
   public void close() {
-    List.of(loss, score, throughput, processor, memory).forEach(LiveChart::close);
+    loss.close();
+    others.forEach(LiveChart::close);
   }
 }

@@ -66,7 +66,7 @@ public final class RunPage extends Page {
   private final ChartPreferences chartPreferences;
   private final RunChartsView charts;
   private final TimelineCard timeline;
-  private final Label networkOnly;
+  private final Label chartNote = LabelFactory.optional("caption");
   private final LogCard log;
   private final RunDetailsCard details;
   private final QueuedRunView queued;
@@ -112,9 +112,9 @@ public final class RunPage extends Page {
             viewModel,
             chooser -> saveDialog.apply(chooser, page.getScene().getWindow()),
             browser);
-    this.networkOnly = LabelFactory.wrapped(texts.get("run.chart.networkOnly"), "caption");
+
     VBox training =
-        new VBox(preparation, figures, failure, queued, items, charts, timeline, networkOnly);
+        new VBox(preparation, figures, failure, queued, items, charts, timeline, chartNote);
     training.getStyleClass().add("run-column");
     this.views = new RunViews(context, training, details.card(), files, network);
     build();
@@ -128,8 +128,8 @@ public final class RunPage extends Page {
       VBox.setVgrow(part, Priority.ALWAYS);
     }
 
-    Nodes.collapseIfHidden(figures, charts, queued, items, networkOnly, failure);
-    Stream.of(pill, queued, items, networkOnly, failure).forEach(part -> part.setVisible(false));
+    Nodes.collapseIfHidden(figures, charts, queued, items, failure);
+    Stream.of(pill, queued, items, failure).forEach(part -> part.setVisible(false));
     page.getStyleClass().add("run-page");
     VBox.setVgrow(views, Priority.ALWAYS);
     page.getChildren().addAll(new RateUndoBar(texts, viewModel, commands), views);
@@ -199,7 +199,7 @@ public final class RunPage extends Page {
     showState(now);
     network.show(now, viewModel.telemetry().get().network());
     views.show(before, now);
-    networkOnly.setVisible(now != null && EstimateTexts.isForecast(now));
+    chartNote.setText(now == null ? "" : chartNote(now));
     failure.setVisible(now != null && now.state() == RunState.FAILED);
     showActions();
     if (now == null) {
@@ -218,6 +218,14 @@ public final class RunPage extends Page {
           .setAll(new ProblemBox(StatusTone.DANGER, ReasonTexts.sentence(texts, now), remedy(now)));
     }
     refresh();
+  }
+
+  /** Says so if the charts do not show the model of the run. */
+  private String chartNote(RunView run) {
+    if (run.hyperparameters().fineTunes() && !run.hasAdapters()) {
+      return texts.get("run.chart.discarded");
+    }
+    return EstimateTexts.isForecast(run) ? texts.get("run.chart.networkOnly") : "";
   }
 
   private void showState(@Nullable RunView run) {

@@ -15,12 +15,13 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
 /** Creates the charts of a page and the buttons that control all of them. */
 public record ChartFactory(PageContext context, SharedChartSettings chartSettings) {
   private static final double MAX_SMOOTHING = 0.99;
-  private static final double NAME_WIDTH = 120;
 
   public LiveChart chart(LiveChart.Config config) {
     return new LiveChart(
@@ -50,13 +51,16 @@ public record ChartFactory(PageContext context, SharedChartSettings chartSetting
     return all;
   }
 
-  /** The slider for the smoothing, shown in a card above a width, and its name if that fits. */
-  public Node[] smoothing(Region card, double leastWidth) {
+  /** A line with the smoothing and the buttons at its end. */
+  public HBox toolBar(Node start) {
     Label name = LabelFactory.of(context.texts().get("run.smoothing.name"), "card-note");
-    Nodes.showWhile(name, card.widthProperty().greaterThan(leastWidth + NAME_WIDTH));
     Slider slider = slider(context.texts());
-    Nodes.showWhile(slider, card.widthProperty().greaterThan(leastWidth));
-    return new Node[] {name, slider};
+    name.setLabelFor(slider);
+    HBox tools = LabelFactory.line(10, name, slider);
+    tools.getChildren().addAll(buttons());
+    tools.setMinWidth(Region.USE_PREF_SIZE);
+    HBox.setHgrow(start, Priority.ALWAYS);
+    return LabelFactory.line(10, start, tools);
   }
 
   private Slider slider(Translations texts) {

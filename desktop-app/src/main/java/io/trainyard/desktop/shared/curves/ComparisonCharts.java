@@ -15,7 +15,7 @@ import java.util.List;
 public record ComparisonCharts(Translations texts, String hint, LiveChart loss, LiveChart score) {
   /** One run, with the index of its series colour. */
   public record Curves(RunView run, int colour, PointSeries loss, PointSeries score) {
-    private ChartSeries series(PointSeries points, boolean smoothed) {
+    public ChartSeries series(PointSeries points, boolean smoothed) {
       return new ChartSeries(RunTexts.name(run), colour, points, smoothed, origin(run));
     }
   }

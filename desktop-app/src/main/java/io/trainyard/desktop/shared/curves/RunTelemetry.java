@@ -22,6 +22,7 @@ public final class RunTelemetry implements FeedListener {
   private final PointSeries validationLoss = new PointSeries();
   private final PointSeries validationScore = new PointSeries();
   private final PointSeries trainingScore = new PointSeries();
+  private final PointSeries learningRate = new PointSeries();
   private final PointSeries throughput = new PointSeries();
   private final PointSeries processor = new PointSeries();
   private final PointSeries memory = new PointSeries();
@@ -37,6 +38,7 @@ public final class RunTelemetry implements FeedListener {
       if (point instanceof Metric.Iteration iteration) {
         trainingLoss.add(point(iteration, iteration.loss()), usualLosses[next++]);
         add(trainingScore, iteration, iteration.trainingScore());
+        add(learningRate, iteration, iteration.learningRate());
         add(throughput, iteration, iteration.imagesPerSecond());
         Metric.WorkerLoad load = iteration.load();
         if (load != null) {
@@ -100,6 +102,7 @@ public final class RunTelemetry implements FeedListener {
         validationLoss,
         trainingScore,
         validationScore,
+        learningRate,
         throughput,
         processor,
         memory);
@@ -120,6 +123,11 @@ public final class RunTelemetry implements FeedListener {
   /** The score on the training batches. */
   public PointSeries trainingScore() {
     return trainingScore;
+  }
+
+  /** Empty for a run of Trainyard 0.5.0 or older. */
+  public PointSeries learningRate() {
+    return learningRate;
   }
 
   /** How much of the computer's processors the worker uses, in percent. */

@@ -141,7 +141,10 @@ class CompareTableTest {
           CompareTable table =
               new CompareTable(new Translations(Language.GERMAN), new ActiveTheme(Theme.DARK));
           table.show(comparison, List.of(), cluster);
-          return table.getChildren().stream().map(label -> ((Label) label).getText()).toList();
+          return table.getChildren().stream()
+              .filter(Label.class::isInstance)
+              .map(label -> ((Label) label).getText())
+              .toList();
         });
   }
 }

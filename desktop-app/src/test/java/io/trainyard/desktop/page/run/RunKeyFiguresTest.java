@@ -176,7 +176,7 @@ class RunKeyFiguresTest {
             Tuple.tuple(1_100L, "worker-2 lost → attempt 2"),
             Tuple.tuple(1_700L, "learning rate 0.001 → 0.0005"),
             Tuple.tuple(430L, ""),
-            Tuple.tuple(860L, "checkpoint"));
+            Tuple.tuple(860L, ""));
   }
 
   private RunKeyFigures figures(RunState state) {

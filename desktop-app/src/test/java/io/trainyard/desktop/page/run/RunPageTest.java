@@ -231,7 +231,7 @@ class RunPageTest {
     return page.node().lookupAll(".tool").stream()
         .filter(ToggleButton.class::isInstance)
         .map(ToggleButton.class::cast)
-        .filter(button -> button.getText().equals("log"))
+        .filter(button -> button.getText().equals("Logarithmic"))
         .findFirst()
         .orElseThrow();
   }

@@ -33,8 +33,8 @@ class FineTuningFindingsTest {
   @CsvSource({
     "400, 300, 340, FINE_TUNING_HELPED, 'has helped. On 400 items'",
     "400, 300, 302, FINE_TUNING_HELPED, chance could explain",
-    "400, 300, 300, FINE_TUNING_NO_BETTER, 75 % with",
-    "400, 300, 280, FINE_TUNING_NO_BETTER, 70 % with fine-tuning and 75 % without",
+    "400, 300, 300, FINE_TUNING_NO_BETTER, 75 % for this model and 75 % for",
+    "400, 300, 280, FINE_TUNING_NO_BETTER, 75 % for this model and 70 % for the discarded",
     "40, 30, 32, FINE_TUNING_UNPROVEN, The 40 compared",
     "40, 20, 40, FINE_TUNING_HELPED, has helped",
     "10, 0, 10, FINE_TUNING_UNPROVEN, The 10 compared",
@@ -61,7 +61,9 @@ class FineTuningFindingsTest {
   @Test
   void aModelThatFindsTheRareClassWinsDespiteALowerAccuracy() {
     assertThat(compare(SETTINGS, alarms(0), alarms(60)).text())
-        .contains("has helped", "F1 of the rare class is 50 % with fine-tuning and 0 % without");
+        .contains(
+            "has helped",
+            "F1 of the rare class is 50 % for this fine-tuned model and 0 % with the frozen");
     assertThat(compare(SETTINGS, alarms(60), alarms(0)).rejectsFineTuning()).isTrue();
   }
 

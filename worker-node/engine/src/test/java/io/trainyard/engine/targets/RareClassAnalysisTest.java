@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,6 +84,32 @@ class RareClassAnalysisTest {
   void aModelThatFindsTheClassNeedsNoThreshold() {
     assertThat(estimate(answers(1, -9, 6)).sentence())
         .matches("Finds about [6-9] of 10 cases of \"b\"; [6-9] in 10 alarms are true.*");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'400 250 260 90', 'Expect about', 'Of the rare class \"3\", the model finds about 5 of 10 cases, with a precision of 100 %.'",
+    "'770 215 15', 'Expect about', 'the model finds about 5 of 10 cases'",
+    "'782 218', 'Finds about 5 of 10 cases of \"1\"', 'but finds no case.'"
+  })
+  void aRareClassLeadsOnlyOneOtherClass(String sizes, String start, String later) {
+    String[] counts = sizes.split(" ", -1);
+    List<String> names = IntStream.range(0, counts.length).mapToObj(String::valueOf).toList();
+    Scorer scorer = new ClassificationTarget(counts.length).scorer(names, Calibration.NONE);
+    List<ScoredPrediction> all = new ArrayList<>();
+    for (int label = 0; label < counts.length; label++) {
+      for (int item = 0; item < Integer.parseInt(counts[label]); item++) {
+        float[] answer = new float[counts.length];
+        answer[label == counts.length - 1 && item % 2 == 1 ? 0 : label] = 1;
+        all.add(
+            scorer.score(new ItemPosition(Split.TEST, all.size()), new double[] {label}, answer));
+      }
+    }
+
+    Estimate estimate =
+        scorer.estimate(all, all.size()).withRare(scorer.rareClass(all, at -> (int) at.index()));
+
+    assertThat(estimate.sentence()).startsWith(start).contains(later);
   }
 
   @Test

@@ -147,8 +147,10 @@ public record TrainingSentences(Sentences sentences, RunView run) {
       return null;
     }
     String value = sentences.numbers().score(score);
-    // With folds or trees, the score is that of no single epoch.
-    if (folds() > 1) {
+    // With a discarded fine-tuning, folds or trees, the score is that of no single epoch.
+    if (result.keptFrozenEncoder()) {
+      return sentences.get("fact.validation.frozen", value);
+    } else if (folds() > 1) {
       return sentences.get(
           run.hasTrees() ? "fact.validation.foldsAndTrees" : "fact.validation.folds",
           value,

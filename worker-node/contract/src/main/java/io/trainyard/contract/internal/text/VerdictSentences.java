@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 /** Words an estimate in one language. */
 public record VerdictSentences(Sentences sentences) {
   /**
-   * Lists show the recall of a rare class only if one class has at least this fraction of the
-   * items. Among many classes, the accuracy says more.
+   * If exactly one class is rare, the largest class has this fraction of the items only when there
+   * is no third one. This tells two classes from several also in stored estimates.
    */
-  private static final double DOMINANT_CLASS = 0.75;
+  private static final double DOMINANT_CLASS = 0.78;
 
   public static final VerdictSentences PLAIN = new VerdictSentences(Sentences.PLAIN);
 
@@ -68,13 +68,19 @@ public record VerdictSentences(Sentences sentences) {
           + " "
           + withFigures("verdict.expect.", estimate);
     }
-    if (estimate.rare() != null) {
-      return estimate.rare().threshold() == null
-          ? finds(estimate.rare())
-          : sentences.get("verdict.rare.missed", Words.printable(estimate.rare().name()));
+    RareClass rare = estimate.rare();
+    if (rare != null && isOneOfTwo(rare, estimate)) {
+      return rare.threshold() == null
+          ? finds(rare)
+          : sentences.get("verdict.rare.missed", Words.printable(rare.name()));
     }
     ForecastSpan span = estimate.span();
     return span == null ? withFigures("verdict.expect.", estimate) : expectation(estimate, span);
+  }
+
+  /** Only then does the rare class lead. Among several classes, the accuracy says more. */
+  private static boolean isOneOfTwo(RareClass rare, Estimate estimate) {
+    return rare.threshold() != null || estimate.baseline() >= DOMINANT_CLASS;
   }
 
   /** Words the recall and the precision of a rare class as counts, such as "7 of 10". */
@@ -115,9 +121,16 @@ public record VerdictSentences(Sentences sentences) {
   }
 
   private String guessing(Estimate estimate) {
-    if (estimate.rare() != null) {
+    RareClass rare = estimate.rare();
+    if (rare != null && isOneOfTwo(rare, estimate)) {
       return fill("verdict.baseline.rare", estimate, "")
-          + (estimate.rare().threshold() == null ? "" : " " + finds(estimate.rare()));
+          + (rare.threshold() == null ? "" : " " + finds(rare));
+    } else if (rare != null) {
+      long found = Math.round(10 * rare.recall());
+      long precision = Math.round(100 * rare.precision());
+      return withFigures("verdict.baseline.", estimate)
+          + " "
+          + sentences.get("verdict.rare.ofSeveral", found, Words.printable(rare.name()), precision);
     }
     if (estimate.sums() != null && estimate.sums().answer().equals(Sums.EXPECTED)) {
       return fill("verdict.baseline.expected", estimate, "");
@@ -142,7 +155,7 @@ public record VerdictSentences(Sentences sentences) {
   /** Returns "finds 70 %" for lists in which an accuracy would hide a rare class; else empty. */
   public Optional<String> rareFigure(Estimate estimate) {
     return Optional.ofNullable(estimate.current().rare())
-        .filter(rare -> estimate.baseline() >= DOMINANT_CLASS)
+        .filter(rare -> isOneOfTwo(rare, estimate))
         .map(
             rare ->
                 rare.threshold() == null
