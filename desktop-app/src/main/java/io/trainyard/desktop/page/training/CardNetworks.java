@@ -39,6 +39,10 @@ final class CardNetworks {
           previews.computeIfAbsent(model, any -> new NetworkPreviews(context, onAnswer));
       if (ready && context.isConnected() && canTrain(model)) {
         preview.ask(model.type(), request(model, settingsOf(model)));
+        preview
+            .current()
+            .map(NetworkPreview::hyperparameters)
+            .ifPresent(answer -> form.fitDefaults(model, answer));
       } else {
         preview.pause();
       }
@@ -106,7 +110,10 @@ final class CardNetworks {
   }
 
   /** Has only what changes the network or its time. The basic fields are the selected model's. */
-  private TaskRequest request(ModelOption model, Map<String, Object> additional) {
+  private TaskRequest request(ModelOption model, Map<String, Object> settings) {
+    Map<String, Object> additional = new HashMap<>(settings);
+    // The answer then has the defaults that suit the other settings.
+    DependentDefaults.ADDITIONAL.forEach(setting -> additional.remove(setting.key()));
     boolean typed =
         model.equals(form.model().get()) && form.epochsError().or(form::batchError).isEmpty();
     Hyperparameters usual = form.options().defaultsOf(model);

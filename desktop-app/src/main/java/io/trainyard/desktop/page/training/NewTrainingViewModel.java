@@ -44,6 +44,7 @@ final class NewTrainingViewModel {
   private final StringProperty dataset = new SimpleStringProperty(TaskRequest.DEFAULT_DATASET);
   private final StringProperty name = new SimpleStringProperty("");
   private final StringProperty tags = new SimpleStringProperty("");
+  private final DependentDefaults dependent = new DependentDefaults();
   private ModelOptions options = ModelOptions.UNKNOWN;
 
   private boolean modelChosen;
@@ -66,6 +67,7 @@ final class NewTrainingViewModel {
 
   /** What suits one dataset rarely suits another. Only a clone takes its settings along. */
   private void datasetChanged() {
+    dependent.clear();
     if (parent == null) {
       modelChosen = false;
       resetSettings();
@@ -226,16 +228,24 @@ final class NewTrainingViewModel {
     basic.follow(defaultsOf(model.get()));
   }
 
-  private Hyperparameters defaultsOf(ModelOption option) {
+  /** Follows the defaults that the master has for the present settings of a model. */
+  void fitDefaults(ModelOption option, Hyperparameters completed) {
+    if (parent == null && dependent.update(option, completed)) {
+      updateUneditedFields();
+    }
+  }
+
+  Hyperparameters defaultsOf(ModelOption option) {
     Hyperparameters usual = options.defaultsOf(option);
     return additional.fineTunes(option)
         ? FineTuningRecipe.inPlaceOf(usual).without(HyperparameterCatalog.FINE_TUNE)
-        : usual;
+        : dependent.applyTo(usual, option);
   }
 
   /** Fills the form with the settings of a run to clone, and the listed name of its dataset. */
   void fillFrom(RunView run, String datasetName) {
     parent = run;
+    dependent.clear();
     modelChosen = true;
 
     model.set(ModelOption.of(run.model(), run.hyperparameters()));

@@ -60,7 +60,7 @@ record TrainingRequests(NewTrainingViewModel form) {
     allTags.add(raceTag);
     boolean selected = other.equals(form.model().get());
     boolean alike = other.pretrained() == form.model().get().pretrained();
-    Hyperparameters usual = form.options().defaultsOf(other);
+    Hyperparameters usual = form.defaultsOf(other);
     return new TaskRequest(
         form.dataset().get().strip(),
         alike ? (int) BasicSettings.whole(form.epochs()) : usual.epochs(),

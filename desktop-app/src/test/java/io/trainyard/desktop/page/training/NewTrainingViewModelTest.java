@@ -42,6 +42,26 @@ class NewTrainingViewModelTest {
   }
 
   @Test
+  void followsTheMastersDefaultsForOtherSettingsButKeepsInput() {
+    ModelOption cnn = form.model().get();
+    Hyperparameters forSgd =
+        new Hyperparameters(3, 64, 0.04, 1, Map.of("weightDecay", 0.0005, "warmupEpochs", 0.3));
+
+    form.fitDefaults(cnn, forSgd);
+
+    TaskRequest request = form.requests().request("x");
+    assertThat(request.learningRate()).isEqualTo(0.04);
+    assertThat(request.additional()).isEqualTo(forSgd.additional());
+
+    form.learningRate().set("0,5");
+    form.additional().typed(HyperparameterCatalog.WEIGHT_DECAY, cnn).set("0,2");
+    form.fitDefaults(cnn, new Hyperparameters(3, 64, 0.007, 1, Map.of("weightDecay", 0.05)));
+
+    assertThat(form.learningRate().get()).isEqualTo("0,5");
+    assertThat(form.requests().request("x").additional()).isEqualTo(Map.of("weightDecay", 0.2));
+  }
+
+  @Test
   void rejectsTextInANumberField() {
     form.epochs().set("many");
 
