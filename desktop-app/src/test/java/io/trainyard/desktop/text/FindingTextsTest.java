@@ -87,9 +87,17 @@ class FindingTextsTest {
           of("nur 48 der 120 Elemente der seltenen Klasse „left“", "left", 120, 48);
       case FINE_TUNING_WOULD_HELP -> of("Mit 2.000 Elementen", 2000);
       case FINE_TUNING_HELPED ->
-          of("Genauigkeit mit Feinabstimmung 80,7 % und ohne 75,5 %.", 600, 80.7, 75.5, 0, 1);
+          of(
+              "dieses feinabgestimmte Modell 80,7 % und mit dem unveränderten Encoder 75,5 %.",
+              600, 80.7, 75.5, 0, 1);
       case FINE_TUNING_NO_BETTER ->
-          of("Fehler mit Feinabstimmung 1.200 und ohne 0,42.", 600, 1200.0, 0.42, 2, 0);
+          of(
+              "Fehler für dieses Modell 0,42 und für das verworfene feinabgestimmte 1.200.",
+              600,
+              1200.0,
+              0.42,
+              2,
+              0);
       case FINE_TUNING_UNPROVEN -> of("Die 18 verglichenen", 18);
       case TEXTS_CUT -> of("40 von 1.200 Texten auf ihre ersten 256 Tokens", 40, 1200, 256);
       case SUMS_FALL_SHORT -> of("um 50 % zu niedrig", 50);

@@ -141,6 +141,7 @@ public final class ComparePage extends Page {
   private void bind() {
     viewModel.runs().addListener((ListChangeListener<ComparedRun>) change -> refresh());
     viewModel.comparison().addListener((property, before, now) -> showComparison(now));
+    viewModel.networks().addListener(any -> showComparison(viewModel.comparison().get()));
     context.activeTheme().theme().addListener((property, before, now) -> refresh());
   }
 
@@ -180,7 +181,7 @@ public final class ComparePage extends Page {
       boolean one = viewModel.runs().size() < 2;
       hint.setText(texts.get(one ? "compare.addOne" : "compare.loading"));
     } else {
-      table.show(comparison, viewModel.runs(), context.snapshot());
+      table.show(comparison, viewModel.networks().get(), viewModel.runs(), context.snapshot());
     }
   }
 

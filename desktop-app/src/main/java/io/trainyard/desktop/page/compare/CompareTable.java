@@ -2,11 +2,14 @@ package io.trainyard.desktop.page.compare;
 
 import io.trainyard.client.compare.Comparison;
 import io.trainyard.client.compare.Curve;
+import io.trainyard.client.compare.NetworkComparison;
 import io.trainyard.client.compare.Outcome;
 import io.trainyard.client.compare.Setting;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Ranking;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -68,7 +71,11 @@ final class CompareTable extends GridPane {
    *
    * @param cluster has the names of datasets and of other runs
    */
-  void show(Comparison comparison, List<ComparedRun> runs, ClusterSnapshot cluster) {
+  void show(
+      Comparison comparison,
+      NetworkComparison networks,
+      List<ComparedRun> runs,
+      ClusterSnapshot cluster) {
     getChildren().clear();
     getColumnConstraints().clear();
     row = 0;
@@ -90,11 +97,15 @@ final class CompareTable extends GridPane {
     LocalFormats formats = texts.formats();
     List<ScoreMetric> metrics =
         comparison.outcomes().stream().map(Outcome::scoreMetric).distinct().toList();
-    comparison.differing().forEach(setting -> setting(setting, cluster));
+    results(texts.get("compare.stored"), ids.stream().map(id -> stored(id, cluster)).toList());
+    comparison.differing().stream()
+        .filter(setting -> !networks.replaces(setting))
+        .forEach(setting -> setting(setting, cluster));
     if (comparison.differing().isEmpty()) {
       Label same = LabelFactory.of(texts.get("compare.same"), "compare-name");
       add(same, 0, row++, comparison.outcomes().size() + 1, 1);
     }
+    networks(networks, ids);
     if (comparison.outcomes().stream().anyMatch(outcome -> outcome.stoppedAfter() != null)) {
       cells(
           texts.get("compare.stopped"),
@@ -122,6 +133,33 @@ final class CompareTable extends GridPane {
         "took",
         Outcome::seconds,
         v -> formats.duration(Duration.ofMillis(Math.round(v * 1000))));
+  }
+
+  private void networks(NetworkComparison networks, List<String> ids) {
+    for (NetworkComparison.Difference difference : networks.differences()) {
+      results(
+          texts.get("compare.layers", String.join(", ", difference.after())),
+          ids.stream()
+              .map(id -> difference.layers().getOrDefault(id, ""))
+              .map(layers -> layers.isEmpty() ? LocalFormats.NONE : layers)
+              .toList());
+    }
+    results(
+        texts.get("layers.column.parameters"),
+        ids.stream()
+            .map(networks.parameters()::get)
+            .map(count -> count == null ? LocalFormats.NONE : texts.formats().integer(count))
+            .toList());
+  }
+
+  /** Such a run has the estimate of one model, and the curves of another. */
+  private String stored(String runId, ClusterSnapshot cluster) {
+    return cluster
+        .run(runId)
+        .map(RunView::result)
+        .filter(RunResult::keptFrozenEncoder)
+        .map(result -> texts.get("compare.stored.frozen"))
+        .orElse(LocalFormats.NONE);
   }
 
   private void setting(Setting setting, ClusterSnapshot cluster) {

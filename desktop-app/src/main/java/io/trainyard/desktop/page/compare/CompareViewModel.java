@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.compare;
 
 import io.trainyard.client.RunsClient;
 import io.trainyard.client.compare.Comparison;
+import io.trainyard.client.compare.NetworkComparison;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
@@ -28,6 +29,9 @@ public final class CompareViewModel implements AutoCloseable {
       new ReadOnlyObjectWrapper<>();
   private final ChangeListener<ClusterSnapshot> clusterListener =
       (property, before, now) -> clusterChanged(now);
+  private final ReadOnlyObjectWrapper<NetworkComparison> networks =
+      new ReadOnlyObjectWrapper<>(NetworkComparison.NONE);
+  private List<String> idsOfNetworks = List.of();
   private List<String> selectedIds;
   private boolean loading;
 
@@ -52,6 +56,10 @@ public final class CompareViewModel implements AutoCloseable {
   /** Differing settings and results; null while fewer than two runs are selected. */
   public ReadOnlyObjectProperty<@Nullable Comparison> comparison() {
     return comparison.getReadOnlyProperty();
+  }
+
+  ReadOnlyObjectProperty<NetworkComparison> networks() {
+    return networks.getReadOnlyProperty();
   }
 
   /** Selects the runs to compare, at most {@link Comparison#MAX_RUNS}; skips unknown ones. */
@@ -139,6 +147,7 @@ public final class CompareViewModel implements AutoCloseable {
       comparison.set(null);
       return;
     }
+    loadNetworks(ids);
     if (loading) {
       return;
     }
@@ -164,6 +173,19 @@ public final class CompareViewModel implements AutoCloseable {
                     context.notifications().failed(what, failure);
                   }
                 }));
+  }
+
+  /** The layers of a run never change, so they are loaded once for a selection. */
+  private void loadNetworks(List<String> ids) {
+    if (!ids.equals(idsOfNetworks)) {
+      idsOfNetworks = ids;
+      networks.set(NetworkComparison.NONE);
+      context.start(
+          BackgroundTask.unlisted(
+                  VIEW, progress -> NetworkComparison.of(context.client().runs(), ids))
+              .onSuccess(loaded -> networks.set(ids.equals(ids()) ? loaded : networks.get()))
+              .orLog("A comparison has no layers"));
+    }
   }
 
   private Comparison compare(List<String> ids) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.compare.Comparison;
+import io.trainyard.client.compare.NetworkComparison;
 import io.trainyard.client.compare.Outcome;
 import io.trainyard.client.compare.Setting;
 import io.trainyard.contract.run.RunState;
@@ -19,8 +20,13 @@ import io.trainyard.desktop.theme.ActiveTheme;
 import io.trainyard.desktop.theme.Theme;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.StackPane;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -114,6 +120,7 @@ class CompareTableTest {
                   new CompareTable(new Translations(Language.GERMAN), new ActiveTheme(Theme.DARK));
               table.show(
                   new Comparison(List.of(outcome("a"), outcome("b")), List.of()),
+                  NetworkComparison.NONE,
                   List.of(new ComparedRun(run, 0, new RunTelemetry(), () -> {})),
                   ClusterSnapshot.EMPTY);
               StackPane root = new StackPane(table);
@@ -124,6 +131,52 @@ class CompareTableTest {
             });
 
     assertThat(cutOff).isEmpty();
+  }
+
+  @Test
+  void keepsTheHeadsInViewAndTheNamesOfRowsWhole() throws Exception {
+    List<Outcome> outcomes = Stream.of("a", "b", "c").map(CompareTableTest::outcome).toList();
+    List<String> places = IntStream.range(1, 12).mapToObj(i -> "dense" + i).toList();
+    NetworkComparison networks =
+        new NetworkComparison(
+            Map.of("a", 1200L),
+            List.of(
+                new NetworkComparison.Difference(
+                    places, Map.of("a", "relu", "b", "tanh", "c", ""))));
+
+    WindowThread.get(
+        () -> {
+          CompareTable table =
+              new CompareTable(new Translations(Language.GERMAN), new ActiveTheme(Theme.DARK));
+          ScrollPane scroll = new ScrollPane(table);
+          scroll.setFitToWidth(true);
+          table.keepHeadsIn(scroll);
+          table.show(
+              new Comparison(outcomes, List.of()), networks, List.of(), ClusterSnapshot.EMPTY);
+          new Scene(scroll, 600, 80);
+          scroll.applyCss();
+          scroll.layout();
+          Node head = table.lookup(".compare-head");
+          Node name = table.lookup(".compare-name");
+          double headTop = head.localToScene(0, 0).getY();
+
+          scroll.setVvalue(1);
+          scroll.layout();
+
+          assertThat(name.localToScene(0, 0).getY()).isNegative();
+          assertThat(head.localToScene(0, 0).getY()).isEqualTo(headTop);
+          assertThat(CutOffTexts.in(table)).isEmpty();
+          assertThat(labels(table))
+              .containsSequence("relu", "tanh", "–", "Parameter", "1.200", "–", "–");
+          return table;
+        });
+  }
+
+  private static List<String> labels(CompareTable table) {
+    return table.getChildren().stream()
+        .filter(Label.class::isInstance)
+        .map(label -> ((Label) label).getText())
+        .toList();
   }
 
   private static Outcome outcome(String id) {
@@ -140,11 +193,8 @@ class CompareTableTest {
         () -> {
           CompareTable table =
               new CompareTable(new Translations(Language.GERMAN), new ActiveTheme(Theme.DARK));
-          table.show(comparison, List.of(), cluster);
-          return table.getChildren().stream()
-              .filter(Label.class::isInstance)
-              .map(label -> ((Label) label).getText())
-              .toList();
+          table.show(comparison, NetworkComparison.NONE, List.of(), cluster);
+          return labels(table);
         });
   }
 }

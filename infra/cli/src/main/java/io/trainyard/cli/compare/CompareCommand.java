@@ -8,8 +8,10 @@ import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.compare.Comparison;
+import io.trainyard.client.compare.NetworkComparison;
 import io.trainyard.client.compare.Setting;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.Ranking;
 import java.util.List;
 import java.util.stream.Stream;
@@ -47,8 +49,19 @@ public final class CompareCommand extends ClusterCommand {
           .forEach(ranking -> terminal.printWrapped(verdict(ranking, comparison), 0));
     }
     terminal.printResult(
-        json, comparison, new ComparisonText(comparison, datasets).lines(terminal.style()));
+        json,
+        comparison,
+        new ComparisonText(comparison, networks(ids), datasets).lines(terminal.style()));
     return ExitCode.OK;
+  }
+
+  private NetworkComparison networks(List<String> ids) {
+    try {
+      return json ? NetworkComparison.NONE : NetworkComparison.of(context.client().runs(), ids);
+    } catch (TrainyardException e) {
+      // An older master does not describe networks. The table then has the setting "layers".
+      return NetworkComparison.NONE;
+    }
   }
 
   /** Says which run is best, and whether that may be chance. */

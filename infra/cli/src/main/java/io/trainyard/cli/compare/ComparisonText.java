@@ -7,6 +7,7 @@ import io.trainyard.cli.text.Table;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.compare.Comparison;
 import io.trainyard.client.compare.Curve;
+import io.trainyard.client.compare.NetworkComparison;
 import io.trainyard.client.compare.Outcome;
 import io.trainyard.client.compare.Setting;
 import io.trainyard.contract.codec.Words;
@@ -19,9 +20,10 @@ import java.util.List;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-record ComparisonText(Comparison comparison, DatasetNames datasets) {
+record ComparisonText(Comparison comparison, NetworkComparison networks, DatasetNames datasets) {
   private static final String NONE = "-";
 
   /** Longer layers would make the table wider than a terminal. */
@@ -42,14 +44,17 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
                     + VerdictSentences.PLAIN.inUse(o.estimate()));
     List<String> below = new ArrayList<>();
     for (Setting setting : comparison.differing()) {
-      if (hasLongLayers(setting)) {
-        below.addAll(layers(setting));
+      if (networks.replaces(setting)) {
         continue;
       }
-      List<String> cells = new ArrayList<>(List.of(setting.word()));
-      setting.values().forEach(value -> cells.add(datasets.replaceIds(value)));
-      table.row(cells.toArray(String[]::new));
+      List<String> values = setting.values().stream().map(datasets::replaceIds).toList();
+      if (LayerText.KEY.equals(setting.hyperparameter())) {
+        layers(table, below, setting.word(), values);
+      } else {
+        row(table, setting.word(), values);
+      }
     }
+    networks(table, below);
     if (comparison.outcomes().stream().anyMatch(outcome -> outcome.stoppedAfter() != null)) {
       row(table, "stopped early", ComparisonText::stop);
     }
@@ -75,18 +80,29 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
     return lines;
   }
 
-  private static boolean hasLongLayers(Setting setting) {
-    return LayerText.KEY.equals(setting.hyperparameter())
-        && setting.values().stream().anyMatch(layers -> layers.length() > MAX_LAYERS_IN_CELL);
+  private void networks(Table table, List<String> below) {
+    List<String> ids = comparison.outcomes().stream().map(Outcome::runId).toList();
+    for (NetworkComparison.Difference difference : networks.differences()) {
+      List<String> cells =
+          ids.stream().map(difference.layers()::get).map(it -> it.isEmpty() ? NONE : it).toList();
+      layers(table, below, "layers after " + String.join(", ", difference.after()), cells);
+    }
+    if (!networks.parameters().isEmpty()) {
+      Function<Long, String> text = count -> count == null ? NONE : QuantityFormat.count(count);
+      row(table, "parameters", ids.stream().map(networks.parameters()::get).map(text).toList());
+    }
   }
 
-  private List<String> layers(Setting setting) {
-    List<String> lines = new ArrayList<>(List.of(""));
-    for (int run = 0; run < setting.values().size(); run++) {
-      lines.add(
-          "Layers of " + comparison.outcomes().get(run).runId() + ": " + setting.values().get(run));
+  private void layers(Table table, List<String> below, String name, List<String> cells) {
+    if (name.length() <= 2 * MAX_LAYERS_IN_CELL
+        && cells.stream().allMatch(layers -> layers.length() <= MAX_LAYERS_IN_CELL)) {
+      row(table, name, cells);
+      return;
     }
-    return lines;
+    below.addAll(List.of("", "The " + name + ":"));
+    for (int run = 0; run < cells.size(); run++) {
+      below.add("  " + comparison.outcomes().get(run).runId() + ": " + cells.get(run));
+    }
   }
 
   /**
@@ -157,8 +173,10 @@ record ComparisonText(Comparison comparison, DatasetNames datasets) {
   }
 
   private void row(Table table, String name, Function<Outcome, String> cell) {
-    List<String> cells = new ArrayList<>(List.of(name));
-    comparison.outcomes().forEach(outcome -> cells.add(cell.apply(outcome)));
-    table.row(cells.toArray(String[]::new));
+    row(table, name, comparison.outcomes().stream().map(cell).toList());
+  }
+
+  private static void row(Table table, String name, List<String> cells) {
+    table.row(Stream.concat(Stream.of(name), cells.stream()).toArray(String[]::new));
   }
 }

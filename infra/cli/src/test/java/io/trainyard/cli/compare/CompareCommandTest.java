@@ -7,6 +7,8 @@ import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.cli.ExampleRuns;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetList;
+import io.trainyard.contract.model.LayerView;
+import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.RunList;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
@@ -66,7 +68,32 @@ class CompareCommandTest {
     assertThat(cluster.run("compare", "r-2", "r-1")).isZero();
 
     assertThat(cluster.lines()).noneMatch(line -> line.startsWith("layers"));
-    assertThat(cluster.lines()).contains("Layers of r-2: " + layers, "Layers of r-1: auto");
+    assertThat(cluster.lines()).containsSequence("The layers:", "  r-2: " + layers, "  r-1: auto");
+  }
+
+  @Test
+  void showsTheParametersAndOnlyTheLayersThatDiffer() {
+    serve(ExampleRuns.succeeded("r-2"), ExampleRuns.succeeded("r-1"));
+    serveNetwork("r-2", "sigmoid", 1200);
+    serveNetwork("r-1", "relu", 30);
+
+    assertThat(cluster.run("compare", "r-2", "r-1")).isZero();
+
+    assertThat(row("layers after")).matches("layers after dense1 +sigmoid +relu");
+    assertThat(row("parameters")).matches("parameters +2,200 +1,030");
+    assertThat(cluster.out()).doesNotContain("dense 8");
+  }
+
+  private void serveNetwork(String run, String activation, long ofOutput) {
+    List<Integer> shape = List.of(8);
+    List<LayerView> layers =
+        List.of(
+            new LayerView("dense1", "dense", "dense 8", 1, null, false, shape, 1000, 0),
+            new LayerView(activation + 1, activation, activation, 2, null, false, shape, 0, 0),
+            new LayerView("output", "output", "dense 8", null, null, false, shape, ofOutput, 0));
+    cluster.on(
+        "/api/v1/runs/" + run + "/network",
+        new RunNetwork(run, shape, layers, List.of(), List.of()));
   }
 
   @Test
