@@ -166,7 +166,8 @@ class NetworkViewTest {
     open(RunState.RUNNING);
     act(() -> tab.setSelected(false));
     deliver(SigmoidNetwork.point(1, 30, List.of(SLOW)));
-    assertThat(texts()).contains(SLOW.text(), "See the layers");
+    assertThat(texts()).contains(SLOW.text());
+    assertThat(read(".hyperlink", link -> ((Labeled) link).getText())).contains("See the layers");
 
     act(() -> ((Button) root.lookup(".remedy-steer")).fire());
 
@@ -313,7 +314,7 @@ class NetworkViewTest {
   }
 
   private List<String> texts() throws Exception {
-    return read(".label, .hyperlink", node -> ((Labeled) node).getText());
+    return read(".label", node -> ((Labeled) node).getText());
   }
 
   /** Reads the visible nodes from the top down. */
