@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.compare;
 
+import static io.trainyard.desktop.text.LocalFormats.NONE;
+
 import io.trainyard.client.compare.Comparison;
 import io.trainyard.client.compare.Curve;
 import io.trainyard.client.compare.NetworkComparison;
@@ -8,9 +10,7 @@ import io.trainyard.client.compare.Setting;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Ranking;
-import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.control.LabelFactory;
@@ -53,6 +53,7 @@ final class CompareTable extends GridPane {
   private final Translations texts;
   private final ActiveTheme theme;
   private final DoubleProperty scrolled = new SimpleDoubleProperty();
+  private List<Outcome> outcomes = List.of();
   private int row;
 
   CompareTable(Translations texts, ActiveTheme theme) {
@@ -77,15 +78,32 @@ final class CompareTable extends GridPane {
       List<ComparedRun> runs,
       ClusterSnapshot cluster) {
     getChildren().clear();
-    getColumnConstraints().clear();
     row = 0;
-    columns(comparison.outcomes().size());
-    heads(comparison, runs);
+    outcomes = comparison.outcomes();
+    columns();
+    heads(runs);
+    estimates(comparison, cluster);
+    comparison.differing().stream()
+        .filter(setting -> !networks.replaces(setting))
+        .forEach(setting -> setting(setting, cluster));
+    if (comparison.differing().isEmpty()) {
+      add(LabelFactory.of(texts.get("compare.same"), "compare-name"), 0, row++, REMAINING, 1);
+    }
+    for (NetworkComparison.Difference difference : networks.differences()) {
+      String name = texts.get("compare.layers", String.join(", ", difference.after()));
+      row(name, o -> difference.layers().get(o.runId()), it -> it.isEmpty() ? NONE : it);
+    }
+    row(
+        texts.get("layers.column.parameters"),
+        o -> networks.parameters().get(o.runId()),
+        texts.formats()::integer);
+    results();
+  }
+
+  private void estimates(Comparison comparison, ClusterSnapshot cluster) {
+    List<String> ids = outcomes.stream().map(Outcome::runId).toList();
     EstimateComparison expected =
-        new EstimateComparison(
-            texts,
-            comparison.outcomes().stream().map(outcome -> cluster.run(outcome.runId())).toList());
-    List<String> ids = comparison.outcomes().stream().map(Outcome::runId).toList();
+        new EstimateComparison(texts, ids.stream().map(cluster::run).toList());
     for (Ranking ranking : comparison.rankings()) {
       long items = ranking.best().estimate().items();
       if (comparison.replacesEstimates(ranking)) {
@@ -93,73 +111,43 @@ final class CompareTable extends GridPane {
       }
       cells(texts.get("compare.difference", items), expected.differences(ranking, ids));
     }
-    results(texts.get("compare.expected"), expected.estimates());
+    cells(texts.get("compare.expected"), expected.estimates());
+    // Such a run has the estimate of one model, and the curves of another.
+    row(
+        texts.get("compare.stored"),
+        o -> cluster.run(o.runId()).map(RunView::result).orElse(null),
+        result -> result.keptFrozenEncoder() ? texts.get("compare.stored.frozen") : NONE);
+  }
+
+  private void results() {
     LocalFormats formats = texts.formats();
-    List<ScoreMetric> metrics =
-        comparison.outcomes().stream().map(Outcome::scoreMetric).distinct().toList();
-    results(texts.get("compare.stored"), ids.stream().map(id -> stored(id, cluster)).toList());
-    comparison.differing().stream()
-        .filter(setting -> !networks.replaces(setting))
-        .forEach(setting -> setting(setting, cluster));
-    if (comparison.differing().isEmpty()) {
-      Label same = LabelFactory.of(texts.get("compare.same"), "compare-name");
-      add(same, 0, row++, comparison.outcomes().size() + 1, 1);
-    }
-    networks(networks, ids);
-    if (comparison.outcomes().stream().anyMatch(outcome -> outcome.stoppedAfter() != null)) {
-      cells(
-          texts.get("compare.stopped"),
-          comparison.outcomes().stream().map(outcome -> stop(outcome.stoppedAfter())).toList());
-    }
+    List<ScoreMetric> metrics = outcomes.stream().map(Outcome::scoreMetric).distinct().toList();
+    row(
+        texts.get("compare.stopped"),
+        Outcome::stoppedAfter,
+        epoch -> texts.get("compare.stoppedAfter", epoch));
     // The test items are a part of those of an estimate, and would give the model a second score.
     for (ScoreMetric metric : metrics) {
-      test(
-          comparison,
-          metric,
-          o ->
-              o.scoreMetric() == metric && o.estimate() == null
-                  ? of(o.testScore(), Score::value)
-                  : null);
+      ScoreTexts scores = new ScoreTexts(texts, metric);
+      row(
+          scores.get("test"),
+          o -> o.scoreMetric() == metric && o.estimate() == null ? o.testScore() : null,
+          score -> scores.value(score.value()));
     }
-    test(comparison, ScoreMetric.LOSS, Outcome::testLoss);
+    row(texts.get("score.loss.test"), Outcome::testLoss, formats::loss);
     for (ScoreMetric metric : metrics) {
-      validation(comparison, metric, o -> o.scoreMetric() == metric ? o.validationScores() : null);
+      validation(metric, o -> o.scoreMetric() == metric ? o.validationScores() : null);
     }
-    validation(comparison, ScoreMetric.LOSS, Outcome::validationLoss);
-    curve(comparison, texts.get("compare.figure.trainLoss"), Outcome::trainLoss, formats::loss);
-    single(comparison, "speed", Outcome::imagesPerSecond, v -> formats.integer(Math.round(v)));
-    single(
-        comparison,
-        "took",
+    validation(ScoreMetric.LOSS, Outcome::validationLoss);
+    curve(texts.get("compare.figure.trainLoss"), Outcome::trainLoss, formats::loss);
+    row(
+        texts.get("compare.figure.speed"),
+        Outcome::imagesPerSecond,
+        speed -> formats.integer(Math.round(speed)));
+    row(
+        texts.get("compare.figure.took"),
         Outcome::seconds,
-        v -> formats.duration(Duration.ofMillis(Math.round(v * 1000))));
-  }
-
-  private void networks(NetworkComparison networks, List<String> ids) {
-    for (NetworkComparison.Difference difference : networks.differences()) {
-      results(
-          texts.get("compare.layers", String.join(", ", difference.after())),
-          ids.stream()
-              .map(id -> difference.layers().getOrDefault(id, ""))
-              .map(layers -> layers.isEmpty() ? LocalFormats.NONE : layers)
-              .toList());
-    }
-    results(
-        texts.get("layers.column.parameters"),
-        ids.stream()
-            .map(networks.parameters()::get)
-            .map(count -> count == null ? LocalFormats.NONE : texts.formats().integer(count))
-            .toList());
-  }
-
-  /** Such a run has the estimate of one model, and the curves of another. */
-  private String stored(String runId, ClusterSnapshot cluster) {
-    return cluster
-        .run(runId)
-        .map(RunView::result)
-        .filter(RunResult::keptFrozenEncoder)
-        .map(result -> texts.get("compare.stored.frozen"))
-        .orElse(LocalFormats.NONE);
+        seconds -> formats.duration(Duration.ofMillis(Math.round(seconds * 1000))));
   }
 
   private void setting(Setting setting, ClusterSnapshot cluster) {
@@ -185,26 +173,22 @@ final class CompareTable extends GridPane {
         : local(cluster.datasets().replaceIds(value));
   }
 
-  private String stop(@Nullable Integer epoch) {
-    return epoch == null ? LocalFormats.NONE : texts.get("compare.stoppedAfter", epoch);
-  }
-
   /** Formats learning rates, which arrive as Java prints them, in the chosen language. */
   private String local(String value) {
     if (value.equals(NO_VALUE)) {
-      return LocalFormats.NONE;
+      return NONE;
     }
     return value.matches("\\d+\\.\\d+(E-?\\d+)?")
         ? texts.formats().shortest(Double.parseDouble(value))
         : value;
   }
 
-  private void columns(int runs) {
+  private void columns() {
     ColumnConstraints names = new ColumnConstraints();
     names.setMinWidth(190);
     names.setMaxWidth(360);
-    getColumnConstraints().add(names);
-    for (int i = 0; i < runs; i++) {
+    getColumnConstraints().setAll(names);
+    for (int i = 0; i < outcomes.size(); i++) {
       ColumnConstraints column = new ColumnConstraints();
       column.setPrefWidth(90);
       column.setMaxWidth(300);
@@ -215,16 +199,15 @@ final class CompareTable extends GridPane {
     }
   }
 
-  private void heads(Comparison comparison, List<ComparedRun> runs) {
+  private void heads(List<ComparedRun> runs) {
     Region backdrop = new Region();
     backdrop.getStyleClass().add("compare-heads");
-    add(pinned(backdrop), 0, row, comparison.outcomes().size() + 1, 1);
+    add(pinned(backdrop), 0, row, outcomes.size() + 1, 1);
     int column = 1;
-    for (Outcome outcome : comparison.outcomes()) {
-      Label head = LabelFactory.of(RunTexts.shortId(outcome.runId()), "compare-head");
-      head.setWrapText(true);
+    for (Outcome outcome : outcomes) {
+      Label head = LabelFactory.wrapped(RunTexts.shortId(outcome.runId()), "compare-head");
       head.setTextAlignment(TextAlignment.RIGHT);
-      head.setMinHeight(Label.USE_PREF_SIZE);
+
       runs.stream()
           .filter(run -> run.runId().equals(outcome.runId()))
           .findFirst()
@@ -244,71 +227,36 @@ final class CompareTable extends GridPane {
     return head;
   }
 
-  private void test(
-      Comparison comparison, ScoreMetric metric, Function<Outcome, @Nullable Double> value) {
+  private void validation(ScoreMetric metric, Function<Outcome, @Nullable Curve> curve) {
     ScoreTexts scores = new ScoreTexts(texts, metric);
-    row(comparison, scores.get("test"), value, scores::value);
-  }
-
-  private void validation(
-      Comparison comparison, ScoreMetric metric, Function<Outcome, @Nullable Curve> curve) {
-    ScoreTexts scores = new ScoreTexts(texts, metric);
-    curve(
-        comparison,
-        texts.get("compare.inTraining", scores.get("validation")),
-        curve,
-        scores::value);
+    curve(texts.get("compare.inTraining", scores.get("validation")), curve, scores::value);
   }
 
   private void curve(
-      Comparison comparison,
-      String name,
-      Function<Outcome, @Nullable Curve> curve,
-      DoubleFunction<String> format) {
-    row(comparison, texts.get("compare.best", name), o -> of(curve.apply(o), Curve::best), format);
-    row(comparison, texts.get("compare.last", name), o -> of(curve.apply(o), Curve::last), format);
+      String name, Function<Outcome, @Nullable Curve> curve, DoubleFunction<String> format) {
+    row(texts.get("compare.best", name), curve, known -> format.apply(known.best()));
+    row(texts.get("compare.last", name), curve, known -> format.apply(known.last()));
   }
 
-  private static <T> @Nullable Double of(@Nullable T result, Function<T, Double> which) {
-    return result == null ? null : which.apply(result);
-  }
-
-  private void single(
-      Comparison comparison,
-      String key,
-      Function<Outcome, @Nullable Double> value,
-      DoubleFunction<String> format) {
-    row(comparison, texts.get("compare.figure." + key), value, format);
-  }
-
-  private void row(
-      Comparison comparison,
-      String name,
-      Function<Outcome, @Nullable Double> value,
-      DoubleFunction<String> format) {
-    results(
+  private <T> void row(
+      String name, Function<Outcome, @Nullable T> value, Function<T, String> format) {
+    cells(
         name,
-        comparison.outcomes().stream()
-            .map(value)
-            .map(v -> v == null ? LocalFormats.NONE : format.apply(v))
+        outcomes.stream()
+            .map(o -> Optional.ofNullable(value.apply(o)).map(format).orElse(NONE))
             .toList());
   }
 
-  /** Adds a row unless none of the runs has this result. */
-  private void results(String name, List<String> results) {
-    if (results.stream().anyMatch(result -> !result.equals(LocalFormats.NONE))) {
-      cells(name, results);
-    }
-  }
-
+  /** Adds a row unless none of the runs has a value. */
   private void cells(String name, List<String> values) {
+    if (values.stream().allMatch(NONE::equals)) {
+      return;
+    }
     Label label = LabelFactory.wrapped(name, "compare-name");
     add(label, 0, row);
     int column = 1;
     for (String value : values) {
-      Label cell = LabelFactory.of(value, "compare-value");
-      cell.setWrapText(true);
-      cell.setMinHeight(Label.USE_PREF_SIZE);
+      Label cell = LabelFactory.wrapped(value, "compare-value");
       cell.setTextAlignment(TextAlignment.RIGHT);
       add(cell, column++, row);
     }
