@@ -1,5 +1,6 @@
 package io.trainyard.client;
 
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
 import io.trainyard.client.http.Timer;
@@ -185,6 +186,11 @@ public final class RunsClient {
    */
   public RunNetwork network(String runId) {
     return calls.json(Call.of(Route.RUN_NETWORK, runId).within(REPORT), RunNetwork.class);
+  }
+
+  /** What a run has changed since the run before it and whether that helped, and what its advice would change. */
+  public RunChanges changes(String runId) {
+    return calls.json(Call.of(Route.RUN_CHANGES, runId).within(REPORT), RunChanges.class);
   }
 
   /** The last {@code limit} log lines, oldest first. */

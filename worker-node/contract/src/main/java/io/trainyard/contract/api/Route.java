@@ -53,6 +53,7 @@ public enum Route {
   RUN_CLONE("POST", "/api/v1/runs/{run}/clone", TOKEN, MASTER),
   RUN_METRICS("GET", "/api/v1/runs/{run}/metrics", TOKEN, MASTER),
   RUN_NETWORK("GET", "/api/v1/runs/{run}/network", TOKEN, MASTER),
+  RUN_CHANGES("GET", "/api/v1/runs/{run}/changes", TOKEN, MASTER),
   RUN_TIMELINE("GET", "/api/v1/runs/{run}/timeline", TOKEN, MASTER),
   RUN_REPORT("GET", "/api/v1/runs/{run}/report", TOKEN, MASTER),
   RUN_LOGS("GET", "/api/v1/runs/{run}/logs", TOKEN, MASTER),

@@ -1,5 +1,6 @@
 package io.trainyard.contract.api;
 
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.cluster.AuditReport;
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.ComputerList;
@@ -134,6 +135,7 @@ public final class RouteBodies {
           Optional.of(RunView.class);
       case RUN_METRICS -> Optional.of(MetricHistory.class);
       case RUN_NETWORK -> Optional.of(RunNetwork.class);
+      case RUN_CHANGES -> Optional.of(RunChanges.class);
       case RUN_LOGS -> Optional.of(LogHistory.class);
       case SEARCHES -> Optional.of(SearchList.class);
       case SEARCH, SEARCH_SUBMIT, SEARCH_PAUSE, SEARCH_RESUME, SEARCH_CANCEL ->

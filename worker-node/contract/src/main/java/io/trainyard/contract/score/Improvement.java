@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     now
  * @param broken items that only the later model gets wrong, or that are farther off now
  * @param caveats for an unknown outcome exactly one of {@value #NO_EARLIER_MODEL}, {@value
- *     #OTHER_DATASET}, {@value #NO_ANSWERS} and {@value #FEW_SHARED_ITEMS}; else any of {@value
+ *     #OTHER_DATASET}, {@value #NO_ANSWERS}, {@value #NO_MODEL} and {@value #FEW_SHARED_ITEMS}; else any of {@value
  *     #ONLY_MISTAKES}, {@value #OWN_ANSWERS}, {@value #CLASSES_MERGED}, {@value #CLASSES_ADDED},
  *     {@value #OTHER_SETTINGS} and {@value #GROUPS_UNKNOWN}. Later versions may add codes
  * @param sentence all this in English
@@ -50,6 +50,9 @@ public record Improvement(
    * A model has no stored answers: it was imported, forecasts, or comes from an older Trainyard.
    */
   public static final String NO_ANSWERS = "noAnswers";
+
+  /** One of the runs has not succeeded, or its model has been removed. */
+  public static final String NO_MODEL = "noModel";
 
   /** Fewer than 20 items were answered by both. */
   public static final String FEW_SHARED_ITEMS = "fewSharedItems";

@@ -179,7 +179,7 @@ public record Remedy(String action, Map<String, Object> request) {
     return Boolean.TRUE.equals(value) ? name : name + " " + shellWord(text(value));
   }
 
-  private static String text(Object value) {
+  static String text(Object value) {
     return value instanceof Double number && Double.isFinite(number)
         ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
         : String.valueOf(value);

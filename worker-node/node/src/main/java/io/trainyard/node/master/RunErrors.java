@@ -7,7 +7,7 @@ import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 
-final class RunErrors {
+public final class RunErrors {
   private RunErrors() {}
 
   static TrainyardException of(ErrorCode code, String message, String runId) {
@@ -20,7 +20,7 @@ final class RunErrors {
         Problem.of(code, reason.sentence(runId), null, runId).withReason(reason), null);
   }
 
-  static TrainyardException notFound(String runId) {
+  public static TrainyardException notFound(String runId) {
     return TrainyardException.of(
         ErrorCode.RUN_NOT_FOUND, CodedReason.of(ReasonCode.UNKNOWN_RUN), Words.printable(runId));
   }

@@ -1,5 +1,6 @@
 package io.trainyard.node.service;
 
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.dataset.ItemFilter;
 import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.score.Assessment;
@@ -35,4 +36,7 @@ public interface Assessments {
    * @param since null for the model of an earlier version that it comes from, or else the newest
    */
   Improvement improvement(String model, @Nullable String since) throws IOException;
+
+  /** Returns what a run has changed and whether that helped. Takes its id, a prefix or its name. */
+  RunChanges changes(String run) throws IOException;
 }

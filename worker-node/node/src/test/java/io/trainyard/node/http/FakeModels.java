@@ -1,5 +1,6 @@
 package io.trainyard.node.http;
 
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.ItemFilter;
 import io.trainyard.contract.dataset.ItemList;
@@ -126,6 +127,11 @@ record FakeModels(FakeBackend backend) implements Models, Predictor, Assessments
   @Override
   public ItemList items(String dataset, ItemFilter filter, Page page) {
     return backend.answer("items " + filter + " " + page, Route.DATASET_ITEMS, ItemList.class);
+  }
+
+  @Override
+  public RunChanges changes(String run) {
+    return backend.answer("changes of " + run, Route.RUN_CHANGES, RunChanges.class);
   }
 
   @Override

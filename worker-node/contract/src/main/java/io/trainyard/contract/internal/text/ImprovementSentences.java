@@ -1,5 +1,6 @@
 package io.trainyard.contract.internal.text;
 
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Improvement;
@@ -40,11 +41,30 @@ public record ImprovementSentences(Sentences sentences) {
 
   /** What follows the outcome and a colon: the figures, and the reasons to doubt them. */
   public String evidence(Improvement it) {
+    return evidence(it, Set.of());
+  }
+
+  /**
+   * The same beside a list of the changed settings, with the validation scores if they are all that
+   * is known. Empty until the later run has succeeded.
+   */
+  public String evidence(RunChanges.Effect effect) {
+    Improvement it = effect.improvement();
+    Score before = effect.validationBefore();
+    Score after = effect.validationAfter();
+    String text = it == null ? "" : evidence(it, Set.of(Improvement.OTHER_SETTINGS));
+    NumberFormats numbers = sentences.numbers();
+    return before == null || after == null
+        ? text
+        : text + " " + sentences.get("improvement.validation", sentences.get("metric." + after.metric()), numbers.score(before), numbers.score(after));
+  }
+
+  private String evidence(Improvement it, Set<String> leftOut) {
     Optional<String> first =
         needsNewItems(it) ? sentences.find("improvement.needsNewItems") : figures(it);
     Stream<String> caveats =
         it.caveats().stream()
-            .filter(code -> !FOLLOWED_A_MODEL.contains(code))
+            .filter(code -> !FOLLOWED_A_MODEL.contains(code) && !leftOut.contains(code))
             .map(code -> sentences.find("improvement." + code).orElse(code));
     return Stream.concat(first.stream(), caveats).collect(Collectors.joining(" "));
   }

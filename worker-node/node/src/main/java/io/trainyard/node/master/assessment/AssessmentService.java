@@ -1,5 +1,8 @@
 package io.trainyard.node.master.assessment;
 
+import io.trainyard.contract.score.RunChanges;
+import io.trainyard.node.master.RunErrors;
+import io.trainyard.node.master.RunResolver;
 import static java.util.stream.Collectors.joining;
 
 import io.trainyard.contract.dataset.ImportNote;
@@ -80,6 +83,12 @@ public final class AssessmentService implements Assessments {
   @Override
   public Improvement improvement(String model, @Nullable String since) throws IOException {
     return improvements.find(registry.get(), model, since);
+  }
+
+  @Override
+  public RunChanges changes(String run) throws IOException {
+    RunRegistry runs = registry.get();
+    return new ChangeFinder(improvements).find(runs, new RunResolver(runs).find(run).orElseThrow(() -> RunErrors.notFound(run)));
   }
 
   @Override

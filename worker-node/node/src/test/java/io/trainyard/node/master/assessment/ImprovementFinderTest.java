@@ -1,6 +1,18 @@
 package io.trainyard.node.master.assessment;
 
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.internal.text.ImprovementSentences;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.score.RunChanges;
+import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.score.SettingChange;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
@@ -109,19 +121,78 @@ class ImprovementFinderTest {
     assertThat(find("first", "first").outcome()).isEqualTo(Improvement.WITHIN_NOISE);
   }
 
+  @Test
+  void aCloneIsComparedWithItsParentOnTheSameDataset() throws IOException {
+    train("first", "v1", null, answers(at -> at / 10, at -> 0));
+    train("longer", "v1", "first", answers(at -> at / 10, at -> at / 10));
+
+    RunChanges.Effect effect = effect("longer");
+
+    assertThat(effect.settings()).extracting(SettingChange::key, SettingChange::after).containsExactly(tuple("epochs", "99"));
+    assertThat(Objects.requireNonNull(effect.improvement()).outcome()).isEqualTo(Improvement.BETTER);
+    assertThat(ImprovementSentences.PLAIN.evidence(effect)).startsWith("20 answers became right").doesNotContain("settings");
+    assertThat(changes("first").effect()).isNull();
+  }
+
+  @Test
+  void aParentWithoutAModelLeavesOnlyTheValidationScores() throws IOException {
+    scenario
+        .then(JournalEvent.Submitted.of("first", RunScenario.spec().withDataset("v1"), "hash"))
+        .then(new JournalEvent.AttemptOpened("first", 1, "worker-1", "v1"))
+        .claimed("first", owner)
+        .then(new JournalEvent.CheckpointSaved("first", 1, owner, new Checkpoint("c", 1, 1, 5, 0.1)))
+        .then(new JournalEvent.Failed("first", 1, owner, new RunError("DIVERGED", "why"), 6));
+    train("longer", "v1", "first", answers(at -> 0, at -> 0));
+
+    assertThat(ImprovementSentences.PLAIN.evidence(effect("longer")))
+        .isEqualTo("one of the two runs has no model to test. On the validation items, the accuracy went from 10.00 % to 90.00 %.");
+  }
+
+  @Test
+  void aRunThatFollowsTheAdviceToTrainIsComparedWithItsAdviser() throws IOException {
+    Hyperparameters usual = RunScenario.spec().hyperparameters();
+    Hyperparameters advised = usual.with(HyperparameterCatalog.ENCODER, "minilm");
+    Finding advice = FindingCode.WEAKER_MODEL.with(Remedy.trainWithEncoder("v1", "minilm"), "minilm");
+    RunResult plain = RunScenario.result();
+    train("before", "v1", null, advised, plain);
+    train("adviser", "v1", null, usual, plain.withAssessment(Assessment.of(plain, List.of()).withFindings(List.of(advice))));
+    train("deaf", "v1", null, usual.withEpochs(7), plain);
+    train("elsewhere", "other", null, advised, plain);
+    train("follower", "v1", null, advised, plain);
+
+    List<SettingChange> change = List.of(new SettingChange("encoder", "none", "minilm"));
+    assertThat(changes("adviser").advice()).containsExactly(new RunChanges.Advice("WEAKER_MODEL", change));
+    assertThat(effect("follower").sinceRunId()).isEqualTo("adviser");
+    assertThat(effect("follower").settings()).isEqualTo(change);
+    for (String unrelated : List.of("before", "deaf", "elsewhere")) {
+      assertThat(changes(unrelated).effect()).as(unrelated).isNull();
+    }
+  }
+
+  private RunChanges changes(String run) throws IOException {
+    return new ChangeFinder(finder()).find(scenario.registry(), scenario.run(run));
+  }
+
+  private RunChanges.Effect effect(String run) throws IOException {
+    return Objects.requireNonNull(changes(run).effect());
+  }
+
   private static void assertUnknown(Improvement found, String caveat) {
     assertThat(found.outcome()).isEqualTo(Improvement.UNKNOWN);
     assertThat(found.caveats()).containsExactly(caveat);
   }
 
   private Improvement find(String model, @Nullable String since) throws IOException {
+    return finder().find(scenario.registry(), model, since);
+  }
+
+  private ImprovementFinder finder() {
     StoredFiles answers =
         (id, out) -> {
           out.write(blob(id));
           return true;
         };
-    return new ImprovementFinder(answers, id -> VersionChain.find(id, this::stored, this::blob))
-        .find(scenario.registry(), model, since);
+    return new ImprovementFinder(answers, id -> VersionChain.find(id, this::stored, this::blob));
   }
 
   private byte[] blob(String id) {
@@ -140,13 +211,11 @@ class ImprovementFinderTest {
       blobs.put(id, answers.bytes());
     }
     Hyperparameters usual = RunScenario.spec().hyperparameters();
-    RunSpec spec =
-        new RunSpec(
-            ModelType.MLP,
-            dataset,
-            id.equals("longer") ? usual.withEpochs(99) : usual,
-            null,
-            List.of());
+    train(id, dataset, parent, id.equals("longer") ? usual.withEpochs(99) : usual, RunScenario.result().withAnswers(answers == null ? null : id));
+  }
+
+  private void train(String id, String dataset, @Nullable String parent, Hyperparameters settings, RunResult result) {
+    RunSpec spec = new RunSpec(ModelType.MLP, dataset, settings, null, List.of());
     Lineage lineage = parent == null ? null : new Lineage(parent, Lineage.Kind.CLONE);
     scenario
         .then(new JournalEvent.Submitted(id, spec, "hash", lineage, null, null, null))
@@ -154,7 +223,7 @@ class ImprovementFinderTest {
         .claimed(id, owner)
         .then(
             new JournalEvent.Succeeded(
-                id, 1, owner, RunScenario.result().withAnswers(answers == null ? null : id)));
+                id, 1, owner, result));
   }
 
   private static StoredPredictions answers(IntUnaryOperator label, IntUnaryOperator answer) {

@@ -214,6 +214,14 @@ routes:
       the dataset and the model have been removed.
     errors: [RUN_NOT_FOUND, CASSANDRA_UNAVAILABLE]
 
+  RUN_CHANGES:
+    summary: Show what a run has changed, and whether that helped
+    description: >-
+      Compares a clone or a continuation with its parent, and a run that has followed the advice to
+      train or fine-tune with the run that gave it. Also lists the settings that the run's own
+      advice would change.
+    errors: [RUN_NOT_FOUND, CASSANDRA_UNAVAILABLE]
+
   RUN_REPORT:
     summary: Download the report of a run
     description: >-

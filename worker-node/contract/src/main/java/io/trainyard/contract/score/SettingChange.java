@@ -1,0 +1,85 @@
+package io.trainyard.contract.score;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.internal.layers.LayerSettings;
+import io.trainyard.contract.run.Lineage;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.SteerKey;
+import io.trainyard.contract.run.Steering;
+/**
+ * A setting with its old and its new value, both as users type them.
+ *
+ * @param key {@code model}, {@code dataset}, or the key of a hyperparameter
+ */
+public record SettingChange(String key, String before, String after) {
+
+  /** Returns the settings that both runs have with different values, after any steering. */
+  public static List<SettingChange> between(RunView earlier, RunView later) {
+    Map<String, String> before = settingsOf(earlier);
+    Map<String, String> after = settingsOf(later);
+    if (later.parent() != null && later.parent().kind() == Lineage.Kind.CONTINUE) {
+      // The earlier run may have stopped before its planned end.
+      before.put(HyperparameterCatalog.EPOCHS.key(), String.valueOf(earlier.begunEpochs()));
+    }
+    if (Objects.equals(earlier.datasetId(), later.datasetId())) {
+      after.remove("dataset");
+    }
+    return differences(before, after);
+  }
+
+  /** Returns what a remedy changes in a run; nothing if it neither trains nor steers. */
+  public static List<SettingChange> of(Remedy remedy, RunView run) {
+    Map<String, String> before = settingsOf(run);
+    Map<String, String> after = new LinkedHashMap<>();
+    remedy.request().forEach((key, value) -> after.put(key, text(value)));
+    // Advice names the run's own dataset.
+    after.remove("dataset");
+    String epochs = HyperparameterCatalog.EPOCHS.key();
+    if (remedy.action().equals(Remedy.CONTINUE) && remedy.request().get(epochs) instanceof Number more) {
+      before.put(epochs, String.valueOf(run.begunEpochs()));
+      after.put(epochs, String.valueOf(run.begunEpochs() + more.longValue()));
+    }
+    return differences(before, after);
+  }
+
+  private static List<SettingChange> differences(Map<String, String> before, Map<String, String> after) {
+    List<SettingChange> changes = new ArrayList<>();
+    before.forEach((key, old) -> changes.add(new SettingChange(key, old, after.getOrDefault(key, old))));
+    return changes.stream().filter(change -> !change.before.equals(change.after)).toList();
+  }
+
+  private static Map<String, String> settingsOf(RunView run) {
+    Map<String, String> values = new LinkedHashMap<>();
+    values.put("model", run.model().name());
+    values.put("dataset", run.dataset());
+    // Only an MLP has this hyperparameter, but any run can get an encoder in its place.
+    values.put(HyperparameterCatalog.ENCODER.key(), Encoder.NONE);
+    for (HyperparameterDefinition<?> setting : HyperparameterCatalog.all()) {
+      if (LayerSettings.applies(setting, run.model(), run.hyperparameters())) {
+        values.put(setting.key(), text(run.hyperparameters().get(setting, run.model())));
+      }
+    }
+    for (Steering steered : run.steering()) {
+      HyperparameterDefinition<?> setting =
+          steered.key() == SteerKey.EPOCHS ? HyperparameterCatalog.EPOCHS : HyperparameterCatalog.LEARNING_RATE;
+      if (steered.applied()) {
+        values.put(setting.key(), text(steered.value()));
+      }
+    }
+    return values;
+  }
+
+  private static String text(Object value) {
+    return value instanceof List<?> sizes
+        ? sizes.stream().map(String::valueOf).collect(Collectors.joining(","))
+        : Remedy.text(value);
+  }
+}

@@ -1,0 +1,89 @@
+package io.trainyard.node.master.assessment;
+
+import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.score.Finding;
+import java.io.IOException;
+import io.trainyard.contract.score.Improvement;
+import io.trainyard.engine.assessment.Improvements;
+import io.trainyard.contract.run.Lineage;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.node.run.Run;
+import io.trainyard.contract.score.RunChanges;
+import io.trainyard.node.run.RunRegistry;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.node.run.RunViews;
+import io.trainyard.contract.score.Score;
+import java.util.Set;
+import io.trainyard.contract.score.SettingChange;
+import java.util.stream.Stream;
+/** Compares a run with the one that it comes from. Blocking; thread-safe. */
+record ChangeFinder(ImprovementFinder improvements) {
+
+  RunChanges find(RunRegistry registry, Run run) throws IOException {
+    RunView view = view(run);
+    List<RunChanges.Advice> advice =
+        findings(run)
+            .map(found -> new RunChanges.Advice(found.code(), SettingChange.of(found.remedy(), view)))
+            .filter(offered -> !offered.settings().isEmpty())
+            .toList();
+    Run earlier = earlierRun(registry, run).orElse(null);
+    return new RunChanges(run.id(), earlier == null ? null : effect(registry, earlier, run), advice);
+  }
+
+  private static Optional<Run> earlierRun(RunRegistry registry, Run run) {
+    Lineage parent = run.submission().parent();
+    if (parent != null) {
+      return registry.find(parent.runId()).filter(any -> parent.kind() != Lineage.Kind.RETRY);
+    }
+    return run.submission().trial() != null || run.datasetId() == null
+        ? Optional.empty()
+        : registry.newestFirst().filter(other -> hasAdvised(other, run)).findFirst();
+  }
+
+  /** The advice to train a new run is a plain submission, so only its settings tell of it. */
+  private static boolean hasAdvised(Run adviser, Run run) {
+    return Objects.equals(adviser.datasetId(), run.datasetId())
+        && adviser.since().isBefore(run.submission().submittedAt())
+        && findings(adviser)
+            .map(Finding::remedy)
+            .filter(remedy -> Set.of(Remedy.TRAIN, Remedy.FINE_TUNE).contains(remedy.action()))
+            .anyMatch(remedy -> SettingChange.of(remedy, view(run)).isEmpty() && SettingChange.between(view(adviser), view(run)).containsAll(SettingChange.of(remedy, view(adviser))));
+  }
+
+  private RunChanges.Effect effect(RunRegistry registry, Run earlier, Run later) throws IOException {
+    List<SettingChange> settings = SettingChange.between(view(earlier), view(later));
+    if (later.result() == null) {
+      return new RunChanges.Effect(earlier.id(), settings, null, null, null);
+    }
+    if (earlier.hasModel() && later.hasModel()) {
+      Improvement tested = improvements.find(registry, later.id(), earlier.id());
+      return new RunChanges.Effect(earlier.id(), settings, tested, null, null);
+    }
+    Improvement unknown = Improvements.unknown(earlier.id(), 0, Improvement.NO_MODEL);
+    Score before = validationScore(earlier);
+    Score after = validationScore(later);
+    return before == null || after == null || !Objects.equals(earlier.datasetId(), later.datasetId())
+        ? new RunChanges.Effect(earlier.id(), settings, unknown, null, null)
+        : new RunChanges.Effect(earlier.id(), settings, unknown, before.as(after.metric()), after);
+  }
+
+  private static @Nullable Score validationScore(Run run) {
+    RunResult result = run.result();
+    return result == null
+        ? run.checkpoints().newest().map(Checkpoint::validationScore).orElse(null)
+        : result.validationScore();
+  }
+
+  private static Stream<Finding> findings(Run run) {
+    return Stream.ofNullable(run.result()).flatMap(result -> result.findings().stream());
+  }
+
+  private static RunView view(Run run) {
+    return RunViews.of(run, null, null);
+  }
+}
