@@ -10,11 +10,19 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the request to clone a run with changed settings. */
 final class CloneRequestBuilder {
+  /** Like the learning rate, these are stated, so that the master keeps what the form shows. */
+  private static final Set<HyperparameterDefinition<?>> CHOSEN_ANEW =
+      Set.of(
+          HyperparameterCatalog.OPTIMIZER,
+          HyperparameterCatalog.WEIGHT_DECAY,
+          HyperparameterCatalog.MIRROR);
+
   private CloneRequestBuilder() {}
 
   /**
@@ -29,7 +37,9 @@ final class CloneRequestBuilder {
         ifChanged(parentDataset, request.dataset()),
         ifChanged(old.epochs(), request.epochs()),
         ifChanged(old.batchSize(), request.batchSize()),
-        ifChanged(old.learningRate(), request.learningRate()),
+        hasOwnLayers(old)
+            ? request.learningRate()
+            : ifChanged(old.learningRate(), request.learningRate()),
         ifChanged(old.seed(), request.seed()),
         null,
         request.name(),
@@ -51,12 +61,18 @@ final class CloneRequestBuilder {
               usual -> {
                 Object before = inherited.getOrDefault(definition.key(), usual);
                 Object after = request.additional().getOrDefault(definition.key(), usual);
-                if (!after.equals(before)) {
+                if (!after.equals(before)
+                    || (hasOwnLayers(old) && CHOSEN_ANEW.contains(definition))) {
                   changed.put(definition.key(), after);
                 }
               });
     }
     return changed;
+  }
+
+  /** Only for the clone of such a run may the master choose settings anew. */
+  private static boolean hasOwnLayers(Hyperparameters settings) {
+    return LayerSettings.hasOwnLayers(settings.additional());
   }
 
   static <T> @Nullable T ifChanged(T before, @Nullable T after) {

@@ -100,6 +100,19 @@ class CloneRequestBuilderTest {
     assertThat(changes.additional()).isEqualTo(Map.of("layers", "lenet-5"));
   }
 
+  @Test
+  void statesWhatTheMasterCouldChooseAnew() {
+    RunView own = withHyperparameters("{\"layers\":\"lenet-5\",\"weightDecay\":0.05}");
+    form.fillFrom(own, "mnist");
+
+    CloneRequest changes =
+        CloneRequestBuilder.of(own, "mnist", ModelType.CNN, form.requests().request("x"));
+
+    assertThat(changes.learningRate()).isEqualTo(own.hyperparameters().learningRate());
+    assertThat(changes.additional())
+        .isEqualTo(Map.of("optimizer", "adam", "weightDecay", 0.05, "mirror", false));
+  }
+
   private static RunView withHyperparameters(String additional) {
     return SampleRuns.run(
         "a",

@@ -131,7 +131,7 @@ public record RunSettings(ClusterResources cluster) {
     return request.toSpec(model, new FoldChoice(data).addTo(model, usual, given, effective));
   }
 
-  private static Hyperparameters defaults(ModelType model, GivenSettings given, TrainingData data) {
+  static Hyperparameters defaults(ModelType model, GivenSettings given, TrainingData data) {
     return given.encoderInFront().map(data::defaults).orElseGet(() -> data.defaults(model, given));
   }
 

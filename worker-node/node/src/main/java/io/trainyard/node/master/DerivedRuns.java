@@ -21,6 +21,8 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.node.choice.CloneDefaults;
+import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.master.dispatch.DatasetReadiness;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.Run;
@@ -29,6 +31,8 @@ import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.SaferLearningRate;
 import io.trainyard.node.service.Datasets;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +90,16 @@ record DerivedRuns(Datasets datasets) {
    * The settings for a frozen encoder do not suit one that is fine-tuned, nor the other way round.
    */
   private Hyperparameters settingsToChange(Run parent, CloneRequest changes) {
-    Hyperparameters settings = parent.spec().hyperparameters();
+    Supplier<Optional<TrainingData>> cloned =
+        () ->
+            new DatasetFinder(datasets)
+                .find(
+                    Objects.requireNonNullElseGet(changes.dataset(), () -> datasetOf(parent)),
+                    /* needed= */ false)
+                .stored();
+    Hyperparameters settings =
+        new CloneDefaults(parent.spec().model(), changes, cloned)
+            .inherited(parent.spec().hyperparameters());
     Object wanted = changes.additional().get(HyperparameterCatalog.FINE_TUNE.key());
     if (wanted == null || wanted.equals(settings.fineTunes())) {
       Object encoder =

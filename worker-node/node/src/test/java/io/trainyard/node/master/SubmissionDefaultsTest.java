@@ -2,8 +2,10 @@ package io.trainyard.node.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.DatasetDefaultsView;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.TaskRequest;
@@ -12,7 +14,10 @@ import io.trainyard.node.run.Run;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the defaults of a dataset mean for forms and clones. */
 class SubmissionDefaultsTest {
@@ -72,7 +77,73 @@ class SubmissionDefaultsTest {
         .doesNotContainKeys("shift", "mirror");
   }
 
+  @ParameterizedTest
+  @CsvSource({"CNN, sgd", "CNN, adam", "CNN, muon", "MLP,", "LSTM,"})
+  void aCloneThatLearnsDifferentlyGetsTheStepsOfANewRun(
+      ModelType model, @Nullable String optimizer) {
+    datasets.itemShape = List.of(32, 32, 3);
+    Map<String, Object> given = optimizer == null ? Map.of() : Map.of("optimizer", optimizer);
+    Hyperparameters fresh =
+        submit(model, TaskRequest.DEFAULTS.withAdditional(given)).spec().hyperparameters();
+
+    Hyperparameters clone = cloneOf(submit(ModelType.CNN), model, null, given);
+
+    assertThat(List.of("learningRate", "optimizer", "weightDecay"))
+        .map(key -> HyperparameterCatalog.find(key).orElseThrow())
+        .allSatisfy(
+            setting ->
+                assertThat((Object) clone.get(setting, model))
+                    .isEqualTo(fresh.get(setting, model)));
+  }
+
+  @Test
+  void aCloneKeepsTheStepsThatAUserHasChosenAndThoseOfTheClassicCnn() {
+    datasets.itemShape = List.of(32, 32, 3);
+    Map<String, Object> decay = Map.of("weightDecay", 0.2);
+    Run chosen =
+        submit(
+            ModelType.CNN,
+            new TaskRequest(null, null, null, 0.03, null, null, null, null, null, decay));
+    Run classic =
+        submit(ModelType.CNN, TaskRequest.DEFAULTS.withAdditional(Map.of("layers", "auto")));
+
+    for (Run parent : List.of(chosen, classic)) {
+      assertThat(cloneOf(parent, ModelType.CNN, null, Map.of("optimizer", "sgd")))
+          .isEqualTo(parent.spec().hyperparameters().with(HyperparameterCatalog.OPTIMIZER, "sgd"));
+    }
+  }
+
+  @Test
+  void onlyACloneOntoClassesInheritsSmoothingAndMirroring() {
+    datasets.itemShape = List.of(32, 32, 3);
+    datasets.idByName.put("other", "other-id");
+    Run parent = submit(ModelType.CNN);
+    assertThat(cloneOf(parent, ModelType.CNN, "other", Map.of()))
+        .isEqualTo(parent.spec().hyperparameters());
+
+    datasets.classes = 1;
+    datasets.numberLabel =
+        new NumberLabel(
+            5, new NumberLabel.Levels(0, 9, 5, 2), new NumberLabel.Targets(0, 9, null, 5, 2));
+
+    assertThat(cloneOf(parent, ModelType.CNN, "other", Map.of()).additional())
+        .containsKey("shift")
+        .doesNotContainKeys("labelSmoothing", "mirror");
+  }
+
+  private Hyperparameters cloneOf(
+      Run parent, ModelType model, @Nullable String dataset, Map<String, Object> given) {
+    var changes =
+        new CloneRequest(
+            model.name(), dataset, null, null, null, null, null, null, null, null, given);
+    return submissions.cloneRun(parent.id(), changes, null).spec().hyperparameters();
+  }
+
   private Run submit(ModelType model) {
-    return journal.scenario.run(submissions.submit(model, TaskRequest.DEFAULTS, null).runId());
+    return submit(model, TaskRequest.DEFAULTS);
+  }
+
+  private Run submit(ModelType model, TaskRequest request) {
+    return journal.scenario.run(submissions.submit(model, request, null).runId());
   }
 }
