@@ -27,6 +27,25 @@ def test_runs_and_metrics_are_frames(cluster, prices):
     assert prices.name in set(cluster.models().run_id)
 
 
+def test_the_network_of_a_run_is_frames(cluster, prices):
+    run = cluster.run(prices.name)
+    network = run.network()
+    gradients = network.statistics.pivot(index="iteration", columns="layer", values="gradient")
+
+    assert network.layers.name.iloc[-1] == "output"
+    assert set(gradients.columns) <= set(network.layers.name)
+    assert len(gradients) > 1
+    assert (gradients["output"] > 0).all()
+    assert not run.metrics(per="iteration").columns.str.startswith("network").any()
+    assert "effect" not in run.changes()
+
+
+def test_a_network_without_samples_still_has_the_columns():
+    network = trainyard.Network.of({"layers": [], "samples": [], "findings": []})
+
+    assert network.statistics.dead_share.empty
+
+
 def test_a_model_label_and_the_report(cluster, prices):
     prices.label("from-python")
     report = cluster.model("from-python").report()

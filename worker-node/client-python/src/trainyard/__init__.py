@@ -8,6 +8,7 @@ from .cluster import Cluster, connect
 from .errors import DataWarning, RunFailedError, TrainyardError
 from .estimate import Estimate
 from .model import Model
+from .network import Network
 from .run import Run
 from .search import Conclusion, Search
 
@@ -17,6 +18,7 @@ __all__ = [
     "DataWarning",
     "Estimate",
     "Model",
+    "Network",
     "Run",
     "RunFailedError",
     "Search",

@@ -5,6 +5,7 @@ import pandas as pd
 from . import frames
 from .errors import RunFailedError
 from .model import Model
+from .network import Network
 from .progress import Step, follow
 from .rest import Json, Rest, path
 
@@ -40,7 +41,19 @@ class Run:
         # All epochs come with any number of points.
         history = self._rest.get(f"{self._route}/metrics", points=10 if per == "epoch" else None)
         rows = [metric for metric in history["metrics"] if metric.pop("type") == per]
+        for row in rows:
+            # As columns they would be almost empty; `network` has them.
+            row.pop("network", None)
+            row.pop("findings", None)
         return frames.of_records(rows)
+
+    def network(self) -> Network:
+        """The layers of the network, their statistics so far, and what keeps it from learning."""
+        return Network.of(self._rest.get(f"{self._route}/network"))
+
+    def changes(self) -> Json:
+        """What has changed since the run that this one comes from, and whether that helped."""
+        return self._rest.get(f"{self._route}/changes")
 
     def pause(self) -> None:
         self._rest.send("POST", f"{self._route}/pause")
