@@ -66,7 +66,17 @@ public final class CommandTestCluster implements ClusterAccess, AutoCloseable {
   }
 
   public CommandTestCluster on(String path, HttpHandler handler) {
-    server.createContext(path, handler);
+    server.createContext(
+        path,
+        exchange -> {
+          // A context takes all paths below it. Like an older master, it lacks these routes.
+          String asked = exchange.getRequestURI().getPath();
+          if (!asked.equals(path) && asked.matches(".*/(network|changes)")) {
+            refuse(exchange, ErrorCode.NOT_FOUND, "There is no such route.");
+          } else {
+            handler.handle(exchange);
+          }
+        });
     return this;
   }
 

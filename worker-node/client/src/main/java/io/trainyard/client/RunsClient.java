@@ -1,6 +1,5 @@
 package io.trainyard.client;
 
-import io.trainyard.contract.score.RunChanges;
 import io.trainyard.client.http.Call;
 import io.trainyard.client.http.Calls;
 import io.trainyard.client.http.Timer;
@@ -18,6 +17,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
@@ -188,7 +188,10 @@ public final class RunsClient {
     return calls.json(Call.of(Route.RUN_NETWORK, runId).within(REPORT), RunNetwork.class);
   }
 
-  /** What a run has changed since the run before it and whether that helped, and what its advice would change. */
+  /**
+   * What a run has changed since the run before it and whether that helped, and what its advice
+   * would change.
+   */
   public RunChanges changes(String runId) {
     return calls.json(Call.of(Route.RUN_CHANGES, runId).within(REPORT), RunChanges.class);
   }

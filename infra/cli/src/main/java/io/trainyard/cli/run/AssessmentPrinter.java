@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Prints how good the model of a run is: the verdict, what to do next, and the main details. */
-public record AssessmentPrinter(TerminalOutput output, String runId, Assessment assessment) {
+public record AssessmentPrinter(TerminalOutput output, RunView run, Assessment assessment) {
   private static final int MAX_CLASSES = 10;
   private static final int MAX_COLUMNS = 5;
   private static final int WIDTH = 80;
@@ -44,7 +44,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
       // The model was removed, the master is older than this program, or it does not answer.
       assessment = Assessment.of(result, classNames(run, client));
     }
-    return new AssessmentPrinter(context.terminal(), run.runId(), assessment);
+    return new AssessmentPrinter(context.terminal(), run, assessment);
   }
 
   private static List<String> classNames(RunView run, TrainyardClient client) {
@@ -59,7 +59,7 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
 
   /** Ends with an empty line. */
   public void print() {
-    new AssessmentPrinter(output, runId, assessment.current()).printAll();
+    new AssessmentPrinter(output, run, assessment.current()).printAll();
   }
 
   private void printAll() {
@@ -116,7 +116,6 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     }
   }
 
-  /** Prints the command of a remedy without wrapping it, so that it can be pasted. */
   private void command(Finding finding) {
     Estimate estimate = assessment.estimate();
     // A forecast has no versions.
@@ -127,8 +126,8 @@ public record AssessmentPrinter(TerminalOutput output, String runId, Assessment 
     Optional<String> remedy =
         adds
             ? Optional.of("trainyard dataset change DATASET --add MORE_ITEMS")
-            : finding.remedy().command(runId);
-    remedy.ifPresent(command -> output.print(INDENT + INDENT + command));
+            : finding.remedy().command(run.runId());
+    new AdvicePrinter(output, run).remedy(finding.remedy(), remedy.stream().toList());
   }
 
   private void details(Estimate estimate) {

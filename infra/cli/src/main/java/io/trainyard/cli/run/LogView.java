@@ -19,7 +19,7 @@ public interface LogView {
   }
 
   static LogView text(CommandContext context) {
-    return new Text(context.terminal(), context.times());
+    return new Text(context);
   }
 
   /**
@@ -41,11 +41,13 @@ public interface LogView {
   final class Text implements LogView {
     private final TerminalOutput terminal;
     private final TimeFormat timeFormat;
+    private final LiveFindings findings;
     private boolean lost;
 
-    Text(TerminalOutput terminal, TimeFormat timeFormat) {
-      this.terminal = terminal;
-      this.timeFormat = timeFormat;
+    Text(CommandContext context) {
+      this.terminal = context.terminal();
+      this.timeFormat = context.times();
+      this.findings = new LiveFindings(context);
     }
 
     @Override
@@ -54,6 +56,8 @@ public interface LogView {
         terminal.print(styled(log.line()));
       } else if (event instanceof StreamEvent.Change change) {
         terminal.print(change(change.change()));
+      } else if (event instanceof StreamEvent.Point point) {
+        findings.show(point.metric(), () -> {});
       } else if (event instanceof StreamEvent.Gap) {
         terminal.notice("-- some lines are missing here --");
       } else if (event instanceof StreamEvent.Reset) {

@@ -1,13 +1,27 @@
 package io.trainyard.cli.run;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.terminal.TerminalOutput;
+import io.trainyard.cli.text.LayerTable;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.Table;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.text.VerdictSentences;
+import io.trainyard.contract.network.NetworkSample;
+import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.RunChanges;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
@@ -25,14 +39,59 @@ public final class RunShowCommand extends ClusterCommand {
   public Integer call() {
     var client = context.client();
     RunView view = client.runs().find(RunLookup.find(client, run).runId());
+    Optional<RunNetwork> network =
+        RunExtras.of(context, "the layers", runs -> runs.network(view.runId()))
+            .map(RunShowCommand::withNewestSample);
+    Optional<RunChanges.Effect> effect = RunExtras.effect(context, view);
     if (json) {
-      return answer(view);
+      return answer(new ShownRun(view, network.orElse(null), effect.orElse(null)));
     }
     String dataset = datasetNames(Stream.of(view.dataset())).of(view);
     RunResult result = view.result();
     Assessment assessment = result == null ? null : printVerdict(view, result).current();
+    printAdvice(
+        view,
+        result == null ? network.map(RunNetwork::findings).orElse(List.of()) : List.of(),
+        effect.orElse(null));
     new RunDetailsPrinter(view, context, dataset, assessment).print();
+    network.filter(known -> !known.layers().isEmpty()).ifPresent(this::printLayers);
     return ExitCode.OK;
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record ShownRun(
+      @JsonUnwrapped RunView run,
+      @Nullable RunNetwork network,
+      RunChanges.@Nullable Effect effect) {}
+
+  private static RunNetwork withNewestSample(RunNetwork all) {
+    List<NetworkSample> newest =
+        all.samples().stream().skip(Math.max(0, all.samples().size() - 1)).toList();
+    return new RunNetwork(all.runId(), all.inputShape(), all.layers(), newest, all.findings());
+  }
+
+  private void printAdvice(
+      RunView view, List<Finding> warnings, RunChanges.@Nullable Effect effect) {
+    AdvicePrinter advice = new AdvicePrinter(context.terminal(), view);
+    warnings.forEach(advice::warn);
+    if (effect != null) {
+      advice.effect(effect);
+    }
+    if (effect != null || !warnings.isEmpty()) {
+      context.terminal().print("");
+    }
+  }
+
+  private void printLayers(RunNetwork network) {
+    String measured =
+        network.samples().stream()
+            .map(newest -> ", measured at iteration " + QuantityFormat.count(newest.iteration()))
+            .collect(Collectors.joining());
+    TerminalOutput terminal = context.terminal();
+    Table table = LayerTable.of(network);
+    terminal.print("");
+    terminal.print("Layers" + measured + ":");
+    terminal.print(terminal.interactive() ? terminal.fit(table) : table);
   }
 
   private Assessment printVerdict(RunView view, RunResult result) {

@@ -21,7 +21,8 @@ public final class StreamEventJsonLines {
       return Optional.of(named("log", log.line()));
     }
     if (event instanceof StreamEvent.Point point) {
-      return Optional.of(named("metric", point.metric()));
+      // The statistics of the layers would fill the screen; `show --json` has the newest ones.
+      return Optional.of(named("metric", point.metric()).without("network"));
     }
     if (event instanceof StreamEvent.Change change) {
       return Optional.of(named("state", change.change()));

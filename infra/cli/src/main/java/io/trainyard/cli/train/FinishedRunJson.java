@@ -11,6 +11,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.NumberErrors;
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.score.Score;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param testErrors takes the place of {@code testAccuracy} if the label is a number
  * @param findings what holds the model back; omitted if nothing does
  * @param improvement only after {@code clone --dataset}
+ * @param effect the comparison with the run that this one comes from; omitted without one
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonPropertyOrder({
@@ -56,9 +58,11 @@ record FinishedRunJson(
     @Nullable RunError error,
     @Nullable NumberErrors testErrors,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Finding> findings,
-    @Nullable Improvement improvement) {
+    @Nullable Improvement improvement,
+    RunChanges.@Nullable Effect effect) {
 
-  static FinishedRunJson of(RunView run, @Nullable Improvement improvement) {
+  static FinishedRunJson of(
+      RunView run, @Nullable Improvement improvement, RunChanges.@Nullable Effect effect) {
     RunResult result = run.result();
     NumberErrors errors = result == null ? null : result.testErrors();
     boolean succeeded = run.state() == RunState.SUCCEEDED && result != null;
@@ -76,7 +80,8 @@ record FinishedRunJson(
         succeeded ? null : errorOf(run),
         errors == null ? null : errors.withoutPoints(),
         result == null ? List.of() : result.findings(),
-        improvement);
+        improvement,
+        effect);
   }
 
   private static RunError errorOf(RunView run) {

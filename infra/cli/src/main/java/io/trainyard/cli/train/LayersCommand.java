@@ -7,12 +7,11 @@ import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.ModelTypeNames;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.run.RunLookup;
+import io.trainyard.cli.text.LayerTable;
 import io.trainyard.cli.text.QuantityFormat;
-import io.trainyard.cli.text.Table;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.layers.LayerSettings;
-import io.trainyard.contract.model.LayerView;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -20,10 +19,8 @@ import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -116,18 +113,7 @@ public final class LayersCommand extends ClusterCommand {
   }
 
   private void print(NetworkPreview preview) {
-    Table table = new Table(">#", "LAYER", ">OUTPUT", ">PARAMETERS", ">MULTIPLY-ADDS");
-    table.row("", "input", shape(preview.inputShape()), "", "");
-    for (LayerView layer : preview.table()) {
-      table.row(
-          Objects.toString(layer.number(), ""),
-          text(layer),
-          shape(layer.outputShape()),
-          amount(layer.parameters()),
-          amount(layer.multiplyAdds()));
-    }
-    table.row("", "total", "", amount(preview.parameters()), amount(preview.multiplyAdds()));
-    context.terminal().print(table);
+    context.terminal().print(LayerTable.of(preview));
     context
         .terminal()
         .printSentence(
@@ -139,28 +125,9 @@ public final class LayersCommand extends ClusterCommand {
                     time(preview.expectedSeconds())));
   }
 
-  /** The layers of a residual block have rows of their own, which are indented. */
-  private static String text(LayerView layer) {
-    return switch (layer.kind()) {
-      case "residual", "output" -> layer.kind();
-      default ->
-          (layer.block() == null ? "" : "  ")
-              + (layer.shortcut() ? "shortcut: " : "")
-              + layer.text();
-    };
-  }
-
   private static String time(long seconds) {
     return seconds <= 100
         ? QuantityFormat.count(seconds, "second")
         : QuantityFormat.count(Math.round(seconds / 60.0), "minute");
-  }
-
-  private static String shape(List<Integer> lengths) {
-    return lengths.stream().map(String::valueOf).collect(Collectors.joining("x"));
-  }
-
-  private static String amount(long number) {
-    return number == 0 ? "" : QuantityFormat.count(number);
   }
 }

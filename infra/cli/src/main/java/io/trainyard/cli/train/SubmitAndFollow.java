@@ -3,6 +3,7 @@ package io.trainyard.cli.train;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.run.AssessmentPrinter;
 import io.trainyard.cli.run.LearningRateWarning;
+import io.trainyard.cli.run.RunExtras;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.follow.RunFollower;
@@ -127,8 +128,12 @@ final class SubmitAndFollow {
         view = view();
         ended = follow(client, view, announce(submitter.submit(client, preparation), view, notice));
       }
-      view.finished(ended, improvement(client, ended));
-      return ended.state() == RunState.SUCCEEDED ? ExitCode.OK : ExitCode.SOFTWARE;
+      boolean succeeded = ended.state() == RunState.SUCCEEDED;
+      view.finished(
+          ended,
+          improvement(client, ended),
+          succeeded ? RunExtras.effect(context, ended).orElse(null) : null);
+      return succeeded ? ExitCode.OK : ExitCode.SOFTWARE;
     }
   }
 
@@ -213,7 +218,7 @@ final class SubmitAndFollow {
             terminal,
             (run, result) -> AssessmentPrinter.of(context, run, result),
             context.cluster()::memoryBytes);
-    return new TrainingTextView(terminal, context.times(), progress, summary, this::datasetName);
+    return new TrainingTextView(context, progress, summary, this::datasetName);
   }
 
   private String datasetName(RunView run) {

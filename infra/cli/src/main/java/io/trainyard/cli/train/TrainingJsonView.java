@@ -5,6 +5,7 @@ import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.RunChanges;
 import org.jspecify.annotations.Nullable;
 
 /** Prints one JSON object per event; the last is always {@link FinishedRunJson}. */
@@ -42,7 +43,8 @@ final class TrainingJsonView implements TrainingView {
   }
 
   @Override
-  public void finished(RunView run, @Nullable Improvement improvement) {
-    terminal.printJson(FinishedRunJson.of(run, improvement));
+  public void finished(
+      RunView run, @Nullable Improvement improvement, RunChanges.@Nullable Effect effect) {
+    terminal.printJson(FinishedRunJson.of(run, improvement, effect));
   }
 }

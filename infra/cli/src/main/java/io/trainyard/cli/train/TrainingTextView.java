@@ -1,5 +1,8 @@
 package io.trainyard.cli.train;
 
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.run.AdvicePrinter;
+import io.trainyard.cli.run.LiveFindings;
 import io.trainyard.cli.run.LogView;
 import io.trainyard.cli.run.RunText;
 import io.trainyard.cli.terminal.TerminalOutput;
@@ -24,6 +27,7 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.telemetry.LogLine;
@@ -45,6 +49,7 @@ final class TrainingTextView implements TrainingView {
   private final TimeFormat timeFormat;
   private final TrainingProgressView progress;
   private final TrainResultPrinter summary;
+  private final LiveFindings findings;
   private final Function<RunView, String> datasetName;
   private boolean lost;
   private boolean polled;
@@ -57,13 +62,13 @@ final class TrainingTextView implements TrainingView {
   private ScoreMetric metric = ScoreMetric.ACCURACY;
 
   TrainingTextView(
-      TerminalOutput terminal,
-      TimeFormat timeFormat,
+      CommandContext context,
       TrainingProgressView progress,
       TrainResultPrinter summary,
       Function<RunView, String> datasetName) {
-    this.terminal = terminal;
-    this.timeFormat = timeFormat;
+    this.terminal = context.terminal();
+    this.timeFormat = context.times();
+    this.findings = new LiveFindings(context);
     this.progress = progress;
     this.summary = summary;
     this.datasetName = datasetName;
@@ -130,6 +135,7 @@ final class TrainingTextView implements TrainingView {
         epoch(epoch);
         workers(now);
       }
+      findings.show(point.metric(), progress::clear);
       progress.show(now);
     } else if (event instanceof StreamEvent.Log log && SHOWN_LEVELS.contains(log.line().level())) {
       loud(log.line());
@@ -146,10 +152,14 @@ final class TrainingTextView implements TrainingView {
   }
 
   @Override
-  public void finished(RunView run, @Nullable Improvement improvement) {
+  public void finished(
+      RunView run, @Nullable Improvement improvement, RunChanges.@Nullable Effect effect) {
     progress.clear();
     summary.print(run);
-    if (improvement != null
+    if (improvement == null && effect != null) {
+      terminal.print("");
+      new AdvicePrinter(terminal, run).effect(effect);
+    } else if (improvement != null
         && !ImprovementSentences.addsNothingTo(
             Objects.requireNonNull(run.result()).estimate(), improvement)) {
       terminal.print("");

@@ -3,6 +3,7 @@ package io.trainyard.cli.train;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.RunChanges;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a run from its submission to its end. For one thread. */
@@ -18,5 +19,5 @@ interface TrainingView {
   /** Is called regularly for a run with an encoder until its first iteration, as no events come. */
   void polled(RunView run);
 
-  void finished(RunView run, @Nullable Improvement improvement);
+  void finished(RunView run, @Nullable Improvement improvement, RunChanges.@Nullable Effect effect);
 }

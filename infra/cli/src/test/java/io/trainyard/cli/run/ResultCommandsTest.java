@@ -60,13 +60,14 @@ class ResultCommandsTest {
         ASSESSMENT,
         Json.read(Golden.answer(Route.MODEL_ASSESSMENT).orElseThrow(), Assessment.class));
 
-    assertThat(cluster.run("show", "last")).isZero();
+    assertThat(cluster.runInTerminal(200, "show", "last")).isZero();
 
     assertThat(cluster.lines())
         .startsWith(
             "Expect about 92 % right (89 to 95). Always guessing gives 88 %.",
             "",
             "- The model finds only 48 of the 120 items of the rare class \"left\". Give rare classes more weight. This will cause more false positives.",
+            "    classWeights equal -> balanced",
             "    trainyard clone r-1 --set classWeights=balanced",
             "",
             "On 1,000 held-out items:",

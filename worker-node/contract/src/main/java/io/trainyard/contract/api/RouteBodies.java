@@ -1,6 +1,5 @@
 package io.trainyard.contract.api;
 
-import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.cluster.AuditReport;
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.ComputerList;
@@ -55,6 +54,7 @@ import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.score.SimilarPictures;
 import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchRequest;

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  *     now
  * @param broken items that only the later model gets wrong, or that are farther off now
  * @param caveats for an unknown outcome exactly one of {@value #NO_EARLIER_MODEL}, {@value
- *     #OTHER_DATASET}, {@value #NO_ANSWERS}, {@value #NO_MODEL} and {@value #FEW_SHARED_ITEMS}; else any of {@value
- *     #ONLY_MISTAKES}, {@value #OWN_ANSWERS}, {@value #CLASSES_MERGED}, {@value #CLASSES_ADDED},
- *     {@value #OTHER_SETTINGS} and {@value #GROUPS_UNKNOWN}. Later versions may add codes
+ *     #OTHER_DATASET}, {@value #NO_ANSWERS}, {@value #NO_MODEL} and {@value #FEW_SHARED_ITEMS};
+ *     else any of {@value #ONLY_MISTAKES}, {@value #OWN_ANSWERS}, {@value #CLASSES_MERGED}, {@value
+ *     #CLASSES_ADDED}, {@value #OTHER_SETTINGS} and {@value #GROUPS_UNKNOWN}. Later versions may
+ *     add codes
  * @param sentence all this in English
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

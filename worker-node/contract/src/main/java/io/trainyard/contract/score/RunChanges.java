@@ -3,6 +3,7 @@ package io.trainyard.contract.score;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /**
  * What a run has changed and whether that helped, and what its own advice would change.
  *

@@ -1,19 +1,20 @@
 package io.trainyard.contract.score;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
-import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.Lineage;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.SteerKey;
+import io.trainyard.contract.run.Steering;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.run.SteerKey;
-import io.trainyard.contract.run.Steering;
+import java.util.stream.Collectors;
+
 /**
  * A setting with its old and its new value, both as users type them.
  *
@@ -43,16 +44,19 @@ public record SettingChange(String key, String before, String after) {
     // Advice names the run's own dataset.
     after.remove("dataset");
     String epochs = HyperparameterCatalog.EPOCHS.key();
-    if (remedy.action().equals(Remedy.CONTINUE) && remedy.request().get(epochs) instanceof Number more) {
+    if (remedy.action().equals(Remedy.CONTINUE)
+        && remedy.request().get(epochs) instanceof Number more) {
       before.put(epochs, String.valueOf(run.begunEpochs()));
       after.put(epochs, String.valueOf(run.begunEpochs() + more.longValue()));
     }
     return differences(before, after);
   }
 
-  private static List<SettingChange> differences(Map<String, String> before, Map<String, String> after) {
+  private static List<SettingChange> differences(
+      Map<String, String> before, Map<String, String> after) {
     List<SettingChange> changes = new ArrayList<>();
-    before.forEach((key, old) -> changes.add(new SettingChange(key, old, after.getOrDefault(key, old))));
+    before.forEach(
+        (key, old) -> changes.add(new SettingChange(key, old, after.getOrDefault(key, old))));
     return changes.stream().filter(change -> !change.before.equals(change.after)).toList();
   }
 
@@ -69,7 +73,9 @@ public record SettingChange(String key, String before, String after) {
     }
     for (Steering steered : run.steering()) {
       HyperparameterDefinition<?> setting =
-          steered.key() == SteerKey.EPOCHS ? HyperparameterCatalog.EPOCHS : HyperparameterCatalog.LEARNING_RATE;
+          steered.key() == SteerKey.EPOCHS
+              ? HyperparameterCatalog.EPOCHS
+              : HyperparameterCatalog.LEARNING_RATE;
       if (steered.applied()) {
         values.put(setting.key(), text(steered.value()));
       }

@@ -1,29 +1,33 @@
 package io.trainyard.contract.score;
 
-import java.util.function.Consumer;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.api.Golden;
-import java.io.IOException;
-import java.time.Instant;
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.Lineage;
-import java.util.List;
-import java.util.Map;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.trainyard.contract.api.Route;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class SettingChangeTest {
 
   @Test
   void adviceNamesOnlyWhatItChanges() throws IOException {
-    Remedy clone = Remedy.cloneWith(Map.of("learningRate", 0.001, "epochs", 50, "units", List.of(8, 4)));
+    Remedy clone =
+        Remedy.cloneWith(Map.of("learningRate", 0.001, "epochs", 50, "units", List.of(8, 4)));
 
     assertThat(SettingChange.of(clone, run(json -> {})))
-        .containsExactly(new SettingChange("learningRate", "0.00002", "0.001"), new SettingChange("units", "16", "8,4"));
+        .containsExactly(
+            new SettingChange("learningRate", "0.00002", "0.001"),
+            new SettingChange("units", "16", "8,4"));
     assertThat(SettingChange.of(Remedy.threshold(0.3), run(json -> {}))).isEmpty();
   }
 
@@ -31,7 +35,11 @@ class SettingChangeTest {
   void aContinuationAddsToTheEpochsThatWereTrained() throws IOException {
     RunView stopped = run(json -> {});
     RunView longer =
-        run(json -> json.putPOJO("parent", new Lineage("r", Lineage.Kind.CONTINUE)).withObject("/hyperparameters").put("epochs", 17));
+        run(
+            json ->
+                json.putPOJO("parent", new Lineage("r", Lineage.Kind.CONTINUE))
+                    .withObject("/hyperparameters")
+                    .put("epochs", 17));
 
     assertThat(SettingChange.of(Remedy.moreEpochs(5), stopped))
         .containsExactly(new SettingChange("epochs", "12", "17"))
@@ -41,9 +49,12 @@ class SettingChangeTest {
   @Test
   void onlyAppliedSteeringCounts() throws IOException {
     List<Steering> steering =
-        List.of(new Steering(SteerKey.LEARNING_RATE, 0.01, 1, Instant.EPOCH, 5L), new Steering(SteerKey.EPOCHS, 70, 2, Instant.EPOCH, null));
+        List.of(
+            new Steering(SteerKey.LEARNING_RATE, 0.01, 1, Instant.EPOCH, 5L),
+            new Steering(SteerKey.EPOCHS, 70, 2, Instant.EPOCH, null));
 
-    assertThat(SettingChange.between(run(json -> {}), run(json -> json.putPOJO("steering", steering))))
+    assertThat(
+            SettingChange.between(run(json -> {}), run(json -> json.putPOJO("steering", steering))))
         .containsExactly(new SettingChange("learningRate", "0.00002", "0.01"));
   }
 
@@ -52,7 +63,9 @@ class SettingChangeTest {
     RunView first = run(json -> {});
 
     assertThat(SettingChange.between(first, run(json -> json.put("dataset", "new")))).isEmpty();
-    assertThat(SettingChange.between(first, run(json -> json.put("dataset", "new").put("datasetId", "2"))))
+    assertThat(
+            SettingChange.between(
+                first, run(json -> json.put("dataset", "new").put("datasetId", "2"))))
         .containsExactly(new SettingChange("dataset", first.dataset(), "new"));
   }
 
@@ -61,7 +74,13 @@ class SettingChangeTest {
     ObjectNode json = (ObjectNode) Json.tree(Golden.answer(Route.RUN).orElseThrow());
     json.remove(List.of("parent", "checkpoint", "progress"));
     json.put("model", "MLP").putArray("steering");
-    json.putObject("hyperparameters").put("epochs", 50).put("batchSize", 8).put("learningRate", 2e-5).put("seed", 1).putArray("units").add(16);
+    json.putObject("hyperparameters")
+        .put("epochs", 50)
+        .put("batchSize", 8)
+        .put("learningRate", 2e-5)
+        .put("seed", 1)
+        .putArray("units")
+        .add(16);
     json.withObject("/result").put("epochs", 12);
     change.accept(json);
     return Json.read(Json.bytes(json), RunView.class);

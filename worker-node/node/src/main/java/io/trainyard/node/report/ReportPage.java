@@ -1,5 +1,6 @@
 package io.trainyard.node.report;
 
+import io.trainyard.contract.model.LayerView;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ColumnImportance;
@@ -17,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * The values of the template {@code page}. Each section has a template and a record of values, and
  * is null if it has nothing to show. Templates call these methods by name.
  */
-record ReportPage(ReportContent content, String version) {
+record ReportPage(ReportContent content, List<LayerView> layers, String version) {
   static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  static String of(ReportContent content, String version) {
-    return ReportTemplates.fill(new ReportPage(content, version));
+  static String of(ReportContent content, List<LayerView> layers, String version) {
+    return ReportTemplates.fill(new ReportPage(content, layers, version));
   }
 
   String finished() {
@@ -43,6 +44,10 @@ record ReportPage(ReportContent content, String version) {
 
   SetupSection setup() {
     return new SetupSection(content);
+  }
+
+  @Nullable LayerSection network() {
+    return layers.isEmpty() ? null : new LayerSection(layers);
   }
 
   @Nullable LearningSection learning() {

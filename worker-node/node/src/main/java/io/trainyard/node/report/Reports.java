@@ -46,7 +46,10 @@ public record Reports(
         model == null
             ? Assessment.of(result, dataset == null ? List.of() : dataset.labels())
             : assessments.assessment(run.runId(), Assessment.DEFAULT_ITEMS, 0).current();
-    return ReportPage.of(new ReportContent(run, dataset, model, assessment, epochs(run)), version);
+    return ReportPage.of(
+        new ReportContent(run, dataset, model, assessment, epochs(run)),
+        runs.network(run.runId()).layers(),
+        version);
   }
 
   private List<Metric.Epoch> epochs(RunView run) {

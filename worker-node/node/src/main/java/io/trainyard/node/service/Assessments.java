@@ -1,10 +1,10 @@
 package io.trainyard.node.service;
 
-import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.dataset.ItemFilter;
 import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.score.SimilarPictures;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.trainyard.node.http;
 
-import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.ItemFilter;
 import io.trainyard.contract.dataset.ItemList;
@@ -18,6 +17,7 @@ import io.trainyard.contract.model.PredictionList;
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.score.SimilarPictures;
 import io.trainyard.data.kind.Item;
 import io.trainyard.node.service.Assessments;

@@ -8,11 +8,13 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.node.config.Role;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +39,8 @@ class ReportRouteTest {
     assertThat(response.headers().firstValue("Content-Disposition"))
         .contains("attachment; filename=\"report-r-1.html\"");
     assertThat(response.body()).startsWith("<!DOCTYPE html>").contains("Expect about 92 % right");
+    assertThat(response.body())
+        .contains("<th>output</th><td>dense 10</td><td>10</td><td>15,690</td>");
   }
 
   @Test
@@ -72,6 +76,9 @@ class ReportRouteTest {
           if (request.startsWith("dataset ") || request.startsWith("model ")) {
             throw new TrainyardException(
                 request.startsWith("model ") ? ErrorCode.MODEL_NOT_FOUND : ofDataset, "Not there.");
+          }
+          if (request.startsWith("network ")) {
+            return new RunNetwork("r-1", List.of(), List.of(), List.of(), List.of());
           }
           return request.startsWith("metrics ")
               ? FakeBackend.golden(Route.RUN_METRICS, MetricHistory.class)

@@ -101,7 +101,7 @@ class ReportPageTest {
 
   @Test
   void theStoredThresholdIsMarkedAtItsRatesInTheRocCurve() throws Exception {
-    assertThat(ReportPage.of(plain.content(false), "1.2.3"))
+    assertThat(ReportPage.of(plain.content(false), List.of(), "1.2.3"))
         .contains("<circle class=\"second\" cx=\"104\" cy=\"190\"");
   }
 
@@ -116,7 +116,7 @@ class ReportPageTest {
   void theImportanceOfAColumnHasThreeDigitsAtMost() throws Exception {
     ReportContent content = new SampleReports(() -> "word", () -> 12_345.6).content(true);
 
-    assertThat(ReportPage.of(content, "1.2.3")).contains("<td>12,300</td>");
+    assertThat(ReportPage.of(content, List.of(), "1.2.3")).contains("<td>12,300</td>");
   }
 
   @Test
@@ -284,7 +284,7 @@ class ReportPageTest {
   private static Document parse(ReportContent content) throws Exception {
     return DocumentBuilderFactory.newDefaultInstance()
         .newDocumentBuilder()
-        .parse(new InputSource(new StringReader(ReportPage.of(content, "1.2.3"))));
+        .parse(new InputSource(new StringReader(ReportPage.of(content, List.of(), "1.2.3"))));
   }
 
   private static String text(Document page) {

@@ -1,9 +1,9 @@
 package io.trainyard.contract.internal.text;
 
-import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.score.Score;
 import java.text.DecimalFormatSymbols;
 import java.util.Optional;
@@ -56,7 +56,13 @@ public record ImprovementSentences(Sentences sentences) {
     NumberFormats numbers = sentences.numbers();
     return before == null || after == null
         ? text
-        : text + " " + sentences.get("improvement.validation", sentences.get("metric." + after.metric()), numbers.score(before), numbers.score(after));
+        : text
+            + " "
+            + sentences.get(
+                "improvement.validation",
+                sentences.get("metric." + after.metric()),
+                numbers.score(before),
+                numbers.score(after));
   }
 
   private String evidence(Improvement it, Set<String> leftOut) {

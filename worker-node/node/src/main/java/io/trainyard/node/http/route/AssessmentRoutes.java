@@ -30,8 +30,13 @@ public record AssessmentRoutes(Assessments assessments, Predictor predictor) {
         request ->
             assessments.improvement(
                 request.pathParameter("model"), request.queryParameter("since").orElse(null)));
-    handlers.onExecutor(Route.RUN_CHANGES, executors.predictions(), TIMEOUT, request -> assessments.changes(request.pathParameter("run")));
-    handlers.onExecutorWithFile(Route.MODEL_SIMILAR,
+    handlers.onExecutor(
+        Route.RUN_CHANGES,
+        executors.predictions(),
+        TIMEOUT,
+        request -> assessments.changes(request.pathParameter("run")));
+    handlers.onExecutorWithFile(
+        Route.MODEL_SIMILAR,
         executors::forLargeItem,
         SingleItemPredictRoutes.PICTURE_TYPES,
         PictureUse.MAX_FILE_BYTES,

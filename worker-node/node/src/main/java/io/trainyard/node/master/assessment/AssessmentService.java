@@ -1,8 +1,5 @@
 package io.trainyard.node.master.assessment;
 
-import io.trainyard.contract.score.RunChanges;
-import io.trainyard.node.master.RunErrors;
-import io.trainyard.node.master.RunResolver;
 import static java.util.stream.Collectors.joining;
 
 import io.trainyard.contract.dataset.ImportNote;
@@ -18,6 +15,7 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.score.SimilarPictures;
 import io.trainyard.engine.assessment.ThresholdedAssessment;
 import io.trainyard.engine.model.ModelFile;
@@ -27,6 +25,8 @@ import io.trainyard.node.dataset.ItemIndex;
 import io.trainyard.node.dataset.NoteCodes;
 import io.trainyard.node.dataset.version.VersionChain;
 import io.trainyard.node.master.ModelResolver;
+import io.trainyard.node.master.RunErrors;
+import io.trainyard.node.master.RunResolver;
 import io.trainyard.node.master.predict.ModelFileReference;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
@@ -88,7 +88,8 @@ public final class AssessmentService implements Assessments {
   @Override
   public RunChanges changes(String run) throws IOException {
     RunRegistry runs = registry.get();
-    return new ChangeFinder(improvements).find(runs, new RunResolver(runs).find(run).orElseThrow(() -> RunErrors.notFound(run)));
+    return new ChangeFinder(improvements)
+        .find(runs, new RunResolver(runs).find(run).orElseThrow(() -> RunErrors.notFound(run)));
   }
 
   @Override

@@ -1,26 +1,27 @@
 package io.trainyard.node.master.assessment;
 
 import io.trainyard.contract.run.Checkpoint;
-import io.trainyard.contract.score.Finding;
-import java.io.IOException;
-import io.trainyard.contract.score.Improvement;
-import io.trainyard.engine.assessment.Improvements;
 import io.trainyard.contract.run.Lineage;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import io.trainyard.contract.score.Remedy;
-import io.trainyard.node.run.Run;
-import io.trainyard.contract.score.RunChanges;
-import io.trainyard.node.run.RunRegistry;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.node.run.RunViews;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.score.Score;
-import java.util.Set;
 import io.trainyard.contract.score.SettingChange;
+import io.trainyard.engine.assessment.Improvements;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunRegistry;
+import io.trainyard.node.run.RunViews;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Compares a run with the one that it comes from. Blocking; thread-safe. */
 record ChangeFinder(ImprovementFinder improvements) {
 
@@ -28,11 +29,14 @@ record ChangeFinder(ImprovementFinder improvements) {
     RunView view = view(run);
     List<RunChanges.Advice> advice =
         findings(run)
-            .map(found -> new RunChanges.Advice(found.code(), SettingChange.of(found.remedy(), view)))
+            .map(
+                found ->
+                    new RunChanges.Advice(found.code(), SettingChange.of(found.remedy(), view)))
             .filter(offered -> !offered.settings().isEmpty())
             .toList();
     Run earlier = earlierRun(registry, run).orElse(null);
-    return new RunChanges(run.id(), earlier == null ? null : effect(registry, earlier, run), advice);
+    return new RunChanges(
+        run.id(), earlier == null ? null : effect(registry, earlier, run), advice);
   }
 
   private static Optional<Run> earlierRun(RunRegistry registry, Run run) {
@@ -52,10 +56,15 @@ record ChangeFinder(ImprovementFinder improvements) {
         && findings(adviser)
             .map(Finding::remedy)
             .filter(remedy -> Set.of(Remedy.TRAIN, Remedy.FINE_TUNE).contains(remedy.action()))
-            .anyMatch(remedy -> SettingChange.of(remedy, view(run)).isEmpty() && SettingChange.between(view(adviser), view(run)).containsAll(SettingChange.of(remedy, view(adviser))));
+            .anyMatch(
+                remedy ->
+                    SettingChange.of(remedy, view(run)).isEmpty()
+                        && SettingChange.between(view(adviser), view(run))
+                            .containsAll(SettingChange.of(remedy, view(adviser))));
   }
 
-  private RunChanges.Effect effect(RunRegistry registry, Run earlier, Run later) throws IOException {
+  private RunChanges.Effect effect(RunRegistry registry, Run earlier, Run later)
+      throws IOException {
     List<SettingChange> settings = SettingChange.between(view(earlier), view(later));
     if (later.result() == null) {
       return new RunChanges.Effect(earlier.id(), settings, null, null, null);
@@ -67,7 +76,9 @@ record ChangeFinder(ImprovementFinder improvements) {
     Improvement unknown = Improvements.unknown(earlier.id(), 0, Improvement.NO_MODEL);
     Score before = validationScore(earlier);
     Score after = validationScore(later);
-    return before == null || after == null || !Objects.equals(earlier.datasetId(), later.datasetId())
+    return before == null
+            || after == null
+            || !Objects.equals(earlier.datasetId(), later.datasetId())
         ? new RunChanges.Effect(earlier.id(), settings, unknown, null, null)
         : new RunChanges.Effect(earlier.id(), settings, unknown, before.as(after.metric()), after);
   }

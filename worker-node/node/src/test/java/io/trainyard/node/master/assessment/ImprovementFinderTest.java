@@ -1,16 +1,5 @@
 package io.trainyard.node.master.assessment;
 
-import io.trainyard.contract.score.Assessment;
-import io.trainyard.contract.run.Checkpoint;
-import io.trainyard.contract.score.Finding;
-import io.trainyard.contract.score.FindingCode;
-import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.contract.internal.text.ImprovementSentences;
-import io.trainyard.contract.score.Remedy;
-import io.trainyard.contract.score.RunChanges;
-import io.trainyard.contract.run.RunError;
-import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.score.SettingChange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -22,14 +11,25 @@ import io.trainyard.contract.dataset.VersionChanges;
 import io.trainyard.contract.dataset.VersionInfo;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.text.ImprovementSentences;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.contract.score.SettingChange;
 import io.trainyard.engine.assessment.StoredPredictions;
 import io.trainyard.engine.assessment.StoredPredictions.Entry;
 import io.trainyard.node.cache.StoredFiles;
@@ -128,9 +128,14 @@ class ImprovementFinderTest {
 
     RunChanges.Effect effect = effect("longer");
 
-    assertThat(effect.settings()).extracting(SettingChange::key, SettingChange::after).containsExactly(tuple("epochs", "99"));
-    assertThat(Objects.requireNonNull(effect.improvement()).outcome()).isEqualTo(Improvement.BETTER);
-    assertThat(ImprovementSentences.PLAIN.evidence(effect)).startsWith("20 answers became right").doesNotContain("settings");
+    assertThat(effect.settings())
+        .extracting(SettingChange::key, SettingChange::after)
+        .containsExactly(tuple("epochs", "99"));
+    assertThat(Objects.requireNonNull(effect.improvement()).outcome())
+        .isEqualTo(Improvement.BETTER);
+    assertThat(ImprovementSentences.PLAIN.evidence(effect))
+        .startsWith("20 answers became right")
+        .doesNotContain("settings");
     assertThat(changes("first").effect()).isNull();
   }
 
@@ -140,28 +145,37 @@ class ImprovementFinderTest {
         .then(JournalEvent.Submitted.of("first", RunScenario.spec().withDataset("v1"), "hash"))
         .then(new JournalEvent.AttemptOpened("first", 1, "worker-1", "v1"))
         .claimed("first", owner)
-        .then(new JournalEvent.CheckpointSaved("first", 1, owner, new Checkpoint("c", 1, 1, 5, 0.1)))
+        .then(
+            new JournalEvent.CheckpointSaved("first", 1, owner, new Checkpoint("c", 1, 1, 5, 0.1)))
         .then(new JournalEvent.Failed("first", 1, owner, new RunError("DIVERGED", "why"), 6));
     train("longer", "v1", "first", answers(at -> 0, at -> 0));
 
     assertThat(ImprovementSentences.PLAIN.evidence(effect("longer")))
-        .isEqualTo("one of the two runs has no model to test. On the validation items, the accuracy went from 10.00 % to 90.00 %.");
+        .isEqualTo(
+            "one of the two runs has no model to test. On the validation items, the accuracy went from 10.00 % to 90.00 %.");
   }
 
   @Test
   void aRunThatFollowsTheAdviceToTrainIsComparedWithItsAdviser() throws IOException {
     Hyperparameters usual = RunScenario.spec().hyperparameters();
     Hyperparameters advised = usual.with(HyperparameterCatalog.ENCODER, "minilm");
-    Finding advice = FindingCode.WEAKER_MODEL.with(Remedy.trainWithEncoder("v1", "minilm"), "minilm");
+    Finding advice =
+        FindingCode.WEAKER_MODEL.with(Remedy.trainWithEncoder("v1", "minilm"), "minilm");
     RunResult plain = RunScenario.result();
     train("before", "v1", null, advised, plain);
-    train("adviser", "v1", null, usual, plain.withAssessment(Assessment.of(plain, List.of()).withFindings(List.of(advice))));
+    train(
+        "adviser",
+        "v1",
+        null,
+        usual,
+        plain.withAssessment(Assessment.of(plain, List.of()).withFindings(List.of(advice))));
     train("deaf", "v1", null, usual.withEpochs(7), plain);
     train("elsewhere", "other", null, advised, plain);
     train("follower", "v1", null, advised, plain);
 
     List<SettingChange> change = List.of(new SettingChange("encoder", "none", "minilm"));
-    assertThat(changes("adviser").advice()).containsExactly(new RunChanges.Advice("WEAKER_MODEL", change));
+    assertThat(changes("adviser").advice())
+        .containsExactly(new RunChanges.Advice("WEAKER_MODEL", change));
     assertThat(effect("follower").sinceRunId()).isEqualTo("adviser");
     assertThat(effect("follower").settings()).isEqualTo(change);
     for (String unrelated : List.of("before", "deaf", "elsewhere")) {
@@ -211,19 +225,27 @@ class ImprovementFinderTest {
       blobs.put(id, answers.bytes());
     }
     Hyperparameters usual = RunScenario.spec().hyperparameters();
-    train(id, dataset, parent, id.equals("longer") ? usual.withEpochs(99) : usual, RunScenario.result().withAnswers(answers == null ? null : id));
+    train(
+        id,
+        dataset,
+        parent,
+        id.equals("longer") ? usual.withEpochs(99) : usual,
+        RunScenario.result().withAnswers(answers == null ? null : id));
   }
 
-  private void train(String id, String dataset, @Nullable String parent, Hyperparameters settings, RunResult result) {
+  private void train(
+      String id,
+      String dataset,
+      @Nullable String parent,
+      Hyperparameters settings,
+      RunResult result) {
     RunSpec spec = new RunSpec(ModelType.MLP, dataset, settings, null, List.of());
     Lineage lineage = parent == null ? null : new Lineage(parent, Lineage.Kind.CLONE);
     scenario
         .then(new JournalEvent.Submitted(id, spec, "hash", lineage, null, null, null))
         .then(new JournalEvent.AttemptOpened(id, 1, "worker-1", dataset))
         .claimed(id, owner)
-        .then(
-            new JournalEvent.Succeeded(
-                id, 1, owner, result));
+        .then(new JournalEvent.Succeeded(id, 1, owner, result));
   }
 
   private static StoredPredictions answers(IntUnaryOperator label, IntUnaryOperator answer) {
