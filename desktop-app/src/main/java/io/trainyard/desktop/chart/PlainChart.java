@@ -9,6 +9,7 @@ import javafx.geometry.Point2D;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.scene.paint.Color;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ public final class PlainChart extends VBox {
   /**
    * What a chart shows, in the units of its axes.
    *
+   * @param curve is interrupted at a point whose y is NaN
    * @param guide a faint line to compare with
    */
   public record Content(
@@ -60,6 +62,12 @@ public final class PlainChart extends VBox {
     plot.redraw();
   }
 
+  /** Lays a region over the area between the ends of the axes. */
+  public void overlay(Region region) {
+    region.setManaged(false);
+    plot.cover(region);
+  }
+
   /** Null until something is shown. */
   public @Nullable Content content() {
     return content;
@@ -69,6 +77,21 @@ public final class PlainChart extends VBox {
     Plot(ActiveTheme theme, double dot) {
       super(theme, MARGINS, dot, "line-soft");
       canvas().setManaged(false);
+    }
+
+    void cover(Region region) {
+      getChildren().setAll(canvas(), region);
+    }
+
+    @Override
+    protected void layoutChildren() {
+      super.layoutChildren();
+      Point2D corner = pixel(new Point2D(0, 1));
+      Point2D size = pixel(new Point2D(1, 0)).subtract(corner);
+      getChildren().stream()
+          .skip(1)
+          .forEach(
+              node -> node.resizeRelocate(corner.getX(), corner.getY(), size.getX(), size.getY()));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.trainyard.desktop.cluster;
 import io.trainyard.client.ClusterClient;
 import io.trainyard.contract.cluster.ClusterEvent;
 import io.trainyard.contract.cluster.ComputerView;
+import io.trainyard.contract.cluster.EventList;
 import io.trainyard.contract.cluster.LoadHistory;
 import io.trainyard.contract.cluster.StorageReport;
 import io.trainyard.contract.error.TrainyardException;
@@ -22,13 +23,14 @@ public record ClusterApi(ClusterConnection connection) {
     return client().computers().computers();
   }
 
-  public List<ClusterEvent> events() {
-    return client().events().events();
+  /** Returns all events that the master keeps, or only the latest. */
+  public List<ClusterEvent> events(boolean all) {
+    return (all ? client().events(EventList.MAX_HOURS) : client().events()).events();
   }
 
-  /** Returns the load of a computer or a service during the last hour. */
-  public LoadHistory load(String name, boolean ofComputer) {
-    return ofComputer ? client().loadOfComputer(name) : client().loadOfService(name);
+  /** Returns the load of a computer or a service during the last hours. */
+  public LoadHistory load(String name, boolean ofComputer, int hours) {
+    return ofComputer ? client().loadOfComputer(name, hours) : client().loadOfService(name, hours);
   }
 
   public RunTimeline timeline(String runId) {

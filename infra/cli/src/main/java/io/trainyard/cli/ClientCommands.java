@@ -1,6 +1,7 @@
 package io.trainyard.cli;
 
 import io.trainyard.cli.cluster.AuditCommand;
+import io.trainyard.cli.cluster.HistoryCommand;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.compare.CompareCommand;
 import io.trainyard.cli.dataset.DatasetCommand;
@@ -50,6 +51,7 @@ public final class ClientCommands {
     commands.add("search", () -> SearchCommand.with(context));
     commands.add("layers", () -> LayersCommand.with(context));
     commands.add("audit", () -> new AuditCommand(context));
+    commands.add("history", () -> new HistoryCommand(context));
     commands.add("runs", () -> new RunListCommand(context));
     commands.add("show", () -> new RunShowCommand(context));
     commands.add("report", () -> new ReportCommand(context));

@@ -162,6 +162,8 @@ class MoveIT {
       // Where live data continues is a position in shared topics, which moves on by itself.
       seen.put(route, ((ObjectNode) TestCluster.json(answer)).without("end"));
     }
+    seen.put(
+        "timeline", home.getJson("/api/v1/runs/" + whole + "/timeline").at("/lanes/0/slices/0"));
     HttpResponse<String> answer =
         home.send(
             home.request("/api/v1/models/production/predict")

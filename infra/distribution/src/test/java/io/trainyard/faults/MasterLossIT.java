@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.trainyard.acceptance.InBothModes;
 import io.trainyard.acceptance.Mode;
+import io.trainyard.contract.cluster.LoadHistory;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +38,8 @@ class MasterLossIT extends FaultTest {
     String run = submit(FaultTasks.endless());
     RunView before = cluster.awaitCheckpoint(run);
 
+    List<LoadHistory.Sample> samples = await().until(() -> load().samples(), all -> all.size() > 1);
+    Instant killed = Instant.now();
     long moment = FaultMeasurement.now();
     cluster.processes().kill("master-1");
 
@@ -46,6 +50,29 @@ class MasterLossIT extends FaultTest {
     assertThat(after.worker()).isEqualTo(before.worker());
     assertThat(after.since()).isEqualTo(before.since());
     assertThat(after.losses()).isZero();
+    // The kill may have come before the newest sample was saved.
+    assertHistorySurvived(samples.get(samples.size() - 2), killed);
+  }
+
+  private void assertHistorySurvived(LoadHistory.Sample earlier, Instant killed) {
+    await()
+        .atMost(FaultTestCluster.TIMEOUT)
+        .untilAsserted(
+            () -> {
+              LoadHistory load = load();
+              LoadHistory.Period period = Objects.requireNonNull(load.period());
+              assertThat(load.samples()).contains(earlier);
+              assertThat(period.gaps()).anyMatch(gap -> gap.to().isAfter(killed));
+              assertThat(period.events())
+                  .filteredOn(
+                      event -> event.subject().equals("master-1") && event.since().isAfter(killed))
+                  .singleElement()
+                  .matches(event -> !event.isAlert());
+            });
+  }
+
+  private LoadHistory load() {
+    return cluster.client().cluster().loadOfService("master-1");
   }
 
   private static boolean hasNewerCheckpoint(RunView now, RunView before) {

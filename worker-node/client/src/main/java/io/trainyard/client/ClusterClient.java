@@ -74,22 +74,42 @@ public final class ClusterClient {
     return calls.json(Call.of(Route.COMPUTERS), ComputerList.class);
   }
 
-  /** The alerts and events since the start of the master. */
+  /** The alerts and the latest events, at most 200. */
   public EventList events() {
     return calls.json(Call.of(Route.CLUSTER_EVENTS), EventList.class);
   }
 
+  /** The alerts and all events of the last hours, up to {@link EventList#MAX_HOURS}. */
+  public EventList events(int hours) {
+    return calls.json(Call.of(Route.CLUSTER_EVENTS).query("hours", hours), EventList.class);
+  }
+
   /** The last hour of a service or worker; without samples if its name is unknown. */
   public LoadHistory loadOfService(String name) {
-    return calls.json(Call.of(Route.CLUSTER_LOAD).query("service", name), LoadHistory.class);
+    return loadOfService(name, 1);
+  }
+
+  /** The last hours of a service or worker, up to {@link LoadHistory#MAX_HOURS}. */
+  public LoadHistory loadOfService(String name, int hours) {
+    return load(Call.of(Route.CLUSTER_LOAD).query("service", name), hours);
   }
 
   /** The last hour of a computer; without samples if its name is unknown. */
   public LoadHistory loadOfComputer(String name) {
-    return calls.json(Call.of(Route.CLUSTER_LOAD).query("computer", name), LoadHistory.class);
+    return loadOfComputer(name, 1);
   }
 
-  /** How the workers of a run have spent their time. The master knows this for recent runs. */
+  /** The last hours of a computer, up to {@link LoadHistory#MAX_HOURS}. */
+  public LoadHistory loadOfComputer(String name, int hours) {
+    return load(Call.of(Route.CLUSTER_LOAD).query("computer", name), hours);
+  }
+
+  /** A master before 0.6.0 refuses the parameter. */
+  private LoadHistory load(Call call, int hours) {
+    return calls.json(hours == 1 ? call : call.query("hours", hours), LoadHistory.class);
+  }
+
+  /** How the workers of a run have spent their time. */
   public RunTimeline timeline(String run) {
     return calls.json(Call.of(Route.RUN_TIMELINE, run), RunTimeline.class);
   }

@@ -95,10 +95,11 @@ final class MasterNode {
     Workers workers = new WorkerService(shared.journal(), core);
     Monitor monitor =
         new Monitor(
-            config.nodeId(),
+            config,
             config.computer().map(this::computer),
             workers,
-            shared.journal()::registry);
+            shared.journal()::registry,
+            shared.clock());
     startCore(core, demand, monitor);
     AssessmentService assessments =
         new AssessmentService(
@@ -173,9 +174,11 @@ final class MasterNode {
     ScheduledExecutorService thread = nodeResources.scheduler("monitor");
     // The supervisor reports the master's memory.
     LoadMeter load = LoadMeter.start(thread, config.dataDir(), () -> 0);
-    monitor.start(
-        new Observer(health, workers, load, shared.meters(), config.home(), shared.clock()),
-        thread);
+    nodeResources
+        .closeLater("monitor files", monitor)
+        .start(
+            new Observer(health, workers, load, shared.meters(), config.home(), shared.clock()),
+            thread);
   }
 
   private ClusterResources resources(ClusterResources current) {

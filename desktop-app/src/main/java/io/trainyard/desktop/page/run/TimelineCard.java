@@ -1,8 +1,11 @@
 package io.trainyard.desktop.page.run;
 
+import io.trainyard.contract.cluster.ClusterEvent;
+import io.trainyard.contract.cluster.LoadHistory;
 import io.trainyard.contract.internal.text.ComputerWorkText;
 import io.trainyard.contract.run.RunTimeline;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.chart.TimeMarks;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
@@ -23,6 +26,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Rectangle;
 
@@ -30,15 +34,19 @@ import javafx.scene.shape.Rectangle;
 final class TimelineCard extends VBox {
   private static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final double NAME_WIDTH = 110;
+  private static final double TIMES_HEIGHT = 18;
 
   private final PageContext context;
   private final Translations texts;
+  private final TimeMarks marks;
   private final VBox lanes = new VBox(4);
   private final Label note = LabelFactory.of("", "card-note");
   private final Selection selection = new Selection();
   private String runId = "";
   private Instant asked = Instant.EPOCH;
   private boolean complete;
+
+  private record Loaded(RunTimeline timeline, List<ClusterEvent> events) {}
 
   TimelineCard(PageContext context) {
     this.context = context;
@@ -50,7 +58,9 @@ final class TimelineCard extends VBox {
             note,
             LabelFactory.spacer());
     TimelineLane.KINDS.forEach(kind -> head.getChildren().add(legend(kind)));
-    getChildren().addAll(head, lanes);
+    marks = new TimeMarks(texts);
+    StackPane.setMargin(marks, new Insets(0, 0, TIMES_HEIGHT, NAME_WIDTH));
+    getChildren().addAll(head, new StackPane(lanes, marks));
     getStyleClass().add("run-card");
     setId("timeline");
     setMinHeight(USE_PREF_SIZE);
@@ -82,8 +92,7 @@ final class TimelineCard extends VBox {
     if (context.isConnected() && !context.snapshot().isEmbedded()) {
       context.start(
           selection.guard(
-              BackgroundTask.unlisted(
-                      run.runId(), progress -> context.clusterApi().timeline(run.runId()))
+              BackgroundTask.unlisted(run.runId(), progress -> load(run.runId()))
                   .onSuccess(this::draw)
                   .orLog("The master has no timeline")));
     }
@@ -98,7 +107,14 @@ final class TimelineCard extends VBox {
         .collect(Collectors.joining(" · "));
   }
 
-  private void draw(RunTimeline timeline) {
+  private Loaded load(String run) {
+    RunTimeline timeline = context.clusterApi().timeline(run);
+    return new Loaded(
+        timeline, timeline.lanes().size() > 1 ? context.clusterApi().events(false) : List.of());
+  }
+
+  private void draw(Loaded loaded) {
+    RunTimeline timeline = loaded.timeline();
     List<RunTimeline.Slice> all =
         timeline.lanes().stream().flatMap(lane -> lane.slices().stream()).toList();
     Nodes.setShown(this, timeline.lanes().size() > 1 && !all.isEmpty());
@@ -119,6 +135,7 @@ final class TimelineCard extends VBox {
               LabelFactory.caption(texts.formats().time(to)));
       times.setPadding(new Insets(0, 0, 0, NAME_WIDTH));
       lanes.getChildren().add(times);
+      marks.show(new LoadHistory.Period(from, to, List.of(), loaded.events()));
     }
   }
 

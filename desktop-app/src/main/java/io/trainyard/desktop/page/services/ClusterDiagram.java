@@ -14,6 +14,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.CubicCurve;
+import org.kordamp.ikonli.javafx.FontIcon;
+import org.kordamp.ikonli.material2.Material2AL;
 
 /** The cluster in three connected rows: master, data services, workers. */
 final class ClusterDiagram extends Pane {
@@ -74,7 +76,8 @@ final class ClusterDiagram extends Pane {
             2,
             LabelFactory.strong(service.name()),
             LabelFactory.spacer(),
-            new StatePill(service.tone(), service.word()));
+            new StatePill(service.tone(), service.word()),
+            new FontIcon(Material2AL.CHEVRON_RIGHT));
     VBox box = new VBox(head);
     box.getStyleClass().addAll("service-node", "pickable");
     box.setId("service-" + service.name());

@@ -24,6 +24,8 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.javafx.FontIcon;
+import org.kordamp.ikonli.material2.Material2AL;
 
 /** One computer: what it has, what it does, and what it has contributed. */
 final class ComputerTile extends VBox {
@@ -59,7 +61,13 @@ final class ComputerTile extends VBox {
         });
     getChildren()
         .addAll(
-            LabelFactory.line(8, LabelFactory.strong(name), role, LabelFactory.spacer(), state),
+            LabelFactory.line(
+                8,
+                LabelFactory.strong(name),
+                role,
+                LabelFactory.spacer(),
+                state,
+                new FontIcon(Material2AL.CHEVRON_RIGHT)),
             activity,
             facts,
             contribution,

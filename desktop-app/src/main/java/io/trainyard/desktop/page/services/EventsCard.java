@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.services;
 
 import io.trainyard.contract.cluster.ClusterEvent;
+import io.trainyard.contract.cluster.EventList;
 import io.trainyard.contract.internal.text.EventText;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.LabelFactory;
@@ -38,6 +39,7 @@ final class EventsCard extends TitledCard {
         event -> {
           all = !all;
           draw();
+          poll();
         });
     withAction(more);
     getChildren().add(lines);
@@ -46,10 +48,11 @@ final class EventsCard extends TitledCard {
   }
 
   void poll() {
+    boolean older = all && events.size() >= EventList.LATEST_EVENTS;
     if (context.isConnected()) {
       context.start(
           BackgroundTask.unlisted(
-                  texts.get("computers.events"), progress -> context.clusterApi().events())
+                  texts.get("computers.events"), progress -> context.clusterApi().events(older))
               .onSuccess(this::show)
               .orLog("The master lists no events"));
     }
@@ -69,7 +72,7 @@ final class EventsCard extends TitledCard {
     if (events.isEmpty()) {
       lines.getChildren().add(LabelFactory.wrapped(texts.get("computers.events.none"), "muted"));
     }
-    more.setText(texts.get(all ? "computers.events.fewer" : "computers.events.all", events.size()));
+    more.setText(texts.get(all ? "computers.events.fewer" : "computers.events.all"));
     Nodes.setShown(more, events.size() > FEW);
   }
 

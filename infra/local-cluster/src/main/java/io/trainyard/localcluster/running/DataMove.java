@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.time.Clock;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -132,8 +133,11 @@ public final class DataMove {
     if (toCluster && services.abruptEnd().isPresent()) {
       throw new LocalClusterException(services.abruptEnd().get() + "; see " + copy.logs() + ".");
     }
-    // Uploads that wait for the user's choices are files of the master.
-    FileTree.copy(source.data(MASTER).resolve("staging"), copy.data(MASTER).resolve("staging"));
+    // Uploads that wait for the user's choices, and the history of the cluster, are files of the
+    // master.
+    for (String name : List.of("staging", "monitor")) {
+      FileTree.copy(source.data(MASTER).resolve(name), copy.data(MASTER).resolve(name));
+    }
   }
 
   private void awaitReady(LocalCluster services) {

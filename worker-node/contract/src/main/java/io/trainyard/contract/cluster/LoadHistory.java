@@ -5,11 +5,29 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The last hour of a service or computer; the oldest sample first. */
-public record LoadHistory(List<Sample> samples) {
+/**
+ * The load of a service or computer in the last hours; the oldest sample first.
+ *
+ * @param period null from a master before 0.6.0
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record LoadHistory(List<Sample> samples, @Nullable Period period) {
+  /** Load is kept for a day. */
+  public static final int MAX_HOURS = 24;
+
   public LoadHistory {
     samples = List.copyOf(samples);
   }
+
+  public LoadHistory(List<Sample> samples) {
+    this(samples, null);
+  }
+
+  /** The time that was asked for, by the master's clock, with the cluster's events in it. */
+  public record Period(Instant from, Instant to, List<Gap> gaps, List<ClusterEvent> events) {}
+
+  /** The times of two samples between which the master, or the service or computer, was off. */
+  public record Gap(Instant from, Instant to) {}
 
   /**
    * The figures that are known for it at one time.

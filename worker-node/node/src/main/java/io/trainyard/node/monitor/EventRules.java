@@ -27,10 +27,16 @@ final class EventRules {
   /** Within this time, clients reconnect to a service that is back. */
   private static final Duration RECONNECTING = Duration.ofSeconds(20);
 
+  /**
+   * As long as the master lists a lost worker, a computer may take to come back after a restart.
+   */
+  private static final Duration RETURNING = Duration.ofHours(1);
+
   private final EventLog log;
   private final String ownComputer;
   private final Map<Limit, Instant> exceededSince = new HashMap<>();
-  private final Map<String, Boolean> connected = new HashMap<>();
+  private final Set<String> seen = new HashSet<>();
+  private @Nullable Instant started;
   private Instant kafkaDown = Instant.EPOCH;
 
   private record Limit(Code code, String subject) {}
@@ -41,15 +47,20 @@ final class EventRules {
   }
 
   void apply(Observation now) {
+    started = started == null ? now.at() : started;
+    log.forgetOld(now.at());
     List<ServiceReport.Outage> outages = now.report().map(ServiceReport::outages).orElse(List.of());
     outages.forEach(
         outage -> log.put(Code.SERVICE_ENDED, outage.service(), outage.ended(), outage.back()));
     now.stores().forEach(check -> watchStore(check, outages, now.at()));
     // Heartbeats travel through Kafka.
     if (now.at().isAfter(kafkaDown.plus(RECONNECTING))) {
-      watchComputers(now);
+      watchComputers(now, now.at().isAfter(started.plus(RETURNING)));
     }
     watchLimits(now);
+    if (now.at().isAfter(started.plus(RECONNECTING))) {
+      log.endUnconfirmed();
+    }
   }
 
   private void watchStore(
@@ -69,23 +80,24 @@ final class EventRules {
     }
   }
 
-  private void watchComputers(Observation now) {
+  /**
+   * A computer has also left if it has been lost for so long that the master no longer lists it.
+   */
+  private void watchComputers(Observation now, boolean allAreBack) {
     Map<String, List<WorkerView>> listed = Observation.byComputer(now.workers());
     listed.remove(ownComputer);
     listed.forEach((name, workers) -> watchComputer(name, workers, now.at()));
-    for (String name : Set.copyOf(connected.keySet())) {
-      if (!listed.containsKey(name)) {
-        noteLeaving(name, now.at());
+    for (String name : log.computers()) {
+      if (!listed.containsKey(name) && (allAreBack || seen.contains(name))) {
+        log.leave(name, seen.contains(name) ? now.at() : null);
       }
     }
   }
 
   private void watchComputer(String name, List<WorkerView> workers, Instant now) {
-    boolean up = workers.stream().anyMatch(WorkerView::isUp);
-    if (connected.put(name, up) == null) {
-      log.put(Code.COMPUTER_CONNECTED, name, now, now);
-    }
-    if (up) {
+    seen.add(name);
+    log.connect(name, now);
+    if (workers.stream().anyMatch(WorkerView::isUp)) {
       log.end(Code.COMPUTER_LOST, name, now);
     } else {
       log.begin(
@@ -96,13 +108,6 @@ final class EventRules {
               .max(Comparator.naturalOrder())
               .orElse(now));
     }
-  }
-
-  /** This includes a computer that has been lost for so long that the master no longer lists it. */
-  private void noteLeaving(String name, Instant now) {
-    connected.remove(name);
-    Instant gone = log.withdraw(Code.COMPUTER_LOST, name).orElse(now);
-    log.put(Code.COMPUTER_LEFT, name, gone, gone);
   }
 
   private void watchLimits(Observation now) {
@@ -117,8 +122,9 @@ final class EventRules {
     exceededSince.keySet().retainAll(exceeded);
     for (Limit limit : exceeded) {
       Instant since = exceededSince.computeIfAbsent(limit, first -> now.at());
-      if (!now.at()
-          .isBefore(since.plus(limit.code() == Code.DISK_LOW ? DISK_LOW_FOR : HEAP_FULL_FOR))) {
+      Duration needed = limit.code() == Code.DISK_LOW ? DISK_LOW_FOR : HEAP_FULL_FOR;
+      if (!now.at().isBefore(since.plus(needed))
+          || log.alert(limit.code(), limit.subject()).isPresent()) {
         log.begin(limit.code(), limit.subject(), since);
       }
     }

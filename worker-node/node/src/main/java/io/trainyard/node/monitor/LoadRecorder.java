@@ -7,61 +7,91 @@ import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.internal.supervisor.ServiceReport;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.WorkerSpeed;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the last hour of each service and computer. Thread-safe. */
+/**
+ * Keeps a day of load for each service and computer: every 10 s of the last hour, and the mean of
+ * every two minutes before it. One thread records, and any may read.
+ */
 final class LoadRecorder {
-  static final Duration KEPT = Duration.ofHours(1);
+  private static final Duration FINE = Duration.ofHours(1);
   private static final Duration STEP = Duration.ofSeconds(9);
 
+  /** After a longer pause, the computer has slept or the master has been frozen. */
+  private static final Duration LONGEST_STEP = Duration.ofMinutes(1);
+
   private final String ownComputer;
-  private final Map<String, Deque<Sample>> services = new HashMap<>();
-  private final Map<String, Deque<Sample>> computers = new HashMap<>();
+  private final HistoryFile<LoadStep> file;
+  private volatile List<LoadStep> steps;
   private @Nullable Observation before;
 
-  LoadRecorder(String ownComputer) {
+  LoadRecorder(String ownComputer, Path path) {
     this.ownComputer = ownComputer;
+    this.file = new HistoryFile<>(path, LoadStep.class);
+    this.steps = file.read();
   }
 
-  synchronized LoadHistory ofService(String name) {
-    return history(services.get(name));
+  Optional<Instant> lastLook() {
+    return steps.stream().map(LoadStep::to).max(Comparator.naturalOrder());
   }
 
-  synchronized LoadHistory ofComputer(String name) {
-    return history(computers.get(name));
+  LoadHistory history(String name, boolean ofComputer, int hours, Instant now, EventLog events) {
+    Instant from = now.minus(Duration.ofHours(hours));
+    List<Sample> samples = new ArrayList<>();
+    List<LoadHistory.Gap> gaps = new ArrayList<>();
+    Instant watched = null;
+    for (LoadStep step : hours > FINE.toHours() ? LoadStep.coarse(steps, Instant.MAX) : steps) {
+      Sample sample = (ofComputer ? step.computers() : step.services()).get(name);
+      if (sample != null && !sample.at().isBefore(from)) {
+        if (watched != null && step.from().isAfter(watched)) {
+          gaps.add(new LoadHistory.Gap(samples.get(samples.size() - 1).at(), sample.at()));
+        }
+        samples.add(sample);
+        watched = step.to();
+      }
+    }
+    return new LoadHistory(samples, new LoadHistory.Period(from, now, gaps, events.since(from)));
   }
 
-  private static LoadHistory history(@Nullable Deque<Sample> samples) {
-    return new LoadHistory(samples == null ? List.of() : List.copyOf(samples));
-  }
-
-  synchronized void add(Observation now) {
-    if (before == null || Duration.between(before.at(), now.at()).abs().compareTo(STEP) >= 0) {
-      keep(services, services(now, before == null ? now : before), now.at());
-      keep(computers, computers(now), now.at());
+  void add(Observation now) {
+    Observation last = before == null ? now : before;
+    Duration pause = Duration.between(last.at(), now.at());
+    if (before == null || pause.abs().compareTo(STEP) >= 0) {
+      boolean watched = !pause.isNegative() && pause.compareTo(LONGEST_STEP) <= 0;
+      keep(
+          new LoadStep(
+              watched ? last.at() : now.at(), now.at(), services(now, last), computers(now)));
       before = now;
     }
   }
 
-  private static void keep(
-      Map<String, Deque<Sample>> all, Map<String, Sample> latest, Instant now) {
-    latest.forEach(
-        (name, sample) -> all.computeIfAbsent(name, first -> new ArrayDeque<>()).add(sample));
-    all.values()
-        .forEach(
-            samples ->
-                samples.removeIf(old -> Duration.between(old.at(), now).abs().compareTo(KEPT) > 0));
-    all.values().removeIf(Deque::isEmpty);
+  /** Steps from the future are dropped, too: the clock has been set back. */
+  private void keep(LoadStep latest) {
+    Instant oldest = latest.to().minus(Duration.ofHours(LoadHistory.MAX_HOURS));
+    if (lastLook().filter(latest.to()::isBefore).isPresent()) {
+      file.outdate();
+    }
+    Stream<LoadStep> kept =
+        steps.stream().filter(step -> step.to().isAfter(oldest) && step.to().isBefore(latest.to()));
+    steps =
+        LoadStep.coarse(Stream.concat(kept, Stream.of(latest)).toList(), latest.to().minus(FINE));
+    file.append(latest);
+  }
+
+  void save() {
+    var unused = file.save(() -> steps);
   }
 
   private static Map<String, Sample> services(Observation now, Observation before) {

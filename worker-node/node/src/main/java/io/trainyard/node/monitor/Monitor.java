@@ -6,43 +6,72 @@ import io.trainyard.contract.cluster.EventList;
 import io.trainyard.contract.cluster.LoadHistory;
 import io.trainyard.contract.run.RunTimeline;
 import io.trainyard.contract.telemetry.Heartbeat;
+import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Monitoring;
 import io.trainyard.node.service.Workers;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Watches the cluster for the master. */
-public final class Monitor implements Monitoring {
+public final class Monitor implements Monitoring, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Monitor.class);
   private static final long INTERVAL_SECONDS = 5;
 
   private final Optional<Computer> own;
+  private final String computer;
   private final Workers workers;
   private final Supplier<RunRegistry> registry;
-  private final EventLog events = new EventLog(ZoneId.systemDefault());
-  private final Timelines timelines = new Timelines();
-  private final EventRules rules;
-  private final LoadRecorder load;
+  private final Clock clock;
+  private final Path folder;
+  private final Timelines timelines;
+  private final Object writing = new Object();
+  private @Nullable Memory memory;
+  private boolean closed;
+
+  private record Memory(LoadRecorder load, EventLog events, EventRules rules) {}
 
   /**
-   * @param node the id of the master
    * @param own the master's computer; empty for containers
    */
   public Monitor(
-      String node, Optional<Computer> own, Workers workers, Supplier<RunRegistry> registry) {
+      NodeConfig config,
+      Optional<Computer> own,
+      Workers workers,
+      Supplier<RunRegistry> registry,
+      Clock clock) {
     this.own = own;
+    this.computer = own.map(Computer::name).orElse(config.nodeId());
     this.workers = workers;
     this.registry = registry;
-    String computer = own.map(Computer::name).orElse(node);
-    this.rules = new EventRules(events, computer);
-    this.load = new LoadRecorder(computer);
+    this.clock = clock;
+    this.folder = config.dataDir().resolve("monitor").resolve("format-1");
+    this.timelines = new Timelines(folder.resolve("timelines"));
+  }
+
+  /** Reads the files at the first use, so that they do not delay the start of the master. */
+  private synchronized Memory memory() {
+    if (memory == null) {
+      LoadRecorder load = new LoadRecorder(computer, folder.resolve("load.jsonl"));
+      EventLog events =
+          new EventLog(
+              ZoneId.systemDefault(),
+              folder.resolve("events.jsonl"),
+              load.lastLook().orElse(Instant.EPOCH));
+      events.forgetOld(clock.instant());
+      memory = new Memory(load, events, new EventRules(events, computer));
+    }
+    return memory;
   }
 
   public void start(Observer observer, ScheduledExecutorService thread) {
@@ -53,12 +82,31 @@ public final class Monitor implements Monitoring {
 
   private void look(Observer observer) {
     try {
-      Observation now = observer.observe();
-      rules.apply(now);
-      load.add(now);
+      record(observer.observe());
     } catch (RuntimeException e) {
       // An uncaught exception would cancel all later observations.
       LOG.warn("the cluster could not be observed", e);
+    }
+  }
+
+  private void record(Observation now) {
+    synchronized (writing) {
+      // The shutdown interrupts health checks, which must not count as an outage.
+      if (!closed) {
+        memory().rules().apply(now);
+        memory().load().add(now);
+        memory().load().save();
+        memory().events().save();
+        timelines.save(registry.get().removed());
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    synchronized (writing) {
+      closed = true;
+      timelines.save(registry.get().removed());
     }
   }
 
@@ -75,21 +123,21 @@ public final class Monitor implements Monitoring {
 
   @Override
   public EventList events() {
-    return events.list();
+    return memory().events().list();
   }
 
   @Override
-  public LoadHistory loadOfService(String name) {
-    return load.ofService(name);
+  public EventList events(int hours) {
+    return new EventList(memory().events().since(clock.instant().minus(Duration.ofHours(hours))));
   }
 
   @Override
-  public LoadHistory loadOfComputer(String name) {
-    return load.ofComputer(name);
+  public LoadHistory load(String name, boolean ofComputer, int hours) {
+    return memory().load().history(name, ofComputer, hours, clock.instant(), memory().events());
   }
 
   @Override
   public RunTimeline timeline(String runId) {
-    return timelines.of(runId);
+    return new RunTimeline(timelines.of(runId));
   }
 }

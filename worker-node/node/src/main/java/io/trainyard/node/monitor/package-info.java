@@ -1,6 +1,6 @@
 /**
- * What the master remembers about its services and computers: events, the last hour, and timelines.
- * All of it is bounded, and only in memory.
+ * What the master remembers about its services and computers: events, load and timelines. Memory
+ * answers, and files in the master's folder follow it. All of it is bounded.
  */
 @NullMarked
 package io.trainyard.node.monitor;

@@ -5,15 +5,16 @@ import io.trainyard.contract.cluster.EventList;
 import io.trainyard.contract.cluster.LoadHistory;
 import io.trainyard.contract.run.RunTimeline;
 
-/** What the master remembers about its services and computers. Never blocks; thread-safe. */
+/** What the master remembers about its services and computers. Needs no store; thread-safe. */
 public interface Monitoring {
   ComputerList computers();
 
+  /** Returns the latest events. */
   EventList events();
 
-  LoadHistory loadOfService(String name);
+  EventList events(int hours);
 
-  LoadHistory loadOfComputer(String name);
+  LoadHistory load(String name, boolean ofComputer, int hours);
 
   RunTimeline timeline(String runId);
 }

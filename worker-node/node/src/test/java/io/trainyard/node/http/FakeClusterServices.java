@@ -99,13 +99,13 @@ final class FakeClusterServices {
     }
 
     @Override
-    public LoadHistory loadOfService(String name) {
-      return backend.answer("loadOfService", Route.CLUSTER_LOAD, LoadHistory.class);
+    public EventList events(int hours) {
+      return events();
     }
 
     @Override
-    public LoadHistory loadOfComputer(String name) {
-      return backend.answer("loadOfComputer", Route.CLUSTER_LOAD, LoadHistory.class);
+    public LoadHistory load(String name, boolean ofComputer, int hours) {
+      return backend.answer("load", Route.CLUSTER_LOAD, LoadHistory.class);
     }
 
     @Override

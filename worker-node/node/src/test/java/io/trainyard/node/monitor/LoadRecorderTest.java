@@ -6,13 +6,49 @@ import static io.trainyard.node.monitor.Observations.at;
 import static io.trainyard.node.monitor.Observations.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.cluster.LoadHistory;
 import io.trainyard.contract.cluster.LoadHistory.Sample;
+import io.trainyard.contract.cluster.WorkerView;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class LoadRecorderTest {
-  private final LoadRecorder recorder = new LoadRecorder("host");
+  @TempDir Path folder;
+  private LoadRecorder recorder;
+
+  @BeforeEach
+  void start() {
+    recorder = new LoadRecorder("host", folder.resolve("load.jsonl"));
+  }
+
+  private LoadHistory history(String name, boolean ofComputer, int hours) {
+    EventLog events = new EventLog(ZoneOffset.UTC, folder.resolve("events.jsonl"), START);
+    return recorder.history(name, ofComputer, hours, recorder.lastLook().orElseThrow(), events);
+  }
+
+  private LoadHistory ofService(String name) {
+    return history(name, false, 1);
+  }
+
+  private LoadHistory ofComputer(String name, int hours) {
+    return history(name, true, hours);
+  }
+
+  private List<LoadHistory.Gap> gapsOf(String computer, int hours) {
+    return Objects.requireNonNull(ofComputer(computer, hours).period()).gaps();
+  }
+
+  private static LoadHistory.Gap gap(long from, long to) {
+    return new LoadHistory.Gap(START.plusSeconds(from), START.plusSeconds(to));
+  }
 
   @Test
   void joinsTheFiguresOfTheSupervisorTheMasterAndTheHeartbeats() {
@@ -20,22 +56,46 @@ class LoadRecorderTest {
     recorder.add(at(10, worker("laptop", "UP", WELL)));
     Instant then = START.plusSeconds(10);
 
-    assertThat(recorder.ofService("kafka-1").samples())
+    assertThat(ofService("kafka-1").samples())
         .endsWith(new Sample(then, 0.1, 200L, 300L, null, 3.0, 5e3));
-    assertThat(recorder.ofService("master-1").samples())
+    assertThat(ofService("master-1").samples())
         .endsWith(new Sample(then, 0.25, null, null, 2.0, 5.0));
-    assertThat(recorder.ofComputer("laptop").samples())
+    assertThat(ofComputer("laptop", 1).samples())
         .containsExactly(new Sample(then, 0.5, 4_000L, WELL.freeDiskBytes(), 0.0, 20.0));
-    assertThat(recorder.ofComputer("host").samples()).hasSize(2);
+    assertThat(ofComputer("host", 1).samples()).hasSize(2);
   }
 
   @Test
-  void keepsAnHourAndForgetsWhatHasGone() {
+  void keepsADayOfMeansAndForgetsWhatHasGone() {
     recorder.add(at(0, worker("laptop", "UP", WELL)));
-    LongStream.range(1, 2_000)
-        .forEach(tick -> recorder.add(at(5 * tick, worker("laptop", "LOST", WELL))));
+    LongStream.range(1, 1_500).forEach(minute -> recorder.add(at(60 * minute)));
 
-    assertThat(recorder.ofComputer("host").samples()).hasSize(361);
-    assertThat(recorder.ofComputer("laptop").samples()).isEmpty();
+    assertThat(ofComputer("host", 1).samples()).hasSize(61);
+    assertThat(ofComputer("host", 24).samples())
+        .hasSizeBetween(720, 721)
+        .allMatch(sample -> Objects.equals(sample.processor(), 0.5));
+    assertThat(gapsOf("host", 24)).isEmpty();
+    assertThat(ofComputer("laptop", 48).samples()).isEmpty();
+  }
+
+  @Test
+  void aRestartKeepsTheSamplesAndLeavesAGapInBothRanges() {
+    LongStream.of(0, 10, 20).forEach(second -> recorder.add(at(second)));
+    recorder.save();
+    start();
+    LongStream.of(32, 42).forEach(second -> recorder.add(at(second)));
+
+    assertThat(ofComputer("host", 1).samples()).hasSize(5);
+    assertThat(gapsOf("host", 1)).containsExactly(gap(20, 32));
+    assertThat(gapsOf("host", 24)).containsExactly(gap(20, 42));
+  }
+
+  @Test
+  void sleepAndAnAbsentComputerAreGaps() {
+    WorkerView laptop = worker("laptop", "UP", WELL);
+    Stream.of(at(0, laptop), at(10), at(20, laptop), at(500, laptop)).forEach(recorder::add);
+
+    assertThat(gapsOf("host", 1)).containsExactly(gap(20, 500));
+    assertThat(gapsOf("laptop", 1)).containsExactly(gap(0, 20), gap(20, 500));
   }
 }

@@ -8,13 +8,25 @@ import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.run.RunTimeline.Slice;
 import io.trainyard.contract.telemetry.Heartbeat;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class TimelinesTest {
-  private final Timelines timelines = new Timelines();
+  @TempDir Path folder;
+  private Timelines timelines;
+
+  @BeforeEach
+  void start() {
+    timelines = new Timelines(folder.resolve("timelines"));
+  }
 
   private void beat(String run, long second, double computing) {
     Computer computer =
@@ -39,7 +51,7 @@ class TimelinesTest {
   }
 
   private List<Slice> slices(String run) {
-    return timelines.of(run).lanes().get(0).slices();
+    return timelines.of(run).get(0).slices();
   }
 
   @Test
@@ -67,13 +79,43 @@ class TimelinesTest {
   }
 
   @Test
-  void forgetsTheRunThatWasActiveLongestAgo() {
-    for (int run = 0; run < Timelines.MAX_RUNS; run++) {
-      beat("active", run, 1);
-      beat("run " + run, run, 1);
+  void aRunContinuesItsTimelineAfterARestart() {
+    for (long second : List.of(2L, 4L)) {
+      beat("run", second, 0.8);
+      timelines.save(Set.of());
     }
+    start();
+    beat("run", 20, 0.8);
 
-    assertThat(timelines.of("run 0").lanes()).isEmpty();
-    assertThat(timelines.of("active").lanes()).hasSize(1);
+    assertThat(slices("run"))
+        .extracting(Slice::from)
+        .containsExactly(START, START.plusSeconds(2), START.plusSeconds(18));
+  }
+
+  @Test
+  void aTimelineIsDeletedWithItsRun() {
+    beat("kept", 2, 1);
+    beat("removed", 2, 1);
+    timelines.save(Set.of());
+    beat("removed", 4, 1);
+    timelines.save(Set.of("removed"));
+
+    assertThat(folder.resolve("timelines").toFile().list()).containsExactly("kept.jsonl");
+    assertThat(timelines.of("removed")).isEmpty();
+  }
+
+  @Test
+  void aFinishedRunStaysInMemoryUntilTheDiskTakesIt() throws IOException {
+    Path obstacle = Files.createFile(folder.resolve("timelines"));
+    beat("run", 2, 1);
+    timelines.save(Set.of());
+    timelines.save(Set.of());
+    assertThat(slices("run")).hasSize(1);
+
+    Files.delete(obstacle);
+    timelines.save(Set.of());
+    start();
+
+    assertThat(slices("run")).hasSize(1);
   }
 }

@@ -64,15 +64,31 @@ routes:
   CLUSTER_EVENTS:
     summary: List alerts and events
     description: >-
-      Lists the alerts that last, and then up to 200 events since the start of the master: services
-      that ended or did not answer, computers that came or went, full disks and full heaps.
+      Lists the alerts that last, and then the latest events, up to 200 in all: services that ended
+      or did not answer, computers that came or went, full disks and full heaps. The master keeps
+      up to 1,000 events for 30 days, also across restarts.
+    query:
+      - name: hours
+        description: Lists all events of this many hours instead.
+        schema:
+          type: integer
+          minimum: 1
+          maximum: 720
 
   CLUSTER_LOAD:
-    summary: Show the last hour
+    summary: Show the load
     description: >-
       Shows a sample for every 10 s of the last hour, with the figures that are known for a service
-      or computer. An unknown name has no samples.
+      or computer. An unknown name has no samples. `period` has the cluster's events in that time,
+      and the gaps in which the master, or the service or computer, was off.
     query:
+      - name: hours
+        description: How far to look back. For more than an hour, a sample is the mean of two minutes.
+        schema:
+          type: integer
+          default: 1
+          minimum: 1
+          maximum: 24
       - name: service
         description: A service or worker, such as `kafka-1`.
         schema:
@@ -104,8 +120,8 @@ routes:
   RUN_TIMELINE:
     summary: Show a run's timeline
     description: >-
-      Shows when each worker of a run has computed, exchanged and waited. The master keeps this for
-      the last 100 runs since its start; others have no lanes.
+      Shows when each worker of a run has computed, exchanged and waited. The master keeps this as
+      long as the run; an imported run has no lanes.
     errors: [RUN_NOT_FOUND]
 
   WORKERS:
