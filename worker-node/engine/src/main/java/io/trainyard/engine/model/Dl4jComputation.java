@@ -12,6 +12,7 @@ import io.trainyard.engine.network.LayerMemory;
 import io.trainyard.engine.network.NetworkLayer;
 import io.trainyard.engine.probe.LayerObserver;
 import io.trainyard.engine.probe.LayerProbe;
+import io.trainyard.engine.probe.ProbeSize;
 import io.trainyard.engine.targets.ClassificationTarget;
 import io.trainyard.engine.targets.Dl4jTweedieLoss;
 import io.trainyard.engine.targets.Target;
@@ -90,7 +91,10 @@ final class Dl4jComputation implements Computation {
   public void measure(Batch items, float @Nullable [] classWeights, LayerProbe probe) {
     applyClassWeights(classWeights);
     INDArray features = arrays.features(items);
-    layerOutputs.observe(features, /* training= */ true, probe);
+    // The outputs of a very large network would fill the native memory until the next collection.
+    if (!ProbeSize.of(layout.description(), items.items()).fuses()) {
+      layerOutputs.observe(features, /* training= */ true, probe);
+    }
     backpropagate(features, arrays.targets(items), items.items());
     probe.addGradient(
         ParameterStore.of(Objects.requireNonNull(network.gradients())).buffer(), items.items());

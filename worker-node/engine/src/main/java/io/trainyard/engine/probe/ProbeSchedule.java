@@ -7,12 +7,12 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * The iterations at which a run measures its layers: often at first, then as often as 1 % of the
+ * The iterations at which a run measures its layers: often at first, then as often as 0.7 % of the
  * training's work allows, and in a long run ever more rarely, so that all samples fit into 1 MB.
  * They depend only on the network and the batch size, so steering and resuming add none.
  */
 public final class ProbeSchedule {
-  private static final double SHARE_OF_WORK = 0.01;
+  private static final double SHARE_OF_WORK = 0.007;
   private static final int MAX_BYTES = 1_000_000;
 
   // The longest JSON of a row without weights, and what weights add to it.
@@ -30,12 +30,12 @@ public final class ProbeSchedule {
   private static final double COST_OF_STEP = 1e6;
   private static final double COST_OF_UPDATE = 10;
   private static final double COST_OF_PROBED_MULTIPLY_ADD = 3;
-  private static final double COST_OF_PROBED_PARAMETER = 60;
+  private static final double COST_OF_PROBED_PARAMETER = 180;
   private static final double COST_OF_PROBED_OUTPUT = 30;
-  private static final double COST_OF_ROW = 3e6;
+  private static final double COST_OF_ROW = 4e6;
 
-  /** This is about 10 ms. Early gaps grow the faster, the more a measurement costs. */
-  private static final double COST_FOR_DOUBLING = 1e8;
+  /** This is about 7 ms. Early gaps grow the faster, the more a measurement costs. */
+  private static final double COST_FOR_DOUBLING = 7e7;
 
   private final NavigableSet<Long> iterations;
   private long done;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.model.LayerView;
+import io.trainyard.contract.network.LayerStatistics;
+import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.run.FineTuningRecipe;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -75,6 +78,7 @@ class TunedTrainingIT {
           SETTINGS,
           SampleItems.table(1));
   private final WeightsSource weights = new PublishedWeights();
+  private final List<NetworkSample> samples = new ArrayList<>();
   @TempDir Path folder;
 
   @Test
@@ -98,6 +102,7 @@ class TunedTrainingIT {
 
       FloatArray trained = whole.network().copyParameters();
       assertThat(resumed.network().copyParameters()).isEqualTo(trained).isNotEqualTo(start);
+      assertAdaptersAndHeadAreMeasured(samples.get(1).layers());
       Path file = folder.resolve("model.zip");
       TestModels.write(TrainedModel.ofParameters(RUN, trained), file);
       assertThat(ModelFile.check(file)).isEqualTo(RUN);
@@ -172,6 +177,26 @@ class TunedTrainingIT {
     }
   }
 
+  private static void assertAdaptersAndHeadAreMeasured(List<LayerStatistics> layers) {
+    List<LayerView> rows = RUN.layout().rows(SETTINGS).views();
+    assertThat(rows.stream().mapToLong(LayerView::parameters).sum())
+        .isEqualTo(RUN.totalParameterCount());
+    assertThat(layers)
+        .extracting(LayerStatistics::layer)
+        .containsExactlyElementsOf(rows.stream().map(LayerView::name).toList())
+        .startsWith("lora1")
+        .endsWith("lora6", "dense1", "relu1", "output");
+    assertThat(layers)
+        .filteredOn(layer -> layer.weights() != null)
+        .hasSize(8)
+        .allSatisfy(
+            layer -> {
+              assertThat(layer.gradient()).isPositive();
+              assertThat(layer.updateRatio()).isPositive();
+            });
+    assertThat(layers.get(7).activationMean()).isPositive();
+  }
+
   private TunableEncoder open(IntFunction<ItemContent> items) throws IOException {
     return new TunableEncoder(
         SplitEncoder.of(RUN.embedding().orElseThrow()).orElseThrow(),
@@ -188,10 +213,21 @@ class TunedTrainingIT {
     }
   }
 
-  private static TrainingOutcome.Finished train(
-      TrainingJob job, int threads, List<byte[]> checkpoints) throws IOException {
+  /** Only a training on one thread measures its layers. */
+  private TrainingOutcome.Finished train(TrainingJob job, int threads, List<byte[]> checkpoints)
+      throws IOException {
     TrainingListener saver =
         new TrainingListener() {
+          @Override
+          public boolean wantsLayerStatistics() {
+            return threads == 1;
+          }
+
+          @Override
+          public void layersMeasured(NetworkSample sample) {
+            samples.add(sample);
+          }
+
           @Override
           public void checkpointPossible(RunningTraining training, boolean epochEnded) {
             ByteArrayOutputStream file = new ByteArrayOutputStream();

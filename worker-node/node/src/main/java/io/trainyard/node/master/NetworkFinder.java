@@ -8,7 +8,7 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.NetworkLayout;
-import io.trainyard.engine.network.NetworkDescription;
+import io.trainyard.engine.probe.LayerRows;
 import io.trainyard.node.cache.StoredFiles;
 import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.run.Run;
@@ -29,11 +29,11 @@ public record NetworkFinder(Datasets datasets, StoredFiles models) {
    * @param reports the run's points with statistics or findings, oldest first
    */
   RunNetwork find(Run run, List<Metric.Iteration> reports) throws IOException {
-    Optional<NetworkDescription> network = layout(run).map(NetworkLayout::description);
+    Optional<LayerRows> rows = layout(run).map(layout -> layout.rows(run.spec().hyperparameters()));
     return new RunNetwork(
         run.id(),
-        network.map(known -> known.input().dimensions()).orElse(List.of()),
-        network.map(NetworkDescription::views).orElse(List.of()),
+        rows.map(known -> known.network().input().dimensions()).orElse(List.of()),
+        rows.map(LayerRows::views).orElse(List.of()),
         reports.stream().map(Metric.Iteration::network).filter(Objects::nonNull).toList(),
         findings(run, reports));
   }
