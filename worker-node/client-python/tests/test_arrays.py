@@ -1,4 +1,5 @@
 import gzip
+import io
 import pickle
 import struct
 
@@ -50,6 +51,20 @@ def test_each_form_of_the_same_pictures_gets_the_same_answers(halves, form):
     assert list(answers.prediction) == list(y)
     assert list(answers.probability) == list(halves.predict(x).probability)
     assert list(halves.predict(form(x)[1]).prediction) == [1]
+
+
+def test_a_picture_is_explained_and_seen_in_the_layers(halves, tmp_path):
+    picture = bars(1, seed=3)[0][0]
+    Image.fromarray(picture).save(tmp_path / "up.png")
+
+    looks = halves.explain(picture)
+    opposite = halves.explain(tmp_path / "up.png", label=1)
+
+    assert looks.label == "0"
+    assert looks.heat_map[:7].mean() > 0 > opposite.heat_map[:7].mean()
+    assert (np.asarray(Image.open(io.BytesIO(looks.png)).convert("L")) == picture).all()
+    assert halves.filters()["dense1"].shape == (16, 12, 10, 1)
+    assert halves.activations(Image.fromarray(picture))["output"].argmax() == 0
 
 
 def test_the_test_data_is_used(halves):

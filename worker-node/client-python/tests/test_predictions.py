@@ -149,8 +149,10 @@ def test_texts(cluster):
     model = cluster.train(frame, label="mood", encoder="none", folds=1)
 
     answers = model.predict(["I love the sofa", "# The sofa broke at once"])
+    words = model.explain("My sofa broke").words
 
     assert list(answers.prediction) == ["good", "bad"]
+    assert words.word[words.effect.idxmax()] == "broke"
 
 
 def test_the_export_answers_alike(cluster, tmp_path):

@@ -7,6 +7,7 @@
 from .cluster import Cluster, connect
 from .errors import DataWarning, RunFailedError, TrainyardError
 from .estimate import Estimate
+from .explanation import Explanation
 from .model import Model
 from .network import Network
 from .run import Run
@@ -17,6 +18,7 @@ __all__ = [
     "Conclusion",
     "DataWarning",
     "Estimate",
+    "Explanation",
     "Model",
     "Network",
     "Run",

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from . import frames, predictions, proposals, rows
+from . import explanation, frames, predictions, proposals, rows
 from .estimate import Estimate
 from .rest import Json, Rest, path
 
@@ -95,6 +95,24 @@ class Model:
         give the columns `file`, `item`, `label` and `doubt`, for `labels`.
         """
         return proposals.propose(self._rest, self._route, items)
+
+    def explain(self, item: object, label: object = None) -> explanation.Explanation:
+        """Which parts of one picture, or which words of one text or row, decide the answer.
+
+        A picture is a path, a Pillow image, or the model's own pixels as an array of whole numbers.
+        `label` names another class or tag to explain.
+        """
+        return explanation.explain(self._rest, self._route, item, label)
+
+    def activations(self, item: object) -> dict[str, explanation.Floats]:
+        """What each layer makes of one item, as arrays (channels or units, height, width, 1)."""
+        return explanation.layers(
+            explanation.post(self._rest, self._route, "activations", item, {})
+        )
+
+    def filters(self) -> dict[str, explanation.Floats]:
+        """The filters that receive a picture, as arrays (filters, height, width, colours)."""
+        return explanation.layers(self._rest.get(f"{self._route}/filters"))
 
     def train_again(self, dataset: str | None = None, *, progress: bool = True) -> "Model":
         """Trains with the same settings on the newest version of the dataset, or on this one."""

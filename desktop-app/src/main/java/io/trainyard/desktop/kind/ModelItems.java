@@ -27,6 +27,17 @@ public interface ModelItems {
     return true;
   }
 
+  /** The parts of an item for which the master can tell how much they decide. */
+  enum Parts {
+    NONE,
+    REGIONS,
+    WORDS
+  }
+
+  default Parts parts() {
+    return Parts.NONE;
+  }
+
   /** Draws the only item of a file; empty if the window cannot read it. Blocks. */
   default Optional<ItemDrawing> drawing(Path file) throws IOException {
     return Optional.empty();

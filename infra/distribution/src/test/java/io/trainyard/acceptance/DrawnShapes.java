@@ -38,4 +38,17 @@ final class DrawnShapes {
     ImageIO.write(image, "png", file.toFile());
     return file;
   }
+
+  /**
+   * Draws any shape, and a chequered patch in a corner from 0 to 3, row by row; -1 for no patch.
+   */
+  Path drawWithPatch(Path file, int corner) throws IOException {
+    BufferedImage image = ImageIO.read(draw(file, random.nextBoolean()).toFile());
+    for (int i = 0; corner >= 0 && i < 40 * 40; i++) {
+      int colour = (i % 40 / 8 + i / 40 / 8) % 2 == 0 ? 0x000000 : 0xFFFFFF;
+      image.setRGB(2 + corner % 2 * 196 + i % 40, 2 + corner / 2 * 136 + i / 40, colour);
+    }
+    ImageIO.write(image, "png", file.toFile());
+    return file;
+  }
 }

@@ -4,9 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.acceptance.ShellCommand.Result;
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.model.Explanation;
+import io.trainyard.contract.model.ItemRequest;
 import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,8 +66,54 @@ class PretrainedIT {
     assertThat(first.path("encoder").asText()).isEqualTo("minilm");
     assertThat(predicted(run, "--text=I think that the trip was fantastic")).isEqualTo("happy");
     assertThat(predicted(run, "--text=I think that the trip was horrible")).isEqualTo("angry");
+    assertThat(decidingWord(run, "I think that the trip was horrible")).isEqualTo("horrible");
     assertThat(second.path("encoder").asText()).isEqualTo("minilm");
     assertThat(second.path("testAccuracy").asDouble()).isGreaterThan(0.8);
+  }
+
+  @Test
+  void theHeatMapOfAnEncoderFindsAPatchInACorner() throws IOException {
+    RealWeights.assume(cluster, Encoder.RESNET18);
+    Path patches = folder.resolve("patches");
+    for (int i = 0; i < 48; i++) {
+      Path ofClass = Files.createDirectories(patches.resolve(i % 2 == 0 ? "plain" : "marked"));
+      drawn.drawWithPatch(ofClass.resolve(i + ".png"), i % 2 == 0 ? -1 : i / 2 % 4);
+    }
+    succeed(
+        "train", patches.toString(), "--encoder", "resnet18", "--folds", "1", "--name", "patches");
+
+    int found = 0;
+    for (int i = 0; i < 10; i++) {
+      Path file = drawn.drawWithPatch(folder.resolve("new.png"), i % 4);
+      // The first two steps cover the whole picture once.
+      HttpRequest.Builder request =
+          cluster
+              .request(Route.MODEL_EXPLANATION.with("patches") + "?label=marked&step=2")
+              .header("Content-Type", "image/png")
+              .POST(HttpRequest.BodyPublishers.ofFile(file));
+      Explanation answer =
+          Json.read(Json.bytes(TestCluster.json(cluster.send(request))), Explanation.class);
+      List<Double> cells =
+          Objects.requireNonNull(answer.picture()).effects().stream()
+              .flatMap(List::stream)
+              .toList();
+      int peak = cells.indexOf(Collections.max(cells));
+      found +=
+          !answer.flat() && peak / 16 / 4 == i % 4 / 2 * 3 && peak % 16 / 4 == i % 2 * 3 ? 1 : 0;
+    }
+
+    assertThat(found).isGreaterThanOrEqualTo(9);
+  }
+
+  private String decidingWord(String run, String review) {
+    JsonNode answer =
+        TestCluster.json(
+            cluster.post(Route.MODEL_EXPLANATION.with(run), ItemRequest.ofValues(List.of(review))));
+    return answer.findParents("effect").stream()
+        .max(Comparator.comparingDouble(word -> word.path("effect").asDouble()))
+        .orElseThrow()
+        .path("text")
+        .asText();
   }
 
   private Result succeed(String... arguments) {

@@ -154,11 +154,7 @@ public final class ModelsClient {
 
   /** Classifies a picture, which the master first converts to an item. */
   public Prediction predict(String model, PictureFile picture) {
-    return sendPrediction(
-        Call.of(Route.MODEL_PREDICT, model)
-            .query("invert", picture.invert().name().toLowerCase(Locale.ROOT))
-            .query("fit", picture.fit().name().toLowerCase(Locale.ROOT))
-            .body(picture.mediaType(), BodyPublishers.ofByteArray(picture.bytes())));
+    return sendPrediction(picture.sentWith(Call.of(Route.MODEL_PREDICT, model)));
   }
 
   /** What the model needs for a prediction: the columns of a table, or a picture. */

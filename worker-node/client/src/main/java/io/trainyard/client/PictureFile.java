@@ -1,5 +1,6 @@
 package io.trainyard.client;
 
+import io.trainyard.client.http.Call;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
@@ -8,7 +9,9 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.converter.HeifFile;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -55,6 +58,13 @@ public record PictureFile(byte[] bytes, Invert invert, Fit fit) {
   /** A picture for which the master chooses how to convert it. */
   public static PictureFile of(byte[] bytes) {
     return new PictureFile(bytes, Invert.AUTO, Fit.AUTO);
+  }
+
+  /** Adds the picture and its options to a request. */
+  Call sentWith(Call call) {
+    return call.query("invert", invert.name().toLowerCase(Locale.ROOT))
+        .query("fit", fit.name().toLowerCase(Locale.ROOT))
+        .body(mediaType(), BodyPublishers.ofByteArray(bytes));
   }
 
   String mediaType() {

@@ -111,6 +111,10 @@ public final class TrainyardClient {
     return new DatasetsClient(calls);
   }
 
+  public ExplanationsClient explanations() {
+    return new ExplanationsClient(calls);
+  }
+
   public ModelsClient models() {
     return new ModelsClient(calls);
   }

@@ -19,6 +19,11 @@ public record PictureItems(boolean drawable) implements ModelItems {
   }
 
   @Override
+  public Parts parts() {
+    return Parts.REGIONS;
+  }
+
+  @Override
   public ExampleRequest exampleRequest() {
     return new ExampleRequest(false, "image/jpeg", "@picture.jpg");
   }

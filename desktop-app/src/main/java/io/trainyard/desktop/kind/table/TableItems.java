@@ -39,6 +39,11 @@ public record TableItems(TablePreparation table) implements ModelItems {
   }
 
   @Override
+  public Parts parts() {
+    return table.texts().isEmpty() ? Parts.NONE : Parts.WORDS;
+  }
+
+  @Override
   public ExampleRequest exampleRequest() {
     Map<String, String> row = new LinkedHashMap<>();
     table.inputs().forEach(input -> row.put(input.name(), input.example()));

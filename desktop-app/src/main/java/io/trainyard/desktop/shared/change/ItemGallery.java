@@ -174,7 +174,7 @@ final class ItemGallery extends VBox {
 
   private void open(int index) {
     if (at(index).isPresent()) {
-      new LargeItemDialog(texts, grid, index).show(this);
+      new LargeItemDialog(changes.context(), grid, index).show(this);
     }
   }
 }

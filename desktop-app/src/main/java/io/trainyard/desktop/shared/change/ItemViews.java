@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
@@ -14,6 +15,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
@@ -128,8 +130,8 @@ record ItemViews(Translations texts) {
     return new Column(title, width, content);
   }
 
-  /** The whole item, with the model's answer. */
-  Node large(ListedItem item) {
+  /** The whole item, with the model's answer. An explanation takes the place of a picture. */
+  Node large(ListedItem item, Optional<Region> explanation) {
     VBox facts = new VBox(8);
     if (item.review().subject().stored()) {
       facts
@@ -148,6 +150,7 @@ record ItemViews(Translations texts) {
     if (!item.similar().isEmpty()) {
       facts.getChildren().add(new SimilarPicturesRow(texts, item.similar()));
     }
+    explanation.filter(any -> item.drawing().isEmpty()).ifPresent(facts.getChildren()::add);
     item.cells()
         .forEach(
             (name, cell) ->
@@ -158,6 +161,13 @@ record ItemViews(Translations texts) {
     scroll.setPrefHeight(LARGE);
     scroll.setMinWidth(item.drawing().isPresent() ? LARGE / 2 : 1.5 * LARGE);
     scroll.setMaxWidth(scroll.getMinWidth());
-    return item.drawing().isPresent() ? new HBox(16, framed(item, LARGE), scroll) : scroll;
+    if (item.drawing().isEmpty()) {
+      return scroll;
+    }
+    StackPane picture =
+        new StackPane(explanation.isPresent() ? explanation.get() : framed(item, LARGE));
+    picture.setMinSize(LARGE, LARGE);
+    picture.setPrefSize(LARGE, LARGE);
+    return new HBox(16, picture, scroll);
   }
 }

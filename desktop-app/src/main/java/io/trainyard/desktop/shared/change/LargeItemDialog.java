@@ -1,12 +1,17 @@
 package io.trainyard.desktop.shared.change;
 
+import io.trainyard.contract.model.Explanation;
+import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.shared.explain.AnswerPane;
 import io.trainyard.desktop.text.Translations;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import javafx.beans.value.ChangeListener;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.ButtonBar;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.Dialog;
 import javafx.scene.input.KeyCode;
@@ -19,15 +24,22 @@ final class LargeItemDialog {
   private final Dialog<ButtonType> dialog = new Dialog<>();
   private final Node previous;
   private final Node next;
+  private final ButtonBase explain;
+  private final AnswerPane<Explanation> explanation;
+  private boolean explains;
   private int index;
   private boolean awaited;
 
-  LargeItemDialog(Translations texts, ItemGrid grid, int first) {
-    this.texts = texts;
+  LargeItemDialog(PageContext context, ItemGrid grid, int first) {
+    this.texts = context.texts();
+    this.explanation = AnswerPane.ofExplanation(context.tasks(), texts);
     this.grid = grid;
     this.index = first;
-    previous = button("shell.previous", ButtonBar.ButtonData.BACK_PREVIOUS, -1);
-    next = button("shell.next", ButtonBar.ButtonData.NEXT_FORWARD, 1);
+    explain = button("explain.picture", ButtonBar.ButtonData.LEFT, this::toggleExplanation);
+    explain.setId("explain-item");
+    ButtonBar.setButtonUniformSize(explain, false);
+    previous = button("shell.previous", ButtonBar.ButtonData.BACK_PREVIOUS, () -> move(-1));
+    next = button("shell.next", ButtonBar.ButtonData.NEXT_FORWARD, () -> move(1));
     dialog
         .getDialogPane()
         .getButtonTypes()
@@ -35,15 +47,15 @@ final class LargeItemDialog {
     dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
   }
 
-  private Node button(String key, ButtonBar.ButtonData role, int step) {
+  private ButtonBase button(String key, ButtonBar.ButtonData role, Runnable action) {
     ButtonType type = new ButtonType(texts.get(key), role);
     dialog.getDialogPane().getButtonTypes().add(type);
-    Node button = dialog.getDialogPane().lookupButton(type);
+    ButtonBase button = (ButtonBase) dialog.getDialogPane().lookupButton(type);
     button.addEventFilter(
         ActionEvent.ACTION,
         event -> {
           event.consume();
-          move(step);
+          action.run();
         });
     return button;
   }
@@ -64,7 +76,11 @@ final class LargeItemDialog {
           }
         };
     grid.redraws().addListener(loaded);
-    dialog.setOnHidden(event -> grid.redraws().removeListener(loaded));
+    dialog.setOnHidden(
+        event -> {
+          grid.redraws().removeListener(loaded);
+          explanation.clear();
+        });
     dialog.initOwner(over.getScene().getWindow());
     dialog.getDialogPane().getStylesheets().addAll(over.getStylesheets());
     draw();
@@ -77,15 +93,33 @@ final class LargeItemDialog {
     draw();
   }
 
+  private void toggleExplanation() {
+    explains = !explains;
+    draw();
+  }
+
+  private void draw(ListedItem item) {
+    Optional<IntFunction<Explanation>> wanted =
+        item.explainable().filter(any -> explains).map(given -> given.question(item.review()));
+    wanted.ifPresent(explanation::ask);
+    explain.setVisible(item.explainable().isPresent());
+    explain.setText(
+        texts.get(
+            explains
+                ? "explain.hide"
+                : item.drawing().isPresent() ? "explain.picture" : "explain.words"));
+    dialog.setTitle(item.name());
+    dialog
+        .getDialogPane()
+        .setContent(new ItemViews(texts).large(item, wanted.map(any -> explanation)));
+  }
+
   private void draw() {
     Optional<ListedItem> item =
         index < grid.source().size() ? grid.source().at(index) : Optional.empty();
     awaited = item.isEmpty();
-    item.ifPresent(
-        found -> {
-          dialog.setTitle(found.name());
-          dialog.getDialogPane().setContent(new ItemViews(texts).large(found));
-        });
+    explanation.clear();
+    item.ifPresent(this::draw);
     previous.setDisable(index == 0);
     next.setDisable(index >= grid.source().size() - 1);
   }

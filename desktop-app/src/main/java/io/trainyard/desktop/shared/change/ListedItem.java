@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import javafx.scene.Node;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An item as a gallery shows it.
@@ -19,6 +20,7 @@ import javafx.scene.Node;
  * @param remark the model's answer, or why it has none
  * @param drawing draws it within a square of a side; empty for a row or a text
  * @param similar the training pictures that are most like it
+ * @param explainable empty unless a model can show where it looks in the item
  */
 record ListedItem(
     Review review,
@@ -27,9 +29,10 @@ record ListedItem(
     boolean doubtful,
     Map<String, String> cells,
     Optional<DoubleFunction<Node>> drawing,
-    List<AssessedItem.Place> similar) {
+    List<AssessedItem.Place> similar,
+    Optional<ExplainableItem> explainable) {
 
-  static ListedItem of(DatasetChanges changes, ItemList.Item stored) {
+  static ListedItem of(DatasetChanges changes, ItemList.Item stored, @Nullable String model) {
     Translations texts = changes.context().texts();
     ItemSample item = stored.item();
     Double probability = stored.probability();
@@ -42,7 +45,8 @@ record ListedItem(
         stored.doubtful(),
         Objects.requireNonNullElse(item.cells(), Map.of()),
         KindViews.drawing(item).map(drawing -> side -> drawing.square(texts, side)),
-        stored.similar());
+        stored.similar(),
+        Optional.ofNullable(model).flatMap(name -> ExplainableItem.of(name, item)));
   }
 
   /** The file and the line that the user knows, or else the position in the dataset. */

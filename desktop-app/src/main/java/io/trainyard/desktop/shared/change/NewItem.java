@@ -86,7 +86,8 @@ record NewItem(Subject subject, @Nullable ItemPrediction answer, Map<String, Str
         false,
         cells,
         drawing,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /** Returns a frame in which the drawing appears once the file is read. */

@@ -126,7 +126,7 @@ final class PagedItems implements ItemSource {
   }
 
   private List<ListedItem> listed(ItemList page) {
-    return page.items().stream().map(item -> ListedItem.of(changes, item)).toList();
+    return page.items().stream().map(item -> ListedItem.of(changes, item, filter.model())).toList();
   }
 
   private DatasetsClient datasets() {

@@ -4,9 +4,11 @@ import io.trainyard.client.ModelsClient;
 import io.trainyard.client.PictureFile;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.Explanation;
 import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ItemRequest;
+import io.trainyard.contract.model.LayerImages;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.PictureUse.Fit;
@@ -67,6 +69,18 @@ public class ModelApi {
   /** The training pictures that are most like an image; empty for a model without an encoder. */
   List<AssessedItem.Place> similar(String runId, byte[] picture) {
     return models().similar(runId, PictureFile.of(picture)).pictures();
+  }
+
+  Explanation explain(String runId, byte[] picture, int step) {
+    return connection.client().explanations().explain(runId, PictureFile.of(picture), null, step);
+  }
+
+  Explanation explain(String runId, ItemRequest item, int step) {
+    return connection.client().explanations().explain(runId, item, null, step);
+  }
+
+  LayerImages activations(String runId, byte[] picture) {
+    return connection.client().explanations().activations(runId, PictureFile.of(picture));
   }
 
   /** A sound file as the model hears it. */

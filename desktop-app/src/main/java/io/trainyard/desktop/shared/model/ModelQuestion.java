@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.model;
 
+import io.trainyard.contract.model.Explanation;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.desktop.shared.change.Subject;
@@ -15,6 +16,9 @@ sealed interface ModelQuestion {
   /** Asks a model. Blocks. */
   Prediction ask(ModelApi api, String runId);
 
+  /** Asks a model for a step of its explanation. Blocks. */
+  Explanation explain(ModelApi api, String runId, int step);
+
   /** The item as one that can be added to a dataset. Blocks. */
   Subject asNewItem(TriedItemFiles files) throws IOException;
 
@@ -23,6 +27,11 @@ sealed interface ModelQuestion {
     @Override
     public Prediction ask(ModelApi api, String runId) {
       return api.predict(runId, file.get());
+    }
+
+    @Override
+    public Explanation explain(ModelApi api, String runId, int step) {
+      return api.explain(runId, file.get(), step);
     }
 
     @Override
@@ -36,6 +45,11 @@ sealed interface ModelQuestion {
     @Override
     public Prediction ask(ModelApi api, String runId) {
       return api.predict(runId, item);
+    }
+
+    @Override
+    public Explanation explain(ModelApi api, String runId, int step) {
+      return api.explain(runId, item, step);
     }
 
     @Override

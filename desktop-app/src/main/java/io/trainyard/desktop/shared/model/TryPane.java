@@ -29,12 +29,14 @@ public final class TryPane extends HBox implements AutoCloseable {
   private final DatasetChanges changes;
   private final PageContext context;
   private final Translations texts;
+  private final ModelApi api;
   private final TriedModels tried;
   private final FileAnswers fileAnswers;
   private final HBox cards = new HBox(16);
   private final ChangeListener<PredictionState> fieldMarker = (o, before, now) -> markFields();
   private @Nullable ModelDetails shownInputs;
   private ItemInput input = Region::new;
+  private @Nullable InsideCard inside;
 
   /** The files that are answered; null while there are none. */
   private @Nullable List<Path> files;
@@ -50,6 +52,7 @@ public final class TryPane extends HBox implements AutoCloseable {
     this.changes = changes;
     this.context = changes.context();
     this.texts = context.texts();
+    this.api = api;
     this.tried = new TriedModels(api, context.tasks());
     this.fileAnswers = new FileAnswers(context, api, this::showItem, this::closeFiles);
     setId("try-pane");
@@ -85,6 +88,7 @@ public final class TryPane extends HBox implements AutoCloseable {
   @Override
   public void close() {
     fileAnswers.stop();
+    Optional.ofNullable(inside).ifPresent(InsideCard::close);
   }
 
   private void takeDropsOn(Node area) {
@@ -165,6 +169,7 @@ public final class TryPane extends HBox implements AutoCloseable {
 
   private void showCards() {
     cards.getChildren().clear();
+    Optional.ofNullable(inside).ifPresent(InsideCard::close);
     for (PredictionViewModel model : tried.models()) {
       Runnable close = tried.models().size() > 1 ? () -> tried.models().remove(model) : null;
       PredictionCard card = new PredictionCard(model, cards.getChildren().size(), texts, close);
@@ -175,6 +180,14 @@ public final class TryPane extends HBox implements AutoCloseable {
       cards.getChildren().add(card);
       model.state().removeListener(fieldMarker);
       model.state().addListener(fieldMarker);
+    }
+    inside =
+        tried.models().size() == 1
+            ? new InsideCard(tried.models().get(0), api, context, visibleProperty())
+            : null;
+    if (inside != null) {
+      setHgrow(inside, Priority.ALWAYS);
+      cards.getChildren().add(inside);
     }
   }
 

@@ -10,9 +10,11 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.contract.model.ClassProbability;
+import io.trainyard.contract.model.Explanation;
 import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ItemRequest;
+import io.trainyard.contract.model.LayerImages;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.PictureUse;
@@ -54,7 +56,9 @@ final class FakeModelApi extends ModelApi {
   final List<String> requests = new ArrayList<>();
   final List<ModelView> models = new ArrayList<>();
   final Map<String, ModelDetails> details = new HashMap<>();
+  final List<String> explanations = new ArrayList<>();
   boolean down;
+  boolean flat;
   @Nullable TrainyardException detailsProblem;
   Runnable beforeListReturns = () -> {};
   int bestClass = 7;
@@ -200,6 +204,31 @@ final class FakeModelApi extends ModelApi {
     return Stream.of("rose", "tulip", "daisy")
         .map(label -> new AssessedItem.Place("training", 0, ItemSample.picture(label, picture)))
         .toList();
+  }
+
+  @Override
+  Explanation explain(String runId, byte[] picture, int step) {
+    explanations.add("explain " + runId + " step " + step);
+    List<List<Double>> effects = List.of(List.of(2.0, 0.0), List.of(0.0, -1.0));
+    Explanation.HeatMap map =
+        new Explanation.HeatMap(Base64.getEncoder().encodeToString(picture), effects);
+    return new Explanation("7", 0.91, 0.4, flat, step, 2, map, List.of());
+  }
+
+  @Override
+  Explanation explain(String runId, ItemRequest item, int step) {
+    List<Explanation.Word> words = List.of(new Explanation.Word("superb", 2));
+    return new Explanation(
+        "7", 0.91, 0.4, flat, step, 1, null, List.of(new Explanation.Text("review", words)));
+  }
+
+  @Override
+  LayerImages activations(String runId, byte[] picture) {
+    explanations.add("activations " + runId);
+    return new LayerImages(
+        List.of(
+            new LayerImages.Layer("conv1", "conv", 32, List.of(2, 1, 3, 1), -1, 1, "AID/YGBg"),
+            new LayerImages.Layer("output", "output", 3, List.of(3, 1, 1, 1), 0, 0, "AAAA")));
   }
 
   @Override

@@ -35,6 +35,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.StackPane;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -283,6 +284,33 @@ class TryPaneTest {
   private static ModelDetails details(Preparation preparation) {
     return new ModelDetails(
         new ModelInputs("run", List.of("cat", "dog"), List.of(8, 8), preparation), List.of());
+  }
+
+  @Test
+  void saysWhereTheModelLooksAndShowsItsLayersOnlyWhileThePaneIsSeen() throws Exception {
+    TryPane pane = ready(ModelDetails.UNKNOWN, Language.ENGLISH);
+    List<Path> file = List.of(picture("seven.png"));
+
+    assertThat(after(pane, () -> pane.open(file)))
+        .anyMatch(text -> text.matches("Orange speaks for .7., .* 91.* becomes 40.*"));
+    api.flat = true;
+    assertThat(
+            after(
+                pane,
+                () -> pane.show(List.of(FakeModelApi.learning("run", ModelType.MLP, 1, 20L)))))
+        .anyMatch(text -> text.startsWith("No single part decides"));
+    assertThat(after(pane, () -> ((ToggleButton) pane.lookup("#try-activations")).fire()))
+        .contains("conv1", "32 channels, the first 2 shown", "3 units");
+    after(pane, () -> pane.setVisible(false));
+    after(pane, () -> pane.show(List.of(FakeModelApi.learning("run", ModelType.MLP, 1, 30L))));
+
+    assertThat(api.explanations)
+        .containsExactly(
+            "explain run step 1",
+            "explain run step 2",
+            "explain run step 1",
+            "explain run step 2",
+            "activations run");
   }
 
   private Path picture(String name) throws IOException {

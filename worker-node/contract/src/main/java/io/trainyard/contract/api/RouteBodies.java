@@ -30,9 +30,11 @@ import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.encoder.EncoderList;
 import io.trainyard.contract.encoder.EncoderView;
+import io.trainyard.contract.model.Explanation;
 import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemRequest;
 import io.trainyard.contract.model.ItemsRequest;
+import io.trainyard.contract.model.LayerImages;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
@@ -87,7 +89,8 @@ public final class RouteBodies {
       case UPLOAD_PUBLISH -> Optional.of(PublishRequest.class);
       case UPLOAD_CHANGE -> Optional.of(UploadChange.class);
       case MODEL_THRESHOLD -> Optional.of(Threshold.class);
-      case MODEL_PREDICT, MODEL_SIMILAR -> Optional.of(ItemRequest.class);
+      case MODEL_PREDICT, MODEL_SIMILAR, MODEL_EXPLANATION, MODEL_ACTIVATIONS ->
+          Optional.of(ItemRequest.class);
       case MODEL_PREDICTIONS -> Optional.of(ItemsRequest.class);
       case TOKEN_CREATE -> Optional.of(TokenRequest.class);
       default -> Optional.empty();
@@ -156,6 +159,8 @@ public final class RouteBodies {
       case MODEL_IMPROVEMENT -> Optional.of(Improvement.class);
       case MODEL_SIMILAR -> Optional.of(SimilarPictures.class);
       case MODEL_CLIP -> Optional.of(HeardClip.class);
+      case MODEL_EXPLANATION -> Optional.of(Explanation.class);
+      case MODEL_ACTIVATIONS, MODEL_FILTERS -> Optional.of(LayerImages.class);
       case MODEL_INPUTS -> Optional.of(ModelInputs.class);
       case MODEL_PREDICTIONS -> Optional.of(PredictionList.class);
       case ENCODERS -> Optional.of(EncoderList.class);

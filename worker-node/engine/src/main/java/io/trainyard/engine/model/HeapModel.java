@@ -2,6 +2,7 @@ package io.trainyard.engine.model;
 
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.encoder.LoraAdapters;
 import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.probe.LayerObserver;
@@ -92,6 +93,11 @@ public final class HeapModel implements PredictingModel {
   @Override
   public @Nullable LoraAdapters adapters() {
     return adapters;
+  }
+
+  @Override
+  public FloatArray firstParameters() {
+    return FloatArray.of(parameters.get(0));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.trainyard.engine.model;
 
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.encoder.LoraAdapters;
 import io.trainyard.engine.novelty.NoveltyDetector;
 import java.util.List;
@@ -18,6 +19,9 @@ public sealed interface PredictingModel permits TrainedModel, HeapModel {
 
   /** Returns the LoRA adapters, or null if the encoder is not fine-tuned. */
   @Nullable LoraAdapters adapters();
+
+  /** Returns the parameters of the first network, without copying them. */
+  FloatArray firstParameters();
 
   /** Returns how many items go through the network together, which is fewer for large items. */
   int batchSize();

@@ -251,6 +251,11 @@ public final class TrainedModel implements PredictingModel {
   }
 
   @Override
+  public FloatArray firstParameters() {
+    return network().liveParameters();
+  }
+
+  @Override
   public int batchSize() {
     return batchSize(network().layout());
   }

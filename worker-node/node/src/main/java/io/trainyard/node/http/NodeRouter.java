@@ -14,6 +14,7 @@ import io.trainyard.node.http.route.ClusterRoutes;
 import io.trainyard.node.http.route.DatasetRoutes;
 import io.trainyard.node.http.route.DocsRoutes;
 import io.trainyard.node.http.route.EncoderRoutes;
+import io.trainyard.node.http.route.ExplanationRoutes;
 import io.trainyard.node.http.route.ExportRoute;
 import io.trainyard.node.http.route.HealthRoutes;
 import io.trainyard.node.http.route.ItemRoutes;
@@ -156,6 +157,7 @@ record NodeRouter(
                 master.runs(), master.datasets(), master.models(), master.assessments(), version))
         .addTo(handlers, executors.predictions());
     new AssessmentRoutes(master.assessments(), master.predictor()).addTo(handlers, executors);
+    new ExplanationRoutes(master.predictor()).addTo(handlers, executors);
     Map<String, String> kafkaClient = new HashMap<>();
     config.kafka().configFile().ifPresent(file -> kafkaClient.putAll(file.values()));
     kafkaClient.put("bootstrap.servers", String.join(",", kafka));

@@ -14,6 +14,7 @@ import io.trainyard.contract.internal.converter.HeifFile;
  *     model is loaded
  * @param batches predictions for many items
  * @param conversions predictions for a HEIC or AVIF file, which wait for another program
+ * @param explanations heat maps, which take seconds with an encoder, filters and activations
  */
 public record RequestExecutors(
     RequestExecutor shortCalls,
@@ -23,7 +24,8 @@ public record RequestExecutors(
     RequestExecutor predictions,
     RequestExecutor rows,
     RequestExecutor batches,
-    RequestExecutor conversions)
+    RequestExecutor conversions,
+    RequestExecutor explanations)
     implements AutoCloseable {
 
   /** The largest body that waits in the long queue. */
@@ -50,7 +52,8 @@ public record RequestExecutors(
         new RequestExecutor("predictions", 1, 16, registry),
         new RequestExecutor("rows", 8, 256, registry),
         new RequestExecutor("batches", 4, 8, registry),
-        new RequestExecutor("conversions", 1, 16, registry));
+        new RequestExecutor("conversions", 1, 16, registry),
+        new RequestExecutor("explanations", 2, 16, registry));
   }
 
   @Override
@@ -63,5 +66,6 @@ public record RequestExecutors(
     rows.close();
     batches.close();
     conversions.close();
+    explanations.close();
   }
 }

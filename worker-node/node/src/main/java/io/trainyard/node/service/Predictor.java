@@ -2,8 +2,10 @@ package io.trainyard.node.service;
 
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.model.Explanation;
 import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.LayerImages;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Classifies items with stored models. A model is named by a run's id or name, a label, a model's
@@ -38,6 +41,20 @@ public interface Predictor {
 
   /** Returns the positions of the training pictures that are most like an item. */
   SimilarPictures nearest(String model, Item item);
+
+  /**
+   * Finds the parts of a picture, or the words of a row, that decide the answer.
+   *
+   * @param label the class or tag to explain; null for the model's answer
+   * @param step the step after which to stop, from 1
+   */
+  Explanation explain(String model, Item item, @Nullable String label, int step) throws IOException;
+
+  /** Returns what each layer of the model's first network makes of an item. */
+  LayerImages activations(String model, Item item);
+
+  /** Returns the filters of the layer that receives a picture. */
+  LayerImages filters(String model);
 
   /** Returns a sound file as the model hears it. */
   HeardClip clip(String model, byte[] file);

@@ -7,8 +7,10 @@ import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.OneClass;
 import io.trainyard.contract.model.ClassProbability;
+import io.trainyard.contract.model.Explanation;
 import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.LayerImages;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
@@ -157,6 +159,25 @@ record FakeModels(FakeBackend backend) implements Models, Predictor, Assessments
   @Override
   public SimilarPictures withPictures(SimilarPictures positions) {
     return positions;
+  }
+
+  @Override
+  public Explanation explain(String model, Item item, @Nullable String label, int step) {
+    return backend.answer(
+        "explain " + model + " " + describe(item) + " " + label + " " + step,
+        Route.MODEL_EXPLANATION,
+        Explanation.class);
+  }
+
+  @Override
+  public LayerImages activations(String model, Item item) {
+    return backend.answer(
+        "activations " + model + " " + describe(item), Route.MODEL_ACTIVATIONS, LayerImages.class);
+  }
+
+  @Override
+  public LayerImages filters(String model) {
+    return backend.answer("filters " + model, Route.MODEL_FILTERS, LayerImages.class);
   }
 
   @Override

@@ -52,7 +52,7 @@ public record AssessmentRoutes(Assessments assessments, Predictor predictor) {
   }
 
   private SimilarPictures similar(RouteRequest request) {
-    Item item = SingleItemPredictRoutes.item(request, PictureUse.Invert.AUTO, PictureUse.Fit.AUTO);
+    Item item = SingleItemPredictRoutes.item(request);
     return assessments.withPictures(predictor.nearest(request.pathParameter("model"), item));
   }
 

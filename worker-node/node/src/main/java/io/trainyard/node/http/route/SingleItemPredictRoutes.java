@@ -63,16 +63,16 @@ public record SingleItemPredictRoutes(Predictor predictor) {
   }
 
   /** Returns the picture or the JSON in the body. */
-  static Item item(RouteRequest request, Invert invert, Fit fit) {
+  static Item item(RouteRequest request) {
+    Invert invert = request.enumParameter("invert", Invert.class).orElse(Invert.AUTO);
+    Fit fit = request.enumParameter("fit", Fit.class).orElse(Fit.AUTO);
     return PICTURE_TYPES.contains(request.mediaType()) && request.bytes().length > 0
         ? new Item.Picture(request.bytes(), invert, fit)
         : JsonItem.of(request.json(ItemRequest.class), request.bytes());
   }
 
   private Prediction predict(RouteRequest request) {
-    Invert invert = request.enumParameter("invert", Invert.class).orElse(Invert.AUTO);
-    Fit fit = request.enumParameter("fit", Fit.class).orElse(Fit.AUTO);
-    Item item = item(request, invert, fit);
+    Item item = item(request);
     return predictor.reading(request.rowOptions()).predict(request.pathParameter("model"), item);
   }
 }

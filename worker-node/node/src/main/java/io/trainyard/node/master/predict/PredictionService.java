@@ -2,13 +2,16 @@ package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.SampleList;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.OneClass;
 import io.trainyard.contract.internal.label.TagSet;
+import io.trainyard.contract.model.Explanation;
 import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.LayerImages;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
@@ -22,6 +25,8 @@ import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.engine.encoder.Embedding;
+import io.trainyard.engine.explain.ActivationImages;
+import io.trainyard.engine.explain.FilterImages;
 import io.trainyard.engine.kind.InferenceModel;
 import io.trainyard.engine.kind.WholeTablePredictor;
 import io.trainyard.engine.model.ModelProvenance;
@@ -36,6 +41,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Classifies items with stored models. Blocking; safe for use by any thread. */
 public final class PredictionService implements Predictor {
@@ -46,6 +52,7 @@ public final class PredictionService implements Predictor {
 
   private final Supplier<RunRegistry> registry;
   private final StoredNetworks networks;
+  private final Explainer explainer;
   private final Function<String, DatasetManifest> manifests;
   private final TestData testData;
   private final LongSupplier nanoTime;
@@ -54,12 +61,14 @@ public final class PredictionService implements Predictor {
   private PredictionService(
       Supplier<RunRegistry> registry,
       StoredNetworks networks,
+      Explainer explainer,
       Function<String, DatasetManifest> manifests,
       TestData testData,
       LongSupplier nanoTime,
       RowOptions rows) {
     this.registry = registry;
     this.networks = networks;
+    this.explainer = explainer;
     this.manifests = manifests;
     this.testData = testData;
     this.nanoTime = nanoTime;
@@ -82,6 +91,7 @@ public final class PredictionService implements Predictor {
     this(
         registry,
         new StoredNetworks(loader, encoder, nativeThread),
+        new Explainer(),
         manifests,
         testData,
         nanoTime,
@@ -90,17 +100,15 @@ public final class PredictionService implements Predictor {
 
   @Override
   public Predictor reading(RowOptions options) {
-    return new PredictionService(registry, networks, manifests, testData, nanoTime, options);
+    return new PredictionService(
+        registry, networks, explainer, manifests, testData, nanoTime, options);
   }
 
   @Override
   public Prediction predict(String model, Item item) {
     long start = nanoTime.getAsLong();
     OpenModel open = open(model);
-    ItemPreparer preparer = preparerOf(open.provenance());
-    preparer.checkKind(item.getClass());
-    PreparedItem prepared =
-        rows.strict() ? preparer.prepare(item).strictly() : preparer.prepare(item);
+    PreparedItem prepared = prepare(open, item);
     StoredNetworks.Answer answer = networks.predict(open, List.of(prepared.content())).get(0);
     ItemPrediction prediction = Answers.of(open, "1", prepared, answer, answer.numbers().length);
     if (prediction.error() != null) {
@@ -118,10 +126,8 @@ public final class PredictionService implements Predictor {
       return new SimilarPictures(trained.datasetId(), List.of());
     }
     DatasetManifest manifest = manifests.apply(trained.datasetId());
-    ItemPreparer preparer = preparerOf(trained);
-    preparer.checkKind(item.getClass());
     // Only the frozen encoder has stored embeddings.
-    float[] numbers = networks.embed(embedding, preparer.prepare(item).content());
+    float[] numbers = networks.embed(embedding, prepare(open, item).content());
     List<Split> pooled =
         Boolean.TRUE.equals(manifest.testDrawn())
             ? List.of(Split.values())
@@ -130,6 +136,32 @@ public final class PredictionService implements Predictor {
     return new SimilarPictures(
         trained.datasetId(),
         new SimilarPictureFinder(manifest, embedding, testData).find(numbers, learned));
+  }
+
+  @Override
+  public Explanation explain(String model, Item item, @Nullable String label, int step)
+      throws IOException {
+    OpenModel open = open(model);
+    return explainer.explain(networks, open, prepare(open, item), label, step);
+  }
+
+  @Override
+  public LayerImages activations(String model, Item item) {
+    OpenModel open = open(model);
+    float[] input = networks.networkInputs(open, List.of(prepare(open, item).content())).get(0);
+    return ActivationImages.of(
+        open.provenance().layout().description(),
+        networks.use(open, loaded -> loaded.layerOutputs(input)));
+  }
+
+  @Override
+  public LayerImages filters(String model) {
+    OpenModel open = open(model);
+    ModelProvenance trained = open.provenance();
+    return trained.kind().offers(Encoder.Input.PICTURES, trained.layout().itemShape())
+        ? networks.use(
+            open, loaded -> new FilterImages(trained.layout(), loaded.firstParameters()).images())
+        : new LayerImages(List.of());
   }
 
   @Override
@@ -201,6 +233,12 @@ public final class PredictionService implements Predictor {
     }
     sink.flush();
     return preparer.notes();
+  }
+
+  private PreparedItem prepare(OpenModel model, Item item) {
+    ItemPreparer preparer = preparerOf(model.provenance());
+    preparer.checkKind(item.getClass());
+    return rows.strict() ? preparer.prepare(item).strictly() : preparer.prepare(item);
   }
 
   private ItemPreparer preparerOf(ModelProvenance model) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -92,15 +93,20 @@ final class StoredNetworks {
 
   /** Returns the model's answer for the numbers that the network receives. */
   float[][] classify(OpenModel model, List<float[]> items) {
+    return use(model, loaded -> loaded.predict(items));
+  }
+
+  /** Works with the model's networks on a thread that may use them. */
+  <T> T use(OpenModel model, Function<PredictingModel, T> work) {
     if (model.inHeap() != null) {
-      return model.inHeap().predict(items);
+      return work.apply(model.inHeap());
     }
     return onNativeThread(
         () ->
             // Predictions with other models may have removed it from memory.
-            load(model.file())
-                .orElseThrow(() -> ModelFileReference.missingFile(model.file().run()))
-                .predict(items));
+            work.apply(
+                load(model.file())
+                    .orElseThrow(() -> ModelFileReference.missingFile(model.file().run()))));
   }
 
   private Optional<OpenModel> tryOpen(ModelFileReference file) throws IOException {

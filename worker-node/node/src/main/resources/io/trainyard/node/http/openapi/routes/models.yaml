@@ -86,7 +86,8 @@ routes:
       checkpoint makes the prediction. If too many requests wait, the node answers BUSY.
       {{> model-reference}}
     query:
-      {{> item-parameters}}
+      {{> picture-parameters}}
+      {{> row-parameters}}
     request:
       files:
         {{> picture-files}}
@@ -182,6 +183,51 @@ routes:
           schema: {type: string, format: binary}
     errors: [MODEL_NOT_FOUND, DATASET_NOT_FOUND, INVALID_ITEM, MODEL_TOO_LARGE, CASSANDRA_UNAVAILABLE]
 
+  MODEL_EXPLANATION:
+    summary: Show which parts of a picture or text decide
+    description: >-
+      Takes a picture, or a row with texts, like the route for one prediction. The master hides each
+      part in turn and predicts again. An `effect` is what the answer loses without the part: log-odds
+      of the class or tag, or for a number, multiples of half its range. The `picture` is the one that
+      the model receives, and its `effects` are a grid over it. If the answer is `flat`, no part decides.
+      {{> model-reference}}
+    query:
+      - name: label
+        description: The class or tag to explain; by default, the first of the prediction.
+        schema: {type: string}
+      - name: step
+        description: >-
+          The step after which to answer; by default, the last. Each takes about a second, and the
+          master remembers those that are done.
+        schema: {type: integer, minimum: 1}
+      {{> picture-parameters}}
+    request:
+      files:
+        {{> picture-files}}
+    errors: [MODEL_NOT_FOUND, DATASET_NOT_FOUND, INVALID_ITEM, MODEL_TOO_LARGE, CASSANDRA_UNAVAILABLE]
+
+  MODEL_ACTIVATIONS:
+    summary: Show what each layer makes of an item
+    description: >-
+      Takes an item like the route for one prediction. Returns the first 16 channels or 256 units of
+      each layer, with at most 32 pixels a side. Of several networks, the first is shown, and of a
+      model with an encoder, the layers after it.
+      {{> model-reference}}
+    query:
+      {{> picture-parameters}}
+    request:
+      files:
+        {{> picture-files}}
+    errors: [MODEL_NOT_FOUND, DATASET_NOT_FOUND, INVALID_ITEM, MODEL_TOO_LARGE, CASSANDRA_UNAVAILABLE]
+
+  MODEL_FILTERS:
+    summary: Show the filters of the first layer
+    description: >-
+      Returns the first 64 filters of the convolution or dense layer that receives a picture. After
+      a whitening layer, the first learned filters follow. Other models have no `layers`.
+      {{> model-reference}}
+    errors: [MODEL_NOT_FOUND, MODEL_TOO_LARGE, CASSANDRA_UNAVAILABLE]
+
   MODEL_PREDICTIONS:
     summary: Predict for several items
     description: >-
@@ -197,7 +243,8 @@ routes:
       - name: top
         description: Number of classes to return for each item.
         schema: {type: integer, default: 3, minimum: 1, maximum: 1000}
-      {{> item-parameters}}
+      {{> picture-parameters}}
+      {{> row-parameters}}
       - name: probabilities
         description: Whether an answer in CSV of two classes has a last column `probability_CLASS` for each, to sort rows by risk.
         schema: {type: boolean, default: false}
