@@ -1,10 +1,12 @@
 package io.trainyard.simd.featuremap.convolution;
 
 import static io.trainyard.simd.VectorWidth.LANES;
-import static io.trainyard.simd.featuremap.FeatureMap.BLOCK;
+import static io.trainyard.simd.featuremap.convolution.BlockedMatrices.PANEL;
 import static io.trainyard.simd.featuremap.convolution.BlockedMatrices.ROW_GROUP;
 
+import io.trainyard.simd.Matrix;
 import io.trainyard.simd.Splitter;
+import io.trainyard.simd.featuremap.FeatureMap;
 import io.trainyard.simd.tile.GemmTile;
 
 /**
@@ -21,11 +23,6 @@ final class BlockedProduct {
   final float[] right;
   final float[] result;
 
-  /** The distance from the first to the second vector of a row. */
-  final int rightGap;
-
-  final int resultGap;
-
   /** The offset of each column of the left operand that takes part. */
   int[] leftColumns = {};
 
@@ -36,7 +33,7 @@ final class BlockedProduct {
   private final BlockedMatrices resultMatrices;
 
   @FunctionalInterface
-  private interface Panel {
+  private interface Part {
     void compute(int leftStart, int rightStart, int resultStart, boolean wide);
   }
 
@@ -47,8 +44,6 @@ final class BlockedProduct {
     this.left = left.array();
     this.right = right.array();
     this.result = result.array();
-    this.rightGap = right.layout().index(0, LANES);
-    this.resultGap = result.layout().index(0, LANES);
   }
 
   /**
@@ -58,11 +53,11 @@ final class BlockedProduct {
    */
   void multiply(int rows, int[] columns, Splitter splitter) {
     leftColumns = columns;
-    forEachPanel(
+    forEachPart(
         (long) rows * columns.length,
         splitter,
         (from, at, to, wide) -> {
-          for (int row = 0; row < rows * BLOCK; row += ROW_GROUP * BLOCK) {
+          for (int row = 0; row < rows * PANEL; row += ROW_GROUP * PANEL) {
             if (wide) {
               ProductKernels.wide(this, from + row, at, to + row);
             } else {
@@ -79,42 +74,44 @@ final class BlockedProduct {
    */
   void addTransposed(int rows, int[] groups, Splitter splitter) {
     depth = rows;
-    int blockStride = leftMatrices.layout().blockStride();
-    forEachPanel(
+    int panelStride = leftMatrices.layout().panelStride();
+    forEachPart(
         (long) rows * groups.length * ROW_GROUP,
         splitter,
         (from, at, to, wide) -> {
           for (int column : groups) {
-            int start = from + column / BLOCK * blockStride + column % BLOCK;
+            int start = from + column / PANEL * panelStride + column % PANEL;
             if (wide) {
-              TransposedProductKernels.wide(this, start, at, to + column * BLOCK);
+              TransposedProductKernels.wide(this, start, at, to + column * PANEL);
             } else {
-              TransposedProductKernels.narrow(this, start, at, to + column * BLOCK);
+              TransposedProductKernels.narrow(this, start, at, to + column * PANEL);
             }
           }
         });
   }
 
-  private void forEachPanel(long productsPerColumn, Splitter splitter, Panel panel) {
-    int columns = resultMatrices.layout().blocks() * BLOCK;
-    int panels = (columns + WIDTH - 1) / WIDTH;
+  private void forEachPart(long productsPerColumn, Splitter splitter, Part part) {
+    int columns = Matrix.roundUp(resultMatrices.layout().columns(), FeatureMap.BLOCK);
+    int parts = (columns + WIDTH - 1) / WIDTH;
     int leftOrigin = leftMatrices.origin();
     int leftStride = leftMatrices.layout().pointStride();
     int rightOrigin = rightMatrices.origin();
-    int rightStride = rightMatrices.layout().blockStride();
+    int rightStride = rightMatrices.layout().pointStride();
+    int rightPanel = rightMatrices.layout().panelStride();
     int resultOrigin = resultMatrices.origin();
-    int resultStride = resultMatrices.layout().blockStride();
+    int resultStride = resultMatrices.layout().pointStride();
+    int resultPanel = resultMatrices.layout().panelStride();
     long cost = productsPerColumn * WIDTH / Splitter.PRODUCTS_PER_COPY;
     splitter.forEachRow(
-        resultMatrices.layout().points() * panels,
+        resultMatrices.layout().points() * parts,
         cost,
         i -> {
-          int column = i % panels * WIDTH;
-          int block = (i / panels * columns + column) / BLOCK;
-          panel.compute(
-              leftOrigin + i / panels * leftStride,
-              rightOrigin + block * rightStride + column % BLOCK,
-              resultOrigin + block * resultStride + column % BLOCK,
+          int point = i / parts;
+          int column = i % parts * WIDTH;
+          part.compute(
+              leftOrigin + point * leftStride,
+              rightOrigin + column / PANEL * rightPanel + point * rightStride + column % PANEL,
+              resultOrigin + column / PANEL * resultPanel + point * resultStride + column % PANEL,
               WIDTH > LANES && columns - column > LANES);
         });
   }

@@ -2,7 +2,7 @@ package io.trainyard.simd.featuremap.convolution;
 
 import static io.trainyard.simd.VectorWidth.FLOATS;
 import static io.trainyard.simd.VectorWidth.LANES;
-import static io.trainyard.simd.featuremap.FeatureMap.BLOCK;
+import static io.trainyard.simd.featuremap.convolution.BlockedMatrices.PANEL;
 import static io.trainyard.simd.featuremap.convolution.BlockedMatrices.ROW_GROUP;
 
 import io.trainyard.simd.AlignedFloats;
@@ -181,9 +181,9 @@ public final class Conv2dLayer implements Layer {
       int to = outputs.origin() + outputs.layout().index(lowering.biasPoint(), column);
       FloatVector term = FloatVector.fromArray(FLOATS, bias, column);
       for (int row = 0; row < rows; row++) {
-        FloatVector.fromArray(FLOATS, target, to + row * BLOCK)
+        FloatVector.fromArray(FLOATS, target, to + row * PANEL)
             .add(term)
-            .intoArray(target, to + row * BLOCK);
+            .intoArray(target, to + row * PANEL);
       }
     }
   }

@@ -155,7 +155,7 @@ final class Im2ColLowering implements Lowering {
       int to = firstRow + columns[i];
       for (int row = 0; row < count; row++) {
         FloatVector.fromArray(FLOATS, source, from + pixels[first + row])
-            .intoArray(target, to + row * BLOCK);
+            .intoArray(target, to + row * BlockedMatrices.PANEL);
       }
     }
   }
@@ -171,7 +171,7 @@ final class Im2ColLowering implements Lowering {
       int from = firstRow + outputColumns[i];
       int to = item.origin + outputOffsets[i];
       for (int row = 0; row < count; row++) {
-        FloatVector.fromArray(FLOATS, source, from + row * BLOCK)
+        FloatVector.fromArray(FLOATS, source, from + row * BlockedMatrices.PANEL)
             .intoArray(target, to + outputPixels[first + row]);
       }
     }

@@ -2,7 +2,7 @@ package io.trainyard.simd.featuremap.convolution;
 
 import static io.trainyard.simd.VectorWidth.FLOATS;
 import static io.trainyard.simd.VectorWidth.LANES;
-import static io.trainyard.simd.featuremap.FeatureMap.BLOCK;
+import static io.trainyard.simd.featuremap.convolution.BlockedMatrices.PANEL;
 
 import io.trainyard.simd.AlignedFloats;
 import io.trainyard.simd.Elementwise;
@@ -16,7 +16,7 @@ import jdk.incubator.vector.FloatVector;
 
 /**
  * Converts the filters of a convolution into the matrices of its {@link Lowering}, and the gradient
- * of those matrices back. It works on one block of columns at a time.
+ * of those matrices back. It works on one panel of columns at a time.
  */
 final class LoweredWeights {
   private final LayerParameters weights;
@@ -69,22 +69,22 @@ final class LoweredWeights {
     BlockedMatrices.Layout layout =
         new BlockedMatrices.Layout(transform.length, rows.length, columns.length);
     BlockedMatrices result = layout.in(memory);
-    int length = rows.length * BLOCK;
+    int length = rows.length * PANEL;
     splitter.forEachRow(
-        layout.blocks(),
+        layout.panels(),
         4L * length * transform.length,
-        block -> {
+        panel -> {
           AlignedFloats filters = ConvolutionMemory.current().strip(transform[0].length * length);
           Elementwise.zero(filters.array, filters.origin, transform[0].length * length);
-          for (int column = block * BLOCK;
-              column < Math.min(columns.length, (block + 1) * BLOCK);
+          for (int column = panel * PANEL;
+              column < Math.min(columns.length, (panel + 1) * PANEL);
               column++) {
             if (columns[column] >= 0) {
-              readColumn(rows, columns[column], filters.array, filters.origin + column % BLOCK);
+              readColumn(rows, columns[column], filters.array, filters.origin + column % PANEL);
             }
           }
           for (int point = 0; point < transform.length; point++) {
-            int to = result.origin() + layout.index(point, block * BLOCK);
+            int to = result.origin() + layout.index(point, panel * PANEL);
             Elementwise.zero(result.array(), to, length);
             addCombination(
                 transform[point],
@@ -102,10 +102,10 @@ final class LoweredWeights {
   private void readColumn(int[] rows, int column, float[] target, int to) {
     FloatBuffer buffer = weights.buffer();
     int from = weights.offset() + column;
-    int length = rows.length * BLOCK;
+    int length = rows.length * PANEL;
     for (int i = 0; i < transposedTransform.length; i++) {
       for (int row = 0; row < rows.length; row++) {
-        target[to + i * length + row * BLOCK] = buffer.get(from + rows[row] + i);
+        target[to + i * length + row * PANEL] = buffer.get(from + rows[row] + i);
       }
     }
   }
@@ -114,14 +114,14 @@ final class LoweredWeights {
   void emit(List<BlockedMatrices> parts, Splitter splitter, GradientReceiver receiver) {
     BlockedMatrices sum = parts.get(0);
     BlockedMatrices.Layout layout = sum.layout();
-    int length = inputIndexes.length * BLOCK;
+    int length = inputIndexes.length * PANEL;
     splitter.forEachRow(
-        layout.blocks(),
+        layout.panels(),
         (4L + parts.size()) * length * transform.length,
-        block -> {
-          int offset = layout.index(0, block * BLOCK);
+        panel -> {
+          int offset = layout.index(0, panel * PANEL);
           for (BlockedMatrices part : parts.subList(1, parts.size())) {
-            for (int at = offset; at < layout.size(); at += layout.pointStride()) {
+            for (int at = offset; at < offset + layout.panelStride(); at += layout.pointStride()) {
               addScaled(
                   1, part.array(), part.origin() + at, sum.array(), sum.origin() + at, length);
             }
@@ -139,18 +139,18 @@ final class LoweredWeights {
                 filters.origin + i * length,
                 length);
           }
-          emitFilters(block * BLOCK, filters, receiver);
+          emitFilters(panel * PANEL, filters, receiver);
         });
   }
 
   private void emitFilters(int first, AlignedFloats filters, GradientReceiver receiver) {
     float[] gradient = new float[fanIn];
-    int length = inputIndexes.length * BLOCK;
-    for (int filter = first; filter < Math.min(filterIndexes.length, first + BLOCK); filter++) {
+    int length = inputIndexes.length * PANEL;
+    for (int filter = first; filter < Math.min(filterIndexes.length, first + PANEL); filter++) {
       for (int row = 0; row < inputIndexes.length; row++) {
         for (int i = 0; inputIndexes[row] >= 0 && i < transposedTransform.length; i++) {
           gradient[inputIndexes[row] + i] =
-              filters.array[filters.origin + i * length + row * BLOCK + filter - first];
+              filters.array[filters.origin + i * length + row * PANEL + filter - first];
         }
       }
       receiver.accept(weights.offset() + filterIndexes[filter], gradient, 0, fanIn, true);

@@ -2,10 +2,12 @@ package io.trainyard.simd.featuremap.convolution;
 
 import static io.trainyard.simd.VectorWidth.FLOATS;
 import static io.trainyard.simd.VectorWidth.LANES;
-import static io.trainyard.simd.featuremap.FeatureMap.BLOCK;
+import static io.trainyard.simd.featuremap.convolution.BlockedMatrices.PANEL;
 
 import io.trainyard.simd.AlignedFloats;
 import io.trainyard.simd.Elementwise;
+import io.trainyard.simd.Matrix;
+import io.trainyard.simd.featuremap.FeatureMap;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -30,7 +32,7 @@ final class PieceGradients {
     this.layout = layout;
     this.memory = Stream.generate(AlignedFloats::new).limit(pieces).toArray(AlignedFloats[]::new);
     this.weights = new BlockedMatrices[pieces];
-    this.biases = new float[pieces][layout.blocks() * BLOCK];
+    this.biases = new float[pieces][Matrix.roundUp(layout.columns(), FeatureMap.BLOCK)];
   }
 
   void startBatch() {
@@ -55,7 +57,7 @@ final class PieceGradients {
       int from = gradOutputs.origin() + gradOutputs.layout().index(point, column);
       FloatVector sum = FloatVector.zero(FLOATS);
       for (int row = 0; row < rows; row++) {
-        sum = sum.add(FloatVector.fromArray(FLOATS, source, from + row * BLOCK));
+        sum = sum.add(FloatVector.fromArray(FLOATS, source, from + row * PANEL));
       }
       sum.add(FloatVector.fromArray(FLOATS, biases[piece], column))
           .intoArray(biases[piece], column);

@@ -2,7 +2,8 @@ package io.trainyard.simd.featuremap.convolution;
 
 import static io.trainyard.simd.VectorWidth.FLOATS;
 import static io.trainyard.simd.VectorWidth.INDEX_MASK;
-import static io.trainyard.simd.featuremap.FeatureMap.BLOCK;
+import static io.trainyard.simd.VectorWidth.LANES;
+import static io.trainyard.simd.featuremap.convolution.BlockedMatrices.PANEL;
 
 import jdk.incubator.vector.FloatVector;
 
@@ -22,16 +23,16 @@ final class TransposedProductKernels {
     int at = rightStart & INDEX_MASK;
     int to = resultStart & INDEX_MASK;
     FloatVector a0 = FloatVector.fromArray(FLOATS, result, to);
-    FloatVector a1 = FloatVector.fromArray(FLOATS, result, to + BLOCK);
-    FloatVector a2 = FloatVector.fromArray(FLOATS, result, to + 2 * BLOCK);
-    FloatVector a3 = FloatVector.fromArray(FLOATS, result, to + 3 * BLOCK);
-    FloatVector a4 = FloatVector.fromArray(FLOATS, result, to + 4 * BLOCK);
-    FloatVector a5 = FloatVector.fromArray(FLOATS, result, to + 5 * BLOCK);
-    FloatVector a6 = FloatVector.fromArray(FLOATS, result, to + 6 * BLOCK);
-    FloatVector a7 = FloatVector.fromArray(FLOATS, result, to + 7 * BLOCK);
+    FloatVector a1 = FloatVector.fromArray(FLOATS, result, to + PANEL);
+    FloatVector a2 = FloatVector.fromArray(FLOATS, result, to + 2 * PANEL);
+    FloatVector a3 = FloatVector.fromArray(FLOATS, result, to + 3 * PANEL);
+    FloatVector a4 = FloatVector.fromArray(FLOATS, result, to + 4 * PANEL);
+    FloatVector a5 = FloatVector.fromArray(FLOATS, result, to + 5 * PANEL);
+    FloatVector a6 = FloatVector.fromArray(FLOATS, result, to + 6 * PANEL);
+    FloatVector a7 = FloatVector.fromArray(FLOATS, result, to + 7 * PANEL);
     int depth = product.depth & DEPTH_MASK;
-    for (int i = 0; i < depth; i++, at = (at + BLOCK) & INDEX_MASK) {
-      int x = from + i * BLOCK;
+    for (int i = 0; i < depth; i++, at = (at + PANEL) & INDEX_MASK) {
+      int x = from + i * PANEL;
       FloatVector a = FloatVector.fromArray(FLOATS, right, at);
       a0 = FloatVector.broadcast(FLOATS, left[x]).fma(a, a0);
       a1 = FloatVector.broadcast(FLOATS, left[x + 1]).fma(a, a1);
@@ -43,13 +44,13 @@ final class TransposedProductKernels {
       a7 = FloatVector.broadcast(FLOATS, left[x + 7]).fma(a, a7);
     }
     a0.intoArray(result, to);
-    a1.intoArray(result, to + BLOCK);
-    a2.intoArray(result, to + 2 * BLOCK);
-    a3.intoArray(result, to + 3 * BLOCK);
-    a4.intoArray(result, to + 4 * BLOCK);
-    a5.intoArray(result, to + 5 * BLOCK);
-    a6.intoArray(result, to + 6 * BLOCK);
-    a7.intoArray(result, to + 7 * BLOCK);
+    a1.intoArray(result, to + PANEL);
+    a2.intoArray(result, to + 2 * PANEL);
+    a3.intoArray(result, to + 3 * PANEL);
+    a4.intoArray(result, to + 4 * PANEL);
+    a5.intoArray(result, to + 5 * PANEL);
+    a6.intoArray(result, to + 6 * PANEL);
+    a7.intoArray(result, to + 7 * PANEL);
   }
 
   /** Computes two vectors of each row, which takes 19 registers. */
@@ -60,29 +61,27 @@ final class TransposedProductKernels {
     int from = leftStart & INDEX_MASK;
     int at = rightStart & INDEX_MASK;
     int to = resultStart & INDEX_MASK;
-    int gap = product.rightGap & INDEX_MASK;
-    int second = (to + product.resultGap) & INDEX_MASK;
     FloatVector a0 = FloatVector.fromArray(FLOATS, result, to);
-    FloatVector b0 = FloatVector.fromArray(FLOATS, result, second);
-    FloatVector a1 = FloatVector.fromArray(FLOATS, result, to + BLOCK);
-    FloatVector b1 = FloatVector.fromArray(FLOATS, result, second + BLOCK);
-    FloatVector a2 = FloatVector.fromArray(FLOATS, result, to + 2 * BLOCK);
-    FloatVector b2 = FloatVector.fromArray(FLOATS, result, second + 2 * BLOCK);
-    FloatVector a3 = FloatVector.fromArray(FLOATS, result, to + 3 * BLOCK);
-    FloatVector b3 = FloatVector.fromArray(FLOATS, result, second + 3 * BLOCK);
-    FloatVector a4 = FloatVector.fromArray(FLOATS, result, to + 4 * BLOCK);
-    FloatVector b4 = FloatVector.fromArray(FLOATS, result, second + 4 * BLOCK);
-    FloatVector a5 = FloatVector.fromArray(FLOATS, result, to + 5 * BLOCK);
-    FloatVector b5 = FloatVector.fromArray(FLOATS, result, second + 5 * BLOCK);
-    FloatVector a6 = FloatVector.fromArray(FLOATS, result, to + 6 * BLOCK);
-    FloatVector b6 = FloatVector.fromArray(FLOATS, result, second + 6 * BLOCK);
-    FloatVector a7 = FloatVector.fromArray(FLOATS, result, to + 7 * BLOCK);
-    FloatVector b7 = FloatVector.fromArray(FLOATS, result, second + 7 * BLOCK);
+    FloatVector b0 = FloatVector.fromArray(FLOATS, result, to + LANES);
+    FloatVector a1 = FloatVector.fromArray(FLOATS, result, to + PANEL);
+    FloatVector b1 = FloatVector.fromArray(FLOATS, result, to + LANES + PANEL);
+    FloatVector a2 = FloatVector.fromArray(FLOATS, result, to + 2 * PANEL);
+    FloatVector b2 = FloatVector.fromArray(FLOATS, result, to + LANES + 2 * PANEL);
+    FloatVector a3 = FloatVector.fromArray(FLOATS, result, to + 3 * PANEL);
+    FloatVector b3 = FloatVector.fromArray(FLOATS, result, to + LANES + 3 * PANEL);
+    FloatVector a4 = FloatVector.fromArray(FLOATS, result, to + 4 * PANEL);
+    FloatVector b4 = FloatVector.fromArray(FLOATS, result, to + LANES + 4 * PANEL);
+    FloatVector a5 = FloatVector.fromArray(FLOATS, result, to + 5 * PANEL);
+    FloatVector b5 = FloatVector.fromArray(FLOATS, result, to + LANES + 5 * PANEL);
+    FloatVector a6 = FloatVector.fromArray(FLOATS, result, to + 6 * PANEL);
+    FloatVector b6 = FloatVector.fromArray(FLOATS, result, to + LANES + 6 * PANEL);
+    FloatVector a7 = FloatVector.fromArray(FLOATS, result, to + 7 * PANEL);
+    FloatVector b7 = FloatVector.fromArray(FLOATS, result, to + LANES + 7 * PANEL);
     int depth = product.depth & DEPTH_MASK;
-    for (int i = 0; i < depth; i++, at = (at + BLOCK) & INDEX_MASK) {
-      int x = from + i * BLOCK;
+    for (int i = 0; i < depth; i++, at = (at + PANEL) & INDEX_MASK) {
+      int x = from + i * PANEL;
       FloatVector a = FloatVector.fromArray(FLOATS, right, at);
-      FloatVector b = FloatVector.fromArray(FLOATS, right, at + gap);
+      FloatVector b = FloatVector.fromArray(FLOATS, right, at + LANES);
       FloatVector value = FloatVector.broadcast(FLOATS, left[x]);
       a0 = value.fma(a, a0);
       b0 = value.fma(b, b0);
@@ -109,20 +108,20 @@ final class TransposedProductKernels {
       b7 = value.fma(b, b7);
     }
     a0.intoArray(result, to);
-    b0.intoArray(result, second);
-    a1.intoArray(result, to + BLOCK);
-    b1.intoArray(result, second + BLOCK);
-    a2.intoArray(result, to + 2 * BLOCK);
-    b2.intoArray(result, second + 2 * BLOCK);
-    a3.intoArray(result, to + 3 * BLOCK);
-    b3.intoArray(result, second + 3 * BLOCK);
-    a4.intoArray(result, to + 4 * BLOCK);
-    b4.intoArray(result, second + 4 * BLOCK);
-    a5.intoArray(result, to + 5 * BLOCK);
-    b5.intoArray(result, second + 5 * BLOCK);
-    a6.intoArray(result, to + 6 * BLOCK);
-    b6.intoArray(result, second + 6 * BLOCK);
-    a7.intoArray(result, to + 7 * BLOCK);
-    b7.intoArray(result, second + 7 * BLOCK);
+    b0.intoArray(result, to + LANES);
+    a1.intoArray(result, to + PANEL);
+    b1.intoArray(result, to + LANES + PANEL);
+    a2.intoArray(result, to + 2 * PANEL);
+    b2.intoArray(result, to + LANES + 2 * PANEL);
+    a3.intoArray(result, to + 3 * PANEL);
+    b3.intoArray(result, to + LANES + 3 * PANEL);
+    a4.intoArray(result, to + 4 * PANEL);
+    b4.intoArray(result, to + LANES + 4 * PANEL);
+    a5.intoArray(result, to + 5 * PANEL);
+    b5.intoArray(result, to + LANES + 5 * PANEL);
+    a6.intoArray(result, to + 6 * PANEL);
+    b6.intoArray(result, to + LANES + 6 * PANEL);
+    a7.intoArray(result, to + 7 * PANEL);
+    b7.intoArray(result, to + LANES + 7 * PANEL);
   }
 }

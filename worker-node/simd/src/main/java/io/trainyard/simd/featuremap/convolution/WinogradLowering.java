@@ -1,13 +1,10 @@
 package io.trainyard.simd.featuremap.convolution;
 
-import static io.trainyard.simd.VectorWidth.LANES;
 import static io.trainyard.simd.featuremap.FeatureMap.BLOCK;
 
 import io.trainyard.simd.AlignedFloats;
-import io.trainyard.simd.Elementwise;
 import io.trainyard.simd.Matrix;
 import io.trainyard.simd.featuremap.FeatureMap;
-import io.trainyard.simd.featuremap.convolution.WinogradTransforms.Walk;
 import java.util.stream.IntStream;
 
 /**
@@ -23,42 +20,24 @@ import java.util.stream.IntStream;
  * whole, and horizontally tile by tile.
  */
 final class WinogradLowering implements Lowering {
-  private static final int TILE = 4;
-  private static final int SIDE = 6;
+  static final int TILE = 4;
+  static final int SIDE = 6;
   static final int POINTS = SIDE * SIDE;
 
   /** With fewer channels, the transforms take longer than they save. */
   private static final int MIN_CHANNELS = 8;
 
   private final int tilesAcross;
-  private final Side input;
-  private final Side output;
-
-  /**
-   * The input or the output.
-   *
-   * @param vertical visits the columns of a strip
-   * @param horizontal visits the six rows of each tile of a strip
-   * @param points visits the same rows in the matrices
-   */
-  private record Side(
-      FeatureMap map, BlockedMatrices.Layout layout, Walk vertical, Walk horizontal, Walk points) {
-    int start(AlignedFloats item, int strip) {
-      return item.origin + strip * TILE * map.rowSize();
-    }
-
-    AlignedFloats strip() {
-      return ConvolutionMemory.current().strip(SIDE * map.rowSize());
-    }
-  }
+  private final WinogradSide input;
+  private final WinogradSide output;
 
   WinogradLowering(Conv2d convolution, FeatureMap in) {
     FeatureMap out = convolution.output(in);
     int height = Matrix.roundUp(out.height(), TILE);
     int width = Matrix.roundUp(out.width(), TILE);
     this.tilesAcross = width / TILE;
-    this.input = side(in.resized(height + 2, width + 2));
-    this.output = side(out.resized(height, width));
+    this.input = new WinogradSide(in.resized(height + 2, width + 2), tilesAcross);
+    this.output = new WinogradSide(out.resized(height, width), tilesAcross);
   }
 
   static boolean suits(Conv2d convolution, FeatureMap input) {
@@ -69,31 +48,6 @@ final class WinogradLowering implements Lowering {
         && input.stride() % BLOCK == 0
         && output.pixels() > TILE
         && output.width() <= TILE * MAX_TILES;
-  }
-
-  private Side side(FeatureMap map) {
-    BlockedMatrices.Layout layout = new BlockedMatrices.Layout(POINTS, MAX_TILES, map.channels());
-    int vectors = map.stride() / LANES;
-    int perRow = tilesAcross * vectors;
-    return new Side(
-        map,
-        layout,
-        new Walk(IntStream.range(0, map.width() * vectors).map(i -> i * LANES), map.rowSize()),
-        new Walk(
-            IntStream.range(0, SIDE * perRow)
-                .map(
-                    i ->
-                        i / perRow * map.rowSize()
-                            + i % perRow / vectors * TILE * map.stride()
-                            + i % vectors * LANES),
-            map.stride()),
-        new Walk(
-            IntStream.range(0, SIDE * perRow)
-                .map(
-                    i ->
-                        layout.index(i / perRow * SIDE, i % vectors * LANES)
-                            + i % perRow / vectors * BLOCK),
-            layout.pointStride()));
   }
 
   @Override
@@ -158,14 +112,14 @@ final class WinogradLowering implements Lowering {
       WinogradTransforms.input(
           item.array,
           input.start(item, strips.first() + i),
-          input.vertical,
+          input.itemColumns,
           strip.array,
           strip.origin,
-          input.vertical);
+          input.stripColumns);
       WinogradTransforms.input(
           strip.array,
           strip.origin,
-          input.horizontal,
+          input.stripRows,
           inputs.array(),
           row(inputs, strips, i),
           input.points);
@@ -182,14 +136,14 @@ final class WinogradLowering implements Lowering {
           output.points,
           strip.array,
           strip.origin,
-          output.horizontal);
+          output.stripRows);
       WinogradTransforms.output(
           strip.array,
           strip.origin,
-          output.vertical,
+          output.stripColumns,
           item.array,
           output.start(item, strips.first() + i),
-          output.vertical);
+          output.itemColumns);
     }
   }
 
@@ -200,14 +154,14 @@ final class WinogradLowering implements Lowering {
       WinogradTransforms.gradOutput(
           item.array,
           output.start(item, strips.first() + i),
-          output.vertical,
+          output.itemColumns,
           strip.array,
           strip.origin,
-          output.vertical);
+          output.stripColumns);
       WinogradTransforms.gradOutput(
           strip.array,
           strip.origin,
-          output.horizontal,
+          output.stripRows,
           gradOutputs.array(),
           row(gradOutputs, strips, i),
           output.points);
@@ -218,24 +172,21 @@ final class WinogradLowering implements Lowering {
   public void addGradInput(BlockedMatrices gradInputs, Strips strips, AlignedFloats item) {
     AlignedFloats strip = input.strip();
     for (int i = 0; i < strips.count(); i++) {
-      for (int row = 0; row < SIDE; row++) {
-        Elementwise.zero(
-            strip.array, strip.origin + row * input.map.rowSize(), 2 * input.map.stride());
-      }
+      WinogradTransforms.clear(strip.array, strip.origin, input.stripStart);
       WinogradTransforms.gradInput(
           gradInputs.array(),
           row(gradInputs, strips, i),
           input.points,
           strip.array,
           strip.origin,
-          input.horizontal);
+          input.stripRows);
       WinogradTransforms.gradInput(
           strip.array,
           strip.origin,
-          input.vertical,
+          input.stripColumns,
           item.array,
           input.start(item, strips.first() + i),
-          input.vertical);
+          input.itemColumns);
     }
   }
 

@@ -2,13 +2,14 @@ package io.trainyard.simd.featuremap.convolution;
 
 import static io.trainyard.simd.VectorWidth.FLOATS;
 import static io.trainyard.simd.VectorWidth.INDEX_MASK;
+import static io.trainyard.simd.featuremap.convolution.BlockedMatrices.POINT_STRIDE;
 
-import java.util.stream.IntStream;
 import jdk.incubator.vector.FloatVector;
 
 /**
  * The transforms of Winograd's F(4, 3) along one axis, for the points 0, ±1, ±2 and infinity. Each
- * call transforms many rows or columns of tiles, one vector of channels at a time.
+ * call transforms many rows or columns of tiles, one vector of channels at a time. The six points
+ * of one lie at a distance of {@link BlockedMatrices#POINT_STRIDE}.
  */
 final class WinogradTransforms {
   /** The matrix G, which turns three weights into six points. */
@@ -21,13 +22,13 @@ final class WinogradTransforms {
     {0, 0, 1}
   };
 
-  /** Where each row or column begins, and the distance between its elements. */
+  /** Where each row or column of pixels begins, and the distance between its pixels. */
   static final class Walk {
     private final int[] offsets;
     private final int stride;
 
-    Walk(IntStream offsets, int stride) {
-      this.offsets = offsets.toArray();
+    Walk(int[] offsets, int stride) {
+      this.offsets = offsets;
       this.stride = stride;
     }
   }
@@ -38,11 +39,9 @@ final class WinogradTransforms {
   private WinogradTransforms() {}
 
   /** Applies Bᵀ: six pixels become six points. */
-  static void input(float[] source, int from, Walk reading, float[] target, int to, Walk writing) {
+  static void input(float[] source, int from, Walk reading, float[] target, int to, int[] targets) {
     int[] sources = reading.offsets;
-    int[] targets = writing.offsets;
     int in = reading.stride & STRIDE_MASK;
-    int out = writing.stride & STRIDE_MASK;
     FloatVector two = FloatVector.broadcast(FLOATS, 2f);
     FloatVector minusFour = FloatVector.broadcast(FLOATS, -4f);
     for (int i = 0; i < sources.length; i++) {
@@ -59,19 +58,18 @@ final class WinogradTransforms {
       FloatVector oddOfTwo = d3.sub(d1).mul(two);
       at = (to + targets[i]) & INDEX_MASK;
       d2.sub(d0).fma(minusFour, evenOfTwo).intoArray(target, at);
-      even.add(odd).intoArray(target, at + out);
-      even.sub(odd).intoArray(target, at + 2 * out);
-      evenOfTwo.add(oddOfTwo).intoArray(target, at + 3 * out);
-      evenOfTwo.sub(oddOfTwo).intoArray(target, at + 4 * out);
-      d3.fma(minusFour, d5.sub(odd)).intoArray(target, at + 5 * out);
+      even.add(odd).intoArray(target, at + POINT_STRIDE);
+      even.sub(odd).intoArray(target, at + 2 * POINT_STRIDE);
+      evenOfTwo.add(oddOfTwo).intoArray(target, at + 3 * POINT_STRIDE);
+      evenOfTwo.sub(oddOfTwo).intoArray(target, at + 4 * POINT_STRIDE);
+      d3.fma(minusFour, d5.sub(odd)).intoArray(target, at + 5 * POINT_STRIDE);
     }
   }
 
   /** Applies Aᵀ: six points become four pixels. */
-  static void output(float[] source, int from, Walk reading, float[] target, int to, Walk writing) {
-    int[] sources = reading.offsets;
+  static void output(
+      float[] source, int from, int[] sources, float[] target, int to, Walk writing) {
     int[] targets = writing.offsets;
-    int in = reading.stride & STRIDE_MASK;
     int out = writing.stride & STRIDE_MASK;
     FloatVector two = FloatVector.broadcast(FLOATS, 2f);
     FloatVector four = FloatVector.broadcast(FLOATS, 4f);
@@ -79,11 +77,11 @@ final class WinogradTransforms {
     for (int i = 0; i < sources.length; i++) {
       int at = (from + sources[i]) & INDEX_MASK;
       FloatVector m0 = FloatVector.fromArray(FLOATS, source, at);
-      FloatVector m1 = FloatVector.fromArray(FLOATS, source, at + in);
-      FloatVector m2 = FloatVector.fromArray(FLOATS, source, at + 2 * in);
-      FloatVector m3 = FloatVector.fromArray(FLOATS, source, at + 3 * in);
-      FloatVector m4 = FloatVector.fromArray(FLOATS, source, at + 4 * in);
-      FloatVector m5 = FloatVector.fromArray(FLOATS, source, at + 5 * in);
+      FloatVector m1 = FloatVector.fromArray(FLOATS, source, at + POINT_STRIDE);
+      FloatVector m2 = FloatVector.fromArray(FLOATS, source, at + 2 * POINT_STRIDE);
+      FloatVector m3 = FloatVector.fromArray(FLOATS, source, at + 3 * POINT_STRIDE);
+      FloatVector m4 = FloatVector.fromArray(FLOATS, source, at + 4 * POINT_STRIDE);
+      FloatVector m5 = FloatVector.fromArray(FLOATS, source, at + 5 * POINT_STRIDE);
       FloatVector even = m1.add(m2);
       FloatVector odd = m1.sub(m2);
       FloatVector evenOfTwo = m3.add(m4);
@@ -98,11 +96,9 @@ final class WinogradTransforms {
 
   /** Applies A: the gradients of four pixels become those of six points. */
   static void gradOutput(
-      float[] source, int from, Walk reading, float[] target, int to, Walk writing) {
+      float[] source, int from, Walk reading, float[] target, int to, int[] targets) {
     int[] sources = reading.offsets;
-    int[] targets = writing.offsets;
     int in = reading.stride & STRIDE_MASK;
-    int out = writing.stride & STRIDE_MASK;
     FloatVector two = FloatVector.broadcast(FLOATS, 2f);
     FloatVector four = FloatVector.broadcast(FLOATS, 4f);
     for (int i = 0; i < sources.length; i++) {
@@ -117,11 +113,11 @@ final class WinogradTransforms {
       FloatVector oddOfTwo = y3.fma(four, y1).mul(two);
       at = (to + targets[i]) & INDEX_MASK;
       y0.intoArray(target, at);
-      even.add(odd).intoArray(target, at + out);
-      even.sub(odd).intoArray(target, at + 2 * out);
-      evenOfTwo.add(oddOfTwo).intoArray(target, at + 3 * out);
-      evenOfTwo.sub(oddOfTwo).intoArray(target, at + 4 * out);
-      y3.intoArray(target, at + 5 * out);
+      even.add(odd).intoArray(target, at + POINT_STRIDE);
+      even.sub(odd).intoArray(target, at + 2 * POINT_STRIDE);
+      evenOfTwo.add(oddOfTwo).intoArray(target, at + 3 * POINT_STRIDE);
+      evenOfTwo.sub(oddOfTwo).intoArray(target, at + 4 * POINT_STRIDE);
+      y3.intoArray(target, at + 5 * POINT_STRIDE);
     }
   }
 
@@ -130,21 +126,19 @@ final class WinogradTransforms {
    * belong to the tile before, so it adds to them.
    */
   static void gradInput(
-      float[] source, int from, Walk reading, float[] target, int to, Walk writing) {
-    int[] sources = reading.offsets;
+      float[] source, int from, int[] sources, float[] target, int to, Walk writing) {
     int[] targets = writing.offsets;
-    int in = reading.stride & STRIDE_MASK;
     int out = writing.stride & STRIDE_MASK;
     FloatVector two = FloatVector.broadcast(FLOATS, 2f);
     FloatVector four = FloatVector.broadcast(FLOATS, 4f);
     for (int i = 0; i < sources.length; i++) {
       int at = (from + sources[i]) & INDEX_MASK;
       FloatVector r0 = FloatVector.fromArray(FLOATS, source, at);
-      FloatVector r1 = FloatVector.fromArray(FLOATS, source, at + in);
-      FloatVector r2 = FloatVector.fromArray(FLOATS, source, at + 2 * in);
-      FloatVector r3 = FloatVector.fromArray(FLOATS, source, at + 3 * in);
-      FloatVector r4 = FloatVector.fromArray(FLOATS, source, at + 4 * in);
-      FloatVector r5 = FloatVector.fromArray(FLOATS, source, at + 5 * in);
+      FloatVector r1 = FloatVector.fromArray(FLOATS, source, at + POINT_STRIDE);
+      FloatVector r2 = FloatVector.fromArray(FLOATS, source, at + 2 * POINT_STRIDE);
+      FloatVector r3 = FloatVector.fromArray(FLOATS, source, at + 3 * POINT_STRIDE);
+      FloatVector r4 = FloatVector.fromArray(FLOATS, source, at + 4 * POINT_STRIDE);
+      FloatVector r5 = FloatVector.fromArray(FLOATS, source, at + 5 * POINT_STRIDE);
       FloatVector even = r1.add(r2).add(r0);
       FloatVector odd = r5.sub(r1.sub(r2));
       FloatVector evenOfTwo = r3.add(r4).add(r0);
@@ -157,6 +151,13 @@ final class WinogradTransforms {
       oddOfTwo.sub(r5.fma(four, odd)).intoArray(target, at + 3 * out);
       even.add(evenOfTwo).sub(r0).intoArray(target, at + 4 * out);
       r5.intoArray(target, at + 5 * out);
+    }
+  }
+
+  /** Writes a vector of zeros at each offset. */
+  static void clear(float[] target, int to, int[] offsets) {
+    for (int offset : offsets) {
+      FloatVector.zero(FLOATS).intoArray(target, to + offset);
     }
   }
 }
