@@ -43,7 +43,16 @@ class OwnLayersTest {
             new RandomNetwork(
                 ModelType.CNN, ItemShape.of(38, 37, 1), "conv 9, conv 8, tanh, avgpool 4"),
             new RandomNetwork(
-                ModelType.CNN, ItemShape.of(6, 5, 1), "conv 100, tanh, conv 90, globalavgpool")));
+                ModelType.CNN, ItemShape.of(6, 5, 1), "conv 100, tanh, conv 90, globalavgpool"),
+            // Pooled convolutions: several bands of windows, groups of items, overlapping windows.
+            new RandomNetwork(
+                ModelType.CNN,
+                ItemShape.of(19, 21, 1),
+                "conv 17, tanh, conv 5, maxpool 2, relu, conv 3, maxpool 3"),
+            new RandomNetwork(
+                ModelType.CNN,
+                ItemShape.of(14, 11, 1),
+                "conv 8, tanh, conv 18 stride 2 padding 0, maxpool 3 stride 2")));
   }
 
   /**

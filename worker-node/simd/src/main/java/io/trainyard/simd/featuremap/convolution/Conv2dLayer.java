@@ -47,6 +47,7 @@ public final class Conv2dLayer implements Layer {
   private final LoweredWeights weights;
   private final PieceGradients gradients;
   private final int maxPieces;
+  private final @Nullable PooledBackward pooledBackward;
 
   // These tell the products which columns of their left operand to use.
   private final int[] inputColumns;
@@ -100,8 +101,11 @@ public final class Conv2dLayer implements Layer {
         new LayerParameters(parameters.buffer(), parameters.offset() + convolution.biasCount());
     this.weights =
         new LoweredWeights(filters, convolution.filters(), convolution.fanIn(in), lowering);
-    int fitting = Math.min(MAX_PIECES, MAX_FLOATS_OF_PIECES / weights.gradientLayout().size());
-    this.maxPieces = Math.max(1, Integer.highestOneBit(fitting));
+    this.maxPieces = maxPieces(weights.gradientLayout().size());
+    this.pooledBackward =
+        PooledBackward.suits(convolution, in, options.pool)
+            ? new PooledBackward(parameters, convolution, in, options, epilogue)
+            : null;
     this.gradients = new PieceGradients(maxPieces, weights.gradientLayout());
     int[] indexes = lowering.weightIndexes();
     int[] used =
@@ -114,6 +118,11 @@ public final class Conv2dLayer implements Layer {
             .map(column -> lowering.outputs().index(0, column))
             .toArray();
     this.bias = new float[lowering.paddedOutput().stride()];
+  }
+
+  static int maxPieces(int gradientFloats) {
+    return Math.max(
+        1, Integer.highestOneBit(Math.min(MAX_PIECES, MAX_FLOATS_OF_PIECES / gradientFloats)));
   }
 
   /** Returns the heap that Winograd's algorithm needs for the weights, or 0 if it does not suit. */
@@ -142,7 +151,10 @@ public final class Conv2dLayer implements Layer {
   public long heapFloats(int batchSize) {
     return epilogue.heapFloats(batchSize)
         + (options.needsGradInput ? (long) batchSize * inputMargin.item.size() : 0)
-        + (2L + maxPieces) * weights.gradientLayout().size();
+        + weights.gradientLayout().size()
+        + (pooledBackward == null
+            ? (1L + maxPieces) * weights.gradientLayout().size()
+            : pooledBackward.heapFloats());
   }
 
   @Override
@@ -202,11 +214,21 @@ public final class Conv2dLayer implements Layer {
 
   @Override
   public Matrix backward(Matrix gradOutput, Pass pass, GradientReceiver receiver) {
+    gradInput.reserve(options.needsGradInput ? pass.batchSize() : 0, inputMargin.item.size());
+    if (pooledBackward == null) {
+      loweredBackward(gradOutput, pass, receiver);
+    } else {
+      pooledBackward.backward(input, gradOutput, gradInput, pass, receiver);
+    }
+    return gradInput;
+  }
+
+  private void loweredBackward(Matrix gradOutput, Pass pass, GradientReceiver receiver) {
     if (pass.position().isFirst()) {
       gradients.startBatch();
       backwardWeights = options.needsGradInput ? weights.forBackward(pass.splitter()) : null;
     }
-    gradInput.reserve(options.needsGradInput ? pass.batchSize() : 0, inputMargin.item.size());
+
     forEachChunk(
         pass,
         (piece, chunk, inputs, gradOutputs, splitter) -> {
@@ -232,7 +254,6 @@ public final class Conv2dLayer implements Layer {
     if (pass.position().isLast()) {
       emit(pass.splitter(), receiver.forWholeBatch());
     }
-    return gradInput;
   }
 
   private void readGradOutput(float[] gradOutput, Chunk chunk, int item, BlockedMatrices target) {

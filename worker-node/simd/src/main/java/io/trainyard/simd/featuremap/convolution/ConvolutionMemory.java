@@ -19,6 +19,8 @@ final class ConvolutionMemory {
   final AlignedFloats output = new AlignedFloats();
   final AlignedFloats gradInput = new AlignedFloats();
 
+  final Maxima maxima = new Maxima();
+
   private final AlignedFloats strip = new AlignedFloats();
 
   private ConvolutionMemory() {}

@@ -17,7 +17,7 @@ final class Epilogue {
   private final boolean relu;
   final int size;
   final Matrix output = new Matrix();
-  private final Matrix argmax = new Matrix();
+  final Matrix argmax = new Matrix();
 
   Epilogue(Margin margin, @Nullable Pool2d pool, boolean relu) {
     this.margin = margin;
@@ -55,10 +55,14 @@ final class Epilogue {
     }
   }
 
-  void backward(float[] gradOutput, int item, AlignedFloats gradConvolved) {
+  void reluBackward(float[] gradOutput, int item) {
     if (relu) {
       Relu.backward(output.row(item), gradOutput, 0, size);
     }
+  }
+
+  void backward(float[] gradOutput, int item, AlignedFloats gradConvolved) {
+    reluBackward(gradOutput, item);
     if (pooling == null) {
       margin.pad(gradOutput, gradConvolved);
     } else {

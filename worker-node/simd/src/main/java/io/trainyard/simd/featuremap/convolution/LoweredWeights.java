@@ -167,7 +167,7 @@ final class LoweredWeights {
     }
   }
 
-  private static void addScaled(
+  static void addScaled(
       float factor, float[] source, int from, float[] target, int to, int length) {
     FloatVector scale = FloatVector.broadcast(FLOATS, factor);
     for (int i = 0; i < length; i += LANES) {
