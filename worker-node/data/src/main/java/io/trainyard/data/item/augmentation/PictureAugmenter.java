@@ -7,9 +7,9 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SeedMixer;
 
 /**
- * Changes training pictures at random. What happens to a picture depends only on the seed, the
- * epoch and its position in the epoch, so all workers and attempts train on the same pictures. Not
- * thread-safe.
+ * Changes training pictures at random. What happens to a picture depends only on its pixels, the
+ * seed, the epoch and its position in the epoch, so all workers and attempts train on the same
+ * pictures. Not thread-safe.
  */
 public final class PictureAugmenter {
   private static final long SALT = 0x4155474D454E54L;
@@ -21,7 +21,7 @@ public final class PictureAugmenter {
   private final int channels;
   private final float[] original;
   private final float[] changed;
-  private long epochSeed;
+  private int epoch;
   private long position;
 
   /**
@@ -50,7 +50,7 @@ public final class PictureAugmenter {
     this.channels = other.channels;
     this.original = new float[other.original.length];
     this.changed = new float[other.changed.length];
-    this.epochSeed = other.epochSeed;
+    this.epoch = other.epoch;
     this.position = other.position;
   }
 
@@ -67,18 +67,33 @@ public final class PictureAugmenter {
 
   /** Must be called before the items from a position on; positions count from 0. */
   public void moveTo(int epoch, long firstPosition) {
-    epochSeed = SeedMixer.mix(seed, epoch);
+    this.epoch = epoch;
     position = firstPosition;
   }
 
   /** Like {@link Chunk#copyItem}, but changes the picture that belongs to the next position. */
   public void copyItem(Chunk chunk, int index, int[] order, float[] into, int offset) {
     chunk.copyBytes(index, original);
-    change(PictureChange.random(augmentation, rows, columns, SeedMixer.mix(epochSeed, position)));
+    boolean mirrored = augmentation.mirror() && isMirrorTurn();
+    long itemSeed = SeedMixer.mix(SeedMixer.mix(seed, epoch), position);
+    change(PictureChange.random(augmentation, rows, columns, itemSeed, mirrored));
     position++;
     for (int i = 0; i < order.length; i++) {
       into[offset + i] = Math.min(1, changed[order[i]]);
     }
+  }
+
+  /**
+   * Each picture is mirrored in every second epoch, which repeats it less often than a random
+   * choice (Jordan, 2024). Its pixels identify it, because its position differs from epoch to
+   * epoch.
+   */
+  private boolean isMirrorTurn() {
+    long hash = 0;
+    for (int at = 0; at < original.length; at += channels) {
+      hash = 31 * hash + Float.floatToRawIntBits(original[at]);
+    }
+    return ((SeedMixer.mix(seed, hash) + epoch) & 1) == 1;
   }
 
   private void change(PictureChange change) {
@@ -145,12 +160,13 @@ public final class PictureAugmenter {
       float brightness) {
 
     /** Chooses a change; the same seed gives the same one on every machine. */
-    static PictureChange random(PictureAugmentation most, int rows, int columns, long seed) {
+    static PictureChange random(
+        PictureAugmentation most, int rows, int columns, long seed, boolean mirrored) {
       double angle = StrictMath.toRadians(most.rotation() * between(seed, 0));
       double scale = 1 + most.zoom() * between(seed, 1);
       double moveX = move(most, columns, between(seed, 2));
       double moveY = move(most, rows, between(seed, 3));
-      double direction = most.mirror() && between(seed, 4) < 0 ? -1 : 1;
+      double direction = mirrored ? -1 : 1;
       double brightness = 1 + most.brightness() * between(seed, 5);
       double cos = StrictMath.cos(angle) / scale;
       double sin = StrictMath.sin(angle) / scale;

@@ -44,17 +44,18 @@ class PictureAugmenterTest {
   }
 
   @Test
-  void mirrorReversesHalfOfThePictures() {
-    float[] original = picture(PictureAugmenterTest::rising);
+  void mirrorReversesHalfOfThePicturesAndTheOthersInTheNextEpoch() {
+    PictureAugmentation mirror = new PictureAugmentation(0, 0, 0, true, 0);
+    ItemShape shape = ItemShape.of(SIDE, SIDE);
     int mirrored = 0;
-    for (float[] changed :
-        change(new PictureAugmentation(0, 0, 0, true, 0), PictureAugmenterTest::rising)) {
-      boolean same = changed[0] == 0;
-      for (int i = 0; i < original.length; i++) {
-        int from = same ? i : i - i % SIDE + SIDE - 1 - i % SIDE;
-        assertThat(changed[i]).isEqualTo(original[from]);
-      }
-      mirrored += same ? 0 : 1;
+    for (int i = 0; i < PICTURES; i++) {
+      int mark = i;
+      IntBinaryOperator pixels = (row, column) -> row == 0 ? mark : rising(row, column);
+      float[] first = change(mirror, shape, bytes(pixels), 1, i);
+      float[] second = change(mirror, shape, bytes(pixels), 2, PICTURES - i);
+      float[] reversed = picture((row, column) -> pixels.applyAsInt(row, SIDE - 1 - column));
+      assertThat(List.of(first, second)).containsExactlyInAnyOrder(picture(pixels), reversed);
+      mirrored += Arrays.equals(first, reversed) ? 1 : 0;
     }
     assertThat(mirrored).isBetween(PICTURES / 3, 2 * PICTURES / 3);
   }
