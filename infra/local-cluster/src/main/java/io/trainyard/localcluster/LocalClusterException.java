@@ -5,8 +5,6 @@ package io.trainyard.localcluster;
  * says what to do about it.
  */
 public class LocalClusterException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   public LocalClusterException(String sentence) {
     super(sentence);
   }

@@ -4,8 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A refusal or a failure after which the data is as before. Its message ends by saying so. */
 public final class NothingChangedException extends LocalClusterException {
-  private static final long serialVersionUID = 1L;
-
   private final String reason;
 
   public NothingChangedException(String reason, @Nullable Throwable cause) {

@@ -6,8 +6,6 @@ import java.util.Locale;
 
 /** The names of an enum's constants in lower case, for the help and for the shell to complete. */
 public abstract class EnumNames extends ArrayList<String> {
-  private static final long serialVersionUID = 1L;
-
   protected EnumNames(Class<? extends Enum<?>> type) {
     super(
         Arrays.stream(type.getEnumConstants())

@@ -6,8 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The command was used incorrectly and did nothing. The exit code is 2. */
 public final class UsageException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   public UsageException(String sentence) {
     this(sentence, null);
   }

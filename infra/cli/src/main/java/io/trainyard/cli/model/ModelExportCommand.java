@@ -26,8 +26,6 @@ public final class ModelExportCommand extends ModelFileCommand {
   }
 
   private static final class FormatNames extends EnumNames {
-    private static final long serialVersionUID = 1L;
-
     FormatNames() {
       super(Format.class);
     }

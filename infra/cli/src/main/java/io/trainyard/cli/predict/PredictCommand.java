@@ -71,16 +71,12 @@ public final class PredictCommand extends JsonLinesCommand {
   private Fit fit = Fit.AUTO;
 
   private static final class InvertNames extends EnumNames {
-    private static final long serialVersionUID = 1L;
-
     InvertNames() {
       super(Invert.class);
     }
   }
 
   private static final class FitNames extends EnumNames {
-    private static final long serialVersionUID = 1L;
-
     FitNames() {
       super(Fit.class);
     }

@@ -61,16 +61,12 @@ public final class RunListCommand extends ClusterCommand {
   private int limit;
 
   private static final class StateNames extends EnumNames {
-    private static final long serialVersionUID = 1L;
-
     StateNames() {
       super(RunState.class);
     }
   }
 
   private static final class SortNames extends EnumNames {
-    private static final long serialVersionUID = 1L;
-
     SortNames() {
       super(Sort.class);
     }

@@ -5,8 +5,6 @@ import java.util.List;
 
 /** The supervisor was launched, but did not become ready. */
 public final class StartFailedException extends LocalClusterException {
-  private static final long serialVersionUID = 1L;
-
   private final transient List<String> excerpt;
 
   StartFailedException(String sentence, List<String> excerpt) {

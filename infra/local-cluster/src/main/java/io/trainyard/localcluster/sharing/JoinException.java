@@ -4,8 +4,6 @@ import io.trainyard.localcluster.LocalClusterException;
 
 /** A computer cannot join. The message is for the command line; the window words the obstacle. */
 public final class JoinException extends LocalClusterException {
-  private static final long serialVersionUID = 1L;
-
   private final Obstacle obstacle;
 
   /** What prevents the joining. Each obstacle has its own remedy. */

@@ -10,8 +10,6 @@ import io.trainyard.contract.error.TrainyardException;
  * An IDX file is invalid. The message says in one sentence which file, what is wrong, and where.
  */
 public final class InvalidIdxFileException extends TrainyardException {
-  private static final long serialVersionUID = 1L;
-
   /**
    * @param offset of the first invalid byte, in the unpacked file
    * @param fault completes the sentence "The ... file ...", such as "has an unknown type byte 0x7f"

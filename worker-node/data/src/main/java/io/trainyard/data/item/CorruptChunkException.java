@@ -2,8 +2,6 @@ package io.trainyard.data.item;
 
 /** A chunk's bytes contradict its dataset. The network never trains on such a chunk. */
 public final class CorruptChunkException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   public CorruptChunkException(String message) {
     super(message);
   }

@@ -9,8 +9,6 @@ import io.trainyard.data.picture.file.UnreadablePictureException;
 
 /** A picture sent for a prediction is invalid or not supported. */
 public final class InvalidPictureException extends TrainyardException {
-  private static final long serialVersionUID = 1L;
-
   InvalidPictureException(UnreadablePictureException why) {
     super(problem(why), why);
   }

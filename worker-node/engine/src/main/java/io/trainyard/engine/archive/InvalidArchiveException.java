@@ -6,8 +6,6 @@ import java.io.IOException;
  * Signals invalid content in a zip entry. Callers wrap it in the exception for their type of file.
  */
 public final class InvalidArchiveException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   private final String fault;
 
   public InvalidArchiveException(String fault) {

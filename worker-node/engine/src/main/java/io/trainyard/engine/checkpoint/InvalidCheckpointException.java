@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
  * Signals that a checkpoint is invalid or belongs to another training. None of it has been used.
  */
 public final class InvalidCheckpointException extends TrainyardException {
-  private static final long serialVersionUID = 1L;
-
   public InvalidCheckpointException(String fault) {
     this(fault, null);
   }

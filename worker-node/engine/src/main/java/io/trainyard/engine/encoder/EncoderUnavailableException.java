@@ -7,8 +7,6 @@ import java.util.Optional;
 
 /** A native library of the encoders cannot be loaded, so this process cannot use them. */
 public final class EncoderUnavailableException extends TrainyardException {
-  private static final long serialVersionUID = 1L;
-
   private final transient LoadFailure failure;
 
   EncoderUnavailableException(String library, LoadFailure failure, Throwable cause) {

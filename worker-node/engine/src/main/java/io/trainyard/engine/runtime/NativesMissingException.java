@@ -5,8 +5,6 @@ import io.trainyard.contract.error.TrainyardException;
 
 /** Signals that ND4J's native library cannot be loaded, so this process cannot train or predict. */
 public final class NativesMissingException extends TrainyardException {
-  private static final long serialVersionUID = 1L;
-
   public NativesMissingException(Throwable cause) {
     super(
         ErrorCode.INTERNAL,

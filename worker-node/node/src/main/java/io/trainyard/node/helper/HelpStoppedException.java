@@ -4,6 +4,4 @@ package io.trainyard.node.helper;
  * Aborts the loading of a dataset or a shared job, because this worker must stop working on the
  * run.
  */
-public final class HelpStoppedException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-}
+public final class HelpStoppedException extends RuntimeException {}

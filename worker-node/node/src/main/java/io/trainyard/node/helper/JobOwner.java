@@ -34,9 +34,7 @@ public final class JobOwner {
   private long renewedAt;
 
   /** Aborts a speculative run, because another worker has delivered a result first. */
-  private static final class OvertakenException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-  }
+  private static final class OvertakenException extends RuntimeException {}
 
   /** Observes the work. Each method may throw to stop it. */
   public interface Listener {

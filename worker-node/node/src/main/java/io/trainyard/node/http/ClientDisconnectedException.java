@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** The client has disconnected or stopped reading before its response was complete. */
 public final class ClientDisconnectedException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   public ClientDisconnectedException(String sentence) {
     super(sentence);
   }

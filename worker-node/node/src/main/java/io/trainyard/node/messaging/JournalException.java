@@ -2,8 +2,6 @@ package io.trainyard.node.messaging;
 
 /** Kafka did not acknowledge an append in time; the event may or may not have been written. */
 public final class JournalException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   public JournalException(String message, Throwable cause) {
     super(message, cause);
   }

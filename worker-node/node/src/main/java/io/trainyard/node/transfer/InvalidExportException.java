@@ -6,8 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The file is not an export, or it is damaged or forged. Nothing of it was stored. */
 final class InvalidExportException extends TrainyardException {
-  private static final long serialVersionUID = 1L;
-
   /**
    * @param fault a predicate whose subject is "The file"
    */

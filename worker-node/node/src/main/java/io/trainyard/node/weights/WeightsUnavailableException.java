@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The weights of an encoder cannot be had. The message says why, as part of a sentence. */
 final class WeightsUnavailableException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   enum Obstacle {
     /** This computer clearly cannot get the files from the hub. */
     NO_WAY,

@@ -5,8 +5,6 @@ import io.trainyard.contract.error.TrainyardException;
 
 /** The bytes that are stored for a blob do not match its id. */
 public final class CorruptBlobException extends TrainyardException {
-  private static final long serialVersionUID = 1L;
-
   private final String blobId;
 
   public CorruptBlobException(String blobId, String what) {

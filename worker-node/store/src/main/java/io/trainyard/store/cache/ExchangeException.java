@@ -4,8 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@link WorkerExchange} does not answer. */
 public final class ExchangeException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   public ExchangeException(@Nullable String message, @Nullable Throwable cause) {
     super(message, cause);
   }

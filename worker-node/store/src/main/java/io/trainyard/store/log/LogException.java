@@ -4,16 +4,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The log cannot be read or written at the moment. Trying again may help. */
 public class LogException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   public LogException(@Nullable String message, @Nullable Throwable cause) {
     super(message, cause);
   }
 
   /** {@link LogReader#wakeup} was called, or the thread was interrupted. */
   public static final class Interrupted extends LogException {
-    private static final long serialVersionUID = 1L;
-
     public Interrupted(@Nullable Throwable cause) {
       super("interrupted", cause);
     }
@@ -21,8 +17,6 @@ public class LogException extends RuntimeException {
 
   /** A reader's position is outside the records that the log has. */
   public static final class OffsetGone extends LogException {
-    private static final long serialVersionUID = 1L;
-
     public OffsetGone(@Nullable String message, @Nullable Throwable cause) {
       super(message, cause);
     }
@@ -30,8 +24,6 @@ public class LogException extends RuntimeException {
 
   /** Another process reads the tasks under the same worker id. */
   public static final class Fenced extends LogException {
-    private static final long serialVersionUID = 1L;
-
     public Fenced(Throwable cause) {
       super(cause.getMessage(), cause);
     }

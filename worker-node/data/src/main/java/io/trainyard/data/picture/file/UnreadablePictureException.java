@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A dataset's file is not a supported picture; the message ends a sentence, like "is empty". */
 public final class UnreadablePictureException extends Exception {
-  private static final long serialVersionUID = 1L;
   private final boolean translatable;
 
   /** Creates the exception for a reason that clients do not translate. */

@@ -4,8 +4,6 @@ import io.trainyard.contract.dataset.ImportNote;
 
 /** A file is no usable sound. The message ends a sentence that starts with the file's name. */
 public final class UnreadableSoundException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   public UnreadableSoundException(ImportNote why, Object... values) {
     super(why.sentence(values));
   }

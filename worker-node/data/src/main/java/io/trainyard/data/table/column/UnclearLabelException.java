@@ -11,8 +11,6 @@ import java.util.Map;
  * price. Version 0.1.0 took the classes, so a caller that cannot ask may do the same.
  */
 public final class UnclearLabelException extends TrainyardException {
-  private static final long serialVersionUID = 1L;
-
   private final String classes;
   private final String number;
 

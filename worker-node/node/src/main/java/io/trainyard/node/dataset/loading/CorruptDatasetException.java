@@ -5,8 +5,6 @@ import io.trainyard.contract.error.TrainyardException;
 
 /** A chunk or the manifest of a dataset is damaged; a retry would fail, too. */
 public final class CorruptDatasetException extends TrainyardException {
-  private static final long serialVersionUID = 1L;
-
   CorruptDatasetException(String split, int chunk, String chunkId, RuntimeException cause) {
     super(
         ErrorCode.INTERNAL,
