@@ -1,10 +1,6 @@
 package io.trainyard.desktop.theme;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.trainyard.contract.internal.file.Resources;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Locale;
@@ -56,17 +52,12 @@ public final class ThemePalette {
   }
 
   private static ThemePalette read(Theme theme) {
-    try (InputStream sheet = ThemePalette.class.getResourceAsStream(sheet(theme))) {
-      String css = new String(Objects.requireNonNull(sheet, sheet(theme)).readAllBytes(), UTF_8);
-      Map<String, Color> colours = new HashMap<>();
-      Matcher found = VARIABLE.matcher(css);
-      while (found.find()) {
-        colours.put(found.group(1), Color.web(found.group(2)));
-      }
-      return new ThemePalette(colours);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    Map<String, Color> colours = new HashMap<>();
+    Matcher found = VARIABLE.matcher(Resources.text(ThemePalette.class, sheet(theme)));
+    while (found.find()) {
+      colours.put(found.group(1), Color.web(found.group(2)));
     }
+    return new ThemePalette(colours);
   }
 
   /** The first index of a series that is not taken. One must be left. */

@@ -5,6 +5,7 @@ import io.trainyard.client.http.Calls;
 import io.trainyard.client.http.Refusal;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.UUID;
 
@@ -72,7 +72,7 @@ record FileDownload(Calls calls, Call call, Check check, TransferProgress progre
   }
 
   private String copy(InputStream body, long total, Path part) throws IOException {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Digests.sha256();
     byte[] buffer = new byte[BUFFER];
     long done = 0;
     try (OutputStream out = Files.newOutputStream(part)) {
@@ -92,14 +92,6 @@ record FileDownload(Calls calls, Call call, Check check, TransferProgress progre
           part, destination, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (AtomicMoveNotSupportedException e) {
       PatientFiles.move(part, destination, StandardCopyOption.REPLACE_EXISTING);
-    }
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.trainyard.localcluster.certificate;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.trainyard.contract.internal.file.Digests;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
 import java.util.Arrays;
@@ -18,11 +17,7 @@ public final class Fingerprint {
   }
 
   public static String of(byte[] bytes) {
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes);
-      return Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(hash, BYTES));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    byte[] hash = Digests.sha256().digest(bytes);
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(hash, BYTES));
   }
 }

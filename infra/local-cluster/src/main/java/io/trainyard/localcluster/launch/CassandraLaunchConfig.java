@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.launch;
 
+import io.trainyard.contract.internal.file.Resources;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.certificate.ClusterCertificate;
@@ -26,7 +27,7 @@ record CassandraLaunchConfig(LocalClusterConfig config) {
   List<String> command(Service node) throws IOException {
     Path yaml = write(node, "cassandra.yaml", yaml(node));
     Path rack = write(node, "rackdc.properties", "dc=dc1\nrack=rack1\n");
-    Path logging = write(node, "logback.xml", ConfigTemplateReader.read("cassandra-logback.xml"));
+    Path logging = write(node, "logback.xml", Resources.text(getClass(), "cassandra-logback.xml"));
     return new JavaCommandLine(config.folder().scratch(node), config.folder().logs())
         .withGuardedPorts()
         .add("-Dcassandra.native.epoll.enabled=" + !PortGuard.isSupported())
@@ -39,7 +40,7 @@ record CassandraLaunchConfig(LocalClusterConfig config) {
         .add("-Dlogback.configurationFile=" + logging.toUri())
         .add("-Dcassandra.memtable.row_overhead_size=" + MEMTABLE_ROW_OVERHEAD_BYTES)
         .add(
-            ConfigTemplateReader.read("cassandra-jvm.options")
+            Resources.text(getClass(), "cassandra-jvm.options")
                 .lines()
                 .filter(f -> !f.isBlank())
                 .toList())
@@ -55,7 +56,7 @@ record CassandraLaunchConfig(LocalClusterConfig config) {
 
   private String yaml(Service node) throws IOException {
     ClusterCertificate certificate = ClusterCertificate.of(config.folder());
-    return ConfigTemplateReader.read("cassandra.yaml")
+    return Resources.text(getClass(), "cassandra.yaml")
         .replace("${cluster}", "trainyard-" + config.topology().name())
         .replace("${token}", DataLayoutFingerprint.token(node))
         .replace("${host}", node.host())

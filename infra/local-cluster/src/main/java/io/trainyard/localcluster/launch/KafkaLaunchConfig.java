@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.launch;
 
+import io.trainyard.contract.internal.file.Resources;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceEndpoints;
 import io.trainyard.localcluster.ServiceKind;
@@ -23,7 +24,7 @@ record KafkaLaunchConfig(LocalClusterConfig config) {
     // A move needs a clean stop, and the last of three brokers would wait for a quorum.
     String ofMove = config.folder().isTargetOfMove() ? "\ncontrolled.shutdown.enable=false\n" : "";
     Files.writeString(properties, properties(broker) + ofMove);
-    Files.writeString(logging, ConfigTemplateReader.read("kafka-log4j2.xml"));
+    Files.writeString(logging, Resources.text(getClass(), "kafka-log4j2.xml"));
     return new JavaCommandLine(config.folder().scratch(broker), config.folder().logs())
         .withGuardedPorts()
         .add("-Xms64m", "-Xmx256m", "-Xss512k", "-XX:MaxDirectMemorySize=64m")
@@ -40,7 +41,7 @@ record KafkaLaunchConfig(LocalClusterConfig config) {
   private String properties(Service broker) throws IOException {
     ServiceEndpoints endpoints = config.endpoints();
     int brokers = config.topology().brokers();
-    return ConfigTemplateReader.read("kafka-server.properties")
+    return Resources.text(getClass(), "kafka-server.properties")
         .replace("${login}", config.folder().login().kafkaServer())
         .replace("${node}", Integer.toString(broker.number()))
         .replace("${client}", endpoints.hostPort(broker))

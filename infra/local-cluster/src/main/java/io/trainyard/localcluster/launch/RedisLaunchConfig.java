@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.launch;
 
+import io.trainyard.contract.internal.file.Resources;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.localcluster.home.PrivateFile;
@@ -28,7 +29,8 @@ record RedisLaunchConfig(LocalClusterConfig config, String searchPath) {
 
   List<String> command(Service redis) throws IOException {
     List<String> command = new ArrayList<>();
-    command.addAll(List.of("sh", "-c", ConfigTemplateReader.read("until-parent-ends.sh"), "redis"));
+    command.addAll(
+        List.of("sh", "-c", Resources.text(getClass(), "until-parent-ends.sh"), "redis"));
     command.add(
         new RedisBinary(searchPath, config.installation(), config.home().folder().resolve("bin"))
             .find()

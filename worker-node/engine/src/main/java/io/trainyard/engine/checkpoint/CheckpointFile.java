@@ -1,6 +1,7 @@
 package io.trainyard.engine.checkpoint;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.archive.InvalidArchiveException;
 import io.trainyard.engine.archive.Nd4jArrayCodec;
@@ -14,7 +15,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -51,7 +51,7 @@ public final class CheckpointFile {
     NetworkState network = checkpoint.state().network();
     checkFinite(network);
     byte[] header = Json.bytes(CheckpointHeader.of(checkpoint));
-    MessageDigest digest = sha256();
+    MessageDigest digest = Digests.sha256();
     StoredZipWriter zip = new StoredZipWriter(to);
     add(zip, HEADER, digest, out -> out.write(header));
     add(zip, PARAMETERS, digest, out -> Nd4jArrayCodec.write(network.parameters(), out));
@@ -94,14 +94,6 @@ public final class CheckpointFile {
    */
   public static TrainedModel readForPrediction(InputStream from, long size) throws IOException {
     return CheckpointReader.read(from, size, CheckpointReader::readForPrediction);
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
   }
 
   private static void add(

@@ -3,6 +3,7 @@ package io.trainyard.engine.checkpoint;
 import com.fasterxml.jackson.core.JacksonException;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.archive.InvalidArchiveException;
@@ -35,7 +36,7 @@ final class CheckpointReader {
 
   private final ZipInputStream zip;
   private final long size;
-  private final MessageDigest digest = CheckpointFile.sha256();
+  private final MessageDigest digest = Digests.sha256();
 
   private CheckpointReader(InputStream from, long size) {
     this.zip = new ZipInputStream(from);

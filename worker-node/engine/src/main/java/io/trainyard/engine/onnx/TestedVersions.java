@@ -1,14 +1,9 @@
 package io.trainyard.engine.onnx;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.samskivert.mustache.Mustache;
+import io.trainyard.contract.internal.file.Resources;
 import io.trainyard.engine.export.Templates;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,11 +52,6 @@ final class TestedVersions {
   }
 
   private static List<String> lines(String resource) {
-    try (InputStream in = TestedVersions.class.getResourceAsStream(resource)) {
-      byte[] text = Objects.requireNonNull(in, resource).readAllBytes();
-      return new String(text, UTF_8).lines().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Resources.text(TestedVersions.class, resource).lines().toList();
   }
 }

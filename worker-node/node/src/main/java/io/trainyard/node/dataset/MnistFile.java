@@ -1,7 +1,7 @@
 package io.trainyard.node.dataset;
 
 import io.trainyard.contract.dataset.MnistFileName;
-import io.trainyard.store.blob.Checksums;
+import io.trainyard.contract.internal.file.Digests;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +45,7 @@ enum MnistFile {
 
   /** Returns whether the file holds exactly the published bytes. Stops reading at their length. */
   boolean matches(Path file) throws IOException {
-    MessageDigest digest = Checksums.digest("MD5");
+    MessageDigest digest = Digests.of("MD5");
     try (InputStream in = unpacked(file)) {
       byte[] buffer = new byte[BUFFER];
       long total = 0;

@@ -3,12 +3,8 @@ package io.trainyard.node.report;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
 import io.trainyard.contract.codec.Words;
-import java.io.IOException;
-import java.io.InputStream;
+import io.trainyard.contract.internal.file.Resources;
 import java.io.StringReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
@@ -36,16 +32,10 @@ final class ReportTemplates {
 
   private static String source(String name) {
     return name.endsWith(".css")
-        ? read(name)
-        : LAYOUT.matcher(read(name + ".mustache")).replaceAll("$1");
-  }
-
-  private static String read(String file) {
-    try (InputStream in = ReportTemplates.class.getResourceAsStream(file)) {
-      return new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+        ? Resources.text(ReportTemplates.class, name)
+        : LAYOUT
+            .matcher(Resources.text(ReportTemplates.class, name + ".mustache"))
+            .replaceAll("$1");
   }
 
   private static String escape(String text) {

@@ -1,9 +1,9 @@
 package io.trainyard.node.transfer;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.store.blob.BlobContent;
-import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;
@@ -45,7 +45,7 @@ final class ExportWriter {
     if (entries.containsKey(name)) {
       return;
     }
-    MessageDigest digest = Checksums.sha256();
+    MessageDigest digest = Digests.sha256();
     ZipEntry entry = new ZipEntry(name);
     zip.setLevel(level);
     zip.putNextEntry(entry);

@@ -1,8 +1,8 @@
 package io.trainyard.node.transfer;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.contract.transfer.ExportIndex;
-import io.trainyard.store.blob.Checksums;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,7 +18,7 @@ final class VerifyingInputStream extends InputStream {
   private final InputStream in;
 
   private final ExportIndex.Entry expected;
-  private final MessageDigest digest = Checksums.sha256();
+  private final MessageDigest digest = Digests.sha256();
   private long count;
 
   VerifyingInputStream(InputStream in, ExportIndex.Entry expected) {

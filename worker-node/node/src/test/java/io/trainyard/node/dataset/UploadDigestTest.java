@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.node.dataset.upload.StagingConfig;
@@ -14,7 +15,6 @@ import io.trainyard.node.dataset.upload.UploadParser;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.DatasetUpload.Content;
 import io.trainyard.node.service.UploadedFile;
-import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.table.DatasetTable.DatasetRow;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -88,7 +88,7 @@ class UploadDigestTest {
   /** A hash of all that the reader makes from the files. */
   private String fingerprint(Content content) throws IOException {
     UploadParser parser = new UploadParser(new FreeDiskCheck(new StagingConfig(folder, 1)));
-    MessageDigest hash = Checksums.sha256();
+    MessageDigest hash = Digests.sha256();
     try (ParsedDataset dataset =
         parser.read(new DatasetUpload("d", content, UploadOptions.NONE), folder)) {
       hash.update(Json.bytes(List.of(dataset.balance().names(), dataset.features())));

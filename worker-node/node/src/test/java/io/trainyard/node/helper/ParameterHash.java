@@ -1,7 +1,7 @@
 package io.trainyard.node.helper;
 
+import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.engine.model.Network;
-import io.trainyard.store.blob.Checksums;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
@@ -13,6 +13,6 @@ public final class ParameterHash {
     float[] parameters = network.parameters();
     ByteBuffer bytes = ByteBuffer.allocate(parameters.length * Float.BYTES);
     bytes.asFloatBuffer().put(parameters);
-    return HexFormat.of().formatHex(Checksums.sha256().digest(bytes.array()));
+    return HexFormat.of().formatHex(Digests.sha256().digest(bytes.array()));
   }
 }

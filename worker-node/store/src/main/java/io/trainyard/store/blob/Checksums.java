@@ -1,5 +1,6 @@
 package io.trainyard.store.blob;
 
+import io.trainyard.contract.internal.file.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.zip.CRC32C;
 
@@ -19,7 +19,7 @@ public final class Checksums {
 
   /** The SHA-256 in hex, which is the id of a blob with these bytes. */
   public static String sha256(ByteBuffer bytes) {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Digests.sha256();
     digest.update(bytes.duplicate());
     return HexFormat.of().formatHex(digest.digest());
   }
@@ -29,23 +29,11 @@ public final class Checksums {
   }
 
   public static String sha256OfFile(Path file) throws IOException {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Digests.sha256();
     try (InputStream in = Files.newInputStream(file)) {
       in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
     }
     return HexFormat.of().formatHex(digest.digest());
-  }
-
-  public static MessageDigest sha256() {
-    return digest("SHA-256");
-  }
-
-  public static MessageDigest digest(String algorithm) {
-    try {
-      return MessageDigest.getInstance(algorithm);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this Java has no " + algorithm, e);
-    }
   }
 
   public static int crc32c(ByteBuffer bytes) {

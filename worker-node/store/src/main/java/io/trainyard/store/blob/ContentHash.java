@@ -1,5 +1,6 @@
 package io.trainyard.store.blob;
 
+import io.trainyard.contract.internal.file.Digests;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,7 +25,7 @@ record ContentHash(String id, long bytes) {
             bytes[0] += length;
           }
         };
-    MessageDigest digest = Checksums.sha256();
+    MessageDigest digest = Digests.sha256();
     try (OutputStream hashed = new BufferedOutputStream(new DigestOutputStream(counter, digest))) {
       content.writeTo(hashed);
     } catch (IOException e) {

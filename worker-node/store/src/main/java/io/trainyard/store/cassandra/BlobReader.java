@@ -1,6 +1,7 @@
 package io.trainyard.store.cassandra;
 
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.blob.CorruptBlobException;
@@ -79,7 +80,7 @@ record BlobReader(BlobPartTable partTable, DamagedBlobRepair repair) {
 
   /** Returns false if the whole has another hash. */
   private boolean copyParts(BlobRecord blob, OutputStream out) throws IOException {
-    MessageDigest digest = Checksums.sha256();
+    MessageDigest digest = Digests.sha256();
     Iterator<ByteBuffer> parts = new RepairedParts(blob);
     while (parts.hasNext()) {
       ByteBuffer part = parts.next();

@@ -8,19 +8,16 @@ import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.Resources;
 import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.cassandra.session.CassandraSettings;
 import io.trainyard.store.cassandra.session.TableCreationWaiter;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -57,16 +54,12 @@ public record CassandraSchema(CqlSession session, CassandraSettings settings) {
 
   /** The columns and keys of each table, by its name. */
   static Map<String, String> tables() {
-    try (InputStream in = CassandraSchema.class.getResourceAsStream("tables.cql")) {
-      Map<String, String> tables = new LinkedHashMap<>();
-      TABLE
-          .matcher(new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8))
-          .results()
-          .forEach(table -> tables.put(table.group(1), table.group(2)));
-      return tables;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Map<String, String> tables = new LinkedHashMap<>();
+    TABLE
+        .matcher(Resources.text(CassandraSchema.class, "tables.cql"))
+        .results()
+        .forEach(table -> tables.put(table.group(1), table.group(2)));
+    return tables;
   }
 
   /** Creates missing tables, and then waits until every node that keeps copies knows them. */

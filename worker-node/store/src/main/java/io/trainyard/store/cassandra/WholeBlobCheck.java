@@ -1,5 +1,6 @@
 package io.trainyard.store.cassandra;
 
+import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.store.blob.BlobCompression;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.Checksums;
@@ -18,7 +19,7 @@ import java.util.Optional;
  */
 final class WholeBlobCheck {
   private final BlobRecord blob;
-  private final MessageDigest digest = Checksums.sha256();
+  private final MessageDigest digest = Digests.sha256();
   private final ByteArrayOutputStream compressed = new ByteArrayOutputStream();
   private final List<String> partHashes = new ArrayList<>();
 

@@ -2,13 +2,13 @@ package io.trainyard.store.embedded;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.store.StoreMetrics;
 import io.trainyard.store.blob.BlobBytes;
 import io.trainyard.store.blob.BlobContent;
 import io.trainyard.store.blob.BlobRecognition;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobStorage;
-import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.blob.CorruptBlobException;
 import io.trainyard.store.blob.EncodedBlob;
 import io.trainyard.store.blob.TimestampedBlobRecord;
@@ -113,7 +113,7 @@ final class FileBlobs implements BlobStorage {
 
   @Override
   public void copyTo(BlobRecord blob, OutputStream out) throws IOException {
-    MessageDigest digest = Checksums.sha256();
+    MessageDigest digest = Digests.sha256();
     try (InputStream in = new DigestInputStream(openFile(blob), digest)) {
       byte[] buffer = new byte[1 << 16];
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {

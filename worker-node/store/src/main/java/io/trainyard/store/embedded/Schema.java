@@ -2,10 +2,9 @@ package io.trainyard.store.embedded;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.Resources;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -60,16 +59,11 @@ final class Schema {
     if (format == 0) {
       sql.script("PRAGMA auto_vacuum = INCREMENTAL; PRAGMA journal_mode = WAL");
       sql.script(
-          "BEGIN IMMEDIATE;\n%s PRAGMA user_version = %d; COMMIT".formatted(tables(), FORMAT));
+          "BEGIN IMMEDIATE;\n%s PRAGMA user_version = %d; COMMIT"
+              .formatted(Resources.text(Schema.class, "schema.sql"), FORMAT));
     } else {
       // A copy is a single file until it becomes the database.
       sql.script("PRAGMA journal_mode = WAL");
-    }
-  }
-
-  private static String tables() throws IOException {
-    try (InputStream in = Objects.requireNonNull(Schema.class.getResourceAsStream("schema.sql"))) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.trainyard.store.move;
 
-import io.trainyard.store.blob.Checksums;
+import io.trainyard.contract.internal.file.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A checksum of a collection of values, whatever their order. Not thread-safe. */
 final class Fingerprint {
-  private final MessageDigest digest = Checksums.sha256();
+  private final MessageDigest digest = Digests.sha256();
   private long count;
   private long sum;
 

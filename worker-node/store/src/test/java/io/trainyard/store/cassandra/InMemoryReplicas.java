@@ -2,6 +2,7 @@ package io.trainyard.store.cassandra;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.store.blob.BlobCompression;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobRecord;
@@ -49,7 +50,7 @@ final class InMemoryReplicas implements PartReplicas {
   }
 
   BlobRecord blob() {
-    MessageDigest digest = Checksums.sha256();
+    MessageDigest digest = Digests.sha256();
     for (int part = 0; part < parts; part++) {
       digest.update(correctPart(part));
     }

@@ -1,4 +1,7 @@
-/** Files that behave alike on all systems. It is no part of the released API. */
+/**
+ * Files that behave alike on all systems, their digests, and resources. It is no part of the
+ * released API.
+ */
 @NullMarked
 package io.trainyard.contract.internal.file;
 

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.samskivert.mustache.Mustache;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.ColumnUse;
+import io.trainyard.contract.internal.file.Resources;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.model.PredictionList;
 import io.trainyard.contract.run.ModelType;
@@ -20,9 +21,7 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.node.http.route.SingleItemPredictRoutes;
 import io.trainyard.node.service.Runs;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -135,11 +134,7 @@ public final class RouteDocs {
   }
 
   private static String text(String name) {
-    try (InputStream in = RouteDocs.class.getResourceAsStream(name + ".yaml")) {
-      return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Resources.text(RouteDocs.class, name + ".yaml");
   }
 
   private static String escaped(String text) {

@@ -1,6 +1,7 @@
 package io.trainyard.node.http.route;
 
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.internal.file.Resources;
 import io.trainyard.node.http.HttpMetrics;
 import io.trainyard.node.http.RouteHandlers;
 import io.vertx.core.Future;
@@ -8,9 +9,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -116,13 +114,6 @@ public final class DocsRoutes {
   }
 
   private static Buffer read(String resource) {
-    try (InputStream in = DocsRoutes.class.getResourceAsStream(resource)) {
-      if (in == null) {
-        throw new IllegalStateException("not on the class path: " + resource);
-      }
-      return Buffer.buffer(in.readAllBytes());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Buffer.buffer(Resources.bytes(DocsRoutes.class, resource));
   }
 }
