@@ -68,7 +68,11 @@ sealed interface StoreObserver extends AutoCloseable {
               .toList();
       CassandraSettings settings =
           new CassandraSettings(
-              nodes, "dc1", nodes.size(), new CassandraLogin(login.user(), login.password()));
+              nodes,
+              "dc1",
+              nodes.size(),
+              new CassandraLogin(login.user(), login.password()),
+              false);
       return new OfServices(
           log,
           new JournalObserver(log),

@@ -39,8 +39,6 @@ final class RunCurves {
   private final Clock clock;
   private final Map<String, Curve> known =
       new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1;
-
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Curve> eldest) {
           return size() > MAX_KNOWN;

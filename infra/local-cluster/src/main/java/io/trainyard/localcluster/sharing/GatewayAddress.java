@@ -37,10 +37,6 @@ public record GatewayAddress(List<String> hosts, int port) {
     hosts = List.copyOf(hosts);
   }
 
-  public GatewayAddress(String host, int port) {
-    this(List.of(host), port);
-  }
-
   public static GatewayAddress parse(String text) {
     Matcher matcher = TEXT.matcher(text.strip());
     if (!matcher.matches()

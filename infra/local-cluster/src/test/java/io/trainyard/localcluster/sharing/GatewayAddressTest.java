@@ -25,7 +25,7 @@ class GatewayAddressTest {
     "[fe80::1]:80, [fe80::1], 80",
   })
   void readsHostAndPort(String text, String host, int port) {
-    assertThat(GatewayAddress.parse(text)).isEqualTo(new GatewayAddress(host, port));
+    assertThat(GatewayAddress.parse(text)).isEqualTo(new GatewayAddress(List.of(host), port));
   }
 
   @ParameterizedTest
@@ -68,7 +68,7 @@ class GatewayAddressTest {
 
   @Test
   void onlyAMissingRouteOnAMacPointsToItsPermission() {
-    GatewayAddress address = new GatewayAddress("desk", 7443);
+    GatewayAddress address = new GatewayAddress(List.of("desk"), 7443);
 
     assertThat(address.unreachable(new NoRouteToHostException(), "Mac OS X"))
         .hasMessageContaining("Privacy & Security > Local Network")
@@ -85,7 +85,7 @@ class GatewayAddressTest {
     try (ServerSocket free = new ServerSocket(0)) {
       port = free.getLocalPort();
     }
-    GatewayAddress nobody = new GatewayAddress("127.0.0.1", port);
+    GatewayAddress nobody = new GatewayAddress(List.of("127.0.0.1"), port);
 
     assertThatThrownBy(() -> nobody.call("x", client -> client.invite("")))
         .isInstanceOf(LocalClusterException.class)

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class InvitationTest {
   private static final Invitation ONE =
       new Invitation(
-          new GatewayAddress("192.168.1.20", 7443),
+          new GatewayAddress(List.of("192.168.1.20"), 7443),
           new JoinToken("a-_".repeat(7) + "b", "Z9".repeat(11)));
 
   @Test

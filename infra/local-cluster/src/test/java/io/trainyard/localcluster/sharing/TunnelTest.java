@@ -190,7 +190,8 @@ class TunnelTest extends RunningGateway {
              "secret": "s", "clusterId": "c", "servicePassword": "p", "accessToken": "t", "services": {}}}
             """);
 
-    assertThat(JoinedCluster.read(file).addresses()).isEqualTo(new GatewayAddress("desk", 7444));
+    assertThat(JoinedCluster.read(file).addresses())
+        .isEqualTo(new GatewayAddress(List.of("desk"), 7444));
   }
 
   private void assertClientTakes(Cable cable) throws IOException {

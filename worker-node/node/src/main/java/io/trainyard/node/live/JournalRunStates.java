@@ -24,10 +24,7 @@ public record JournalRunStates(Journal journal) {
    * @param logs where its log lines start
    */
   record RunSummary(
-      RunStateChange current,
-      boolean ended,
-      @Nullable StreamPosition metrics,
-      @Nullable StreamPosition logs) {}
+      RunStateChange current, @Nullable StreamPosition metrics, @Nullable StreamPosition logs) {}
 
   Optional<RunSummary> find(String runId) {
     return journal.registry().find(runId).map(JournalRunStates::summary);
@@ -88,7 +85,6 @@ public record JournalRunStates(Journal journal) {
         run.attempts().stream().map(Attempt::started).filter(Objects::nonNull).findFirst();
     return new RunSummary(
         new RunStateChange(run.submittedOffset(), run.since(), body(run), run.result()),
-        run.hasEnded(),
         first.map(Started::metrics).orElse(null),
         first.map(Started::logs).orElse(null));
   }

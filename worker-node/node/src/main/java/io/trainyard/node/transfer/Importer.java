@@ -32,19 +32,11 @@ import java.util.stream.Stream;
  * each run appears at once and complete. Skips what exists already, so a repeated import completes
  * an interrupted one. Blocking; safe for use by any thread.
  */
-public final class Importer {
+public record Importer(Journal journal, ImportDestination destination) {
   private static final int MAX_MANIFEST_BYTES = 16 << 20;
 
   /** A node cuts log lines at 16,384 characters, each of which may take six in JSON. */
   private static final int MAX_LINE_BYTES = 1 << 17;
-
-  private final Journal journal;
-  private final ImportDestination destination;
-
-  public Importer(Journal journal, ImportDestination destination) {
-    this.journal = journal;
-    this.destination = destination;
-  }
 
   public ImportAnswer importFile(Path path) throws IOException {
     long start = System.nanoTime();

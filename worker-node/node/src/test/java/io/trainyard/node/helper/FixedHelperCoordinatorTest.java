@@ -98,7 +98,7 @@ class FixedHelperCoordinatorTest {
   }
 
   private static Round round(int shards) {
-    return new Round(1, 0, shards, Collections.nCopies(10, 0.001));
+    return new Round(1, 0, Collections.nCopies(shards, 1), Collections.nCopies(10, 0.001), false);
   }
 
   private FixedHelperCoordinator ready(int workers) {

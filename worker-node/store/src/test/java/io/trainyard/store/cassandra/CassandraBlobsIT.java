@@ -124,7 +124,11 @@ class CassandraBlobsIT {
     CassandraSettings right = services.cassandraSettings();
     CassandraSettings wrong =
         new CassandraSettings(
-            right.contactPoints(), right.datacenter(), 1, new CassandraLogin("trainyard", "wrong"));
+            right.contactPoints(),
+            right.datacenter(),
+            1,
+            new CassandraLogin("trainyard", "wrong"),
+            false);
 
     assertThatThrownBy(
             () ->
@@ -141,7 +145,8 @@ class CassandraBlobsIT {
             List.of(new java.net.InetSocketAddress(java.net.InetAddress.getLoopbackAddress(), 1)),
             services.cassandraSettings().datacenter(),
             1,
-            null);
+            null,
+            false);
 
     assertThatThrownBy(
             () -> CassandraSession.open(nowhere, java.time.Duration.ofSeconds(1), meters))

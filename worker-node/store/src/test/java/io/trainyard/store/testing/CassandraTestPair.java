@@ -44,7 +44,8 @@ public final class CassandraTestPair implements AutoCloseable {
         nodes,
         services.endpoints().cassandraDatacenter(),
         2,
-        new CassandraLogin(login.user(), login.password()));
+        new CassandraLogin(login.user(), login.password()),
+        false);
   }
 
   /** Kills the second node without a shutdown; it stays down until {@link #returnSecond}. */

@@ -103,7 +103,8 @@ public final class RealServices implements AutoCloseable {
         nodes,
         serviceEndpoints.cassandraDatacenter(),
         1,
-        new CassandraLogin(user.user(), user.password()));
+        new CassandraLogin(user.user(), user.password()),
+        false);
   }
 
   /** The process of the Cassandra node. */

@@ -14,15 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** What the options of an upload say about reading the rows of a table as pictures. */
-public final class PictureRowOptions {
+public record PictureRowOptions(UploadOptions options) {
   /** This many columns, such as a coarser label, may stand beside a column of whole pictures. */
   private static final int MAX_OTHER_COLUMNS = 3;
-
-  private final UploadOptions options;
-
-  public PictureRowOptions(UploadOptions options) {
-    this.options = options;
-  }
 
   public boolean asked() {
     return options.series().as() == SeriesOptions.ReadAs.PICTURES;

@@ -1,7 +1,6 @@
 package io.trainyard.engine.train.parallel;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -33,16 +32,6 @@ public record Round(
           "%d iterations from %d in %d shards"
               .formatted(learningRates.size(), firstIteration, shardCount));
     }
-  }
-
-  /** Creates a round with equal shards. */
-  public Round(int epoch, long firstIteration, int shardCount, List<Double> learningRates) {
-    this(
-        epoch,
-        firstIteration,
-        Collections.nCopies(shardCount, 1),
-        learningRates,
-        /* mergesSteps= */ false);
   }
 
   public int shardCount() {

@@ -2,6 +2,7 @@ package io.trainyard.engine.train.parallel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ class RoundTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 5})
   void shardsHaveEachItemOnce(int shards) {
-    Round round = new Round(1, 0, shards, List.of(0.001));
+    Round round = new Round(1, 0, Collections.nCopies(shards, 1), List.of(0.001), false);
     for (int size = 1; size <= 9; size++) {
       int items = size;
       int[] starts =

@@ -20,14 +20,6 @@ public record CassandraSettings(
     @Nullable CassandraLogin login,
     boolean slowLink) {
 
-  public CassandraSettings(
-      List<InetSocketAddress> contactPoints,
-      String datacenter,
-      int replicas,
-      @Nullable CassandraLogin login) {
-    this(contactPoints, datacenter, replicas, login, false);
-  }
-
   public CassandraSettings {
     contactPoints = List.copyOf(contactPoints);
     if (contactPoints.isEmpty()) {
