@@ -14,6 +14,7 @@ import java.util.List;
 
 /** Prints what advice changes in a run, and what an earlier change has brought. */
 public record AdvicePrinter(TerminalOutput output, RunView run) {
+  private static final int WIDTH = 80;
   private static final String INDENT = "    ";
 
   /** Prints a finding of a run without a result, with the commands that still apply. */
@@ -51,10 +52,17 @@ public record AdvicePrinter(TerminalOutput output, RunView run) {
     }
   }
 
+  /** Long values, such as layers, stand below each other. */
   private void change(SettingChange change) {
-    String arrow = output.unicode() ? " → " : " -> ";
-    output.printWrapped(
-        INDENT + Words.safe(change.key() + " " + change.before() + arrow + change.after()),
-        INDENT.length() + 2);
+    String arrow = output.unicode() ? "→ " : "-> ";
+    String key = INDENT + Words.safe(change.key()) + " ";
+    String before = Words.safe(change.before());
+    String after = arrow + Words.safe(change.after());
+    if ((key + before + after).length() < WIDTH) {
+      output.print(key + before + " " + after);
+    } else {
+      output.printWrapped(key + before, key.length());
+      output.printWrapped(" ".repeat(key.length() - arrow.length()) + after, key.length());
+    }
   }
 }

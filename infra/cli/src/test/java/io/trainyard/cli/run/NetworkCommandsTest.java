@@ -14,6 +14,7 @@ import io.trainyard.contract.run.RunList;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.score.SettingChange;
 import io.trainyard.contract.telemetry.Metric;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -94,6 +95,22 @@ class NetworkCommandsTest {
             "    learningRate 0.001 -> 0.5",
             "    trainyard clone r-1 --set learningRate=0.5",
             "");
+  }
+
+  @Test
+  void longValuesOfAChangeStandBelowEachOther() throws IOException {
+    String deep = "dense 32, sigmoid, dense 32, sigmoid, dense 32, sigmoid";
+    ObjectNode changes = golden(Route.RUN_CHANGES);
+    changes
+        .withObject("/effect")
+        .putPOJO(
+            "settings", List.of(new SettingChange("layers", deep, "dense 32, relu, dense 32")));
+    cluster.on(RUN + "/changes", changes);
+
+    assertThat(cluster.runInTerminal(80, "show", "last")).isZero();
+
+    assertThat(cluster.lines())
+        .containsSequence("    layers " + deep, "        -> dense 32, relu, dense 32");
   }
 
   @Test
