@@ -11,12 +11,14 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.architecture.NetworkArchitecture;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.network.NamedParameter;
 import io.trainyard.engine.network.NetworkDescription;
 import io.trainyard.engine.probe.LayerObserver;
 import io.trainyard.engine.probe.LayerProbe;
 import io.trainyard.engine.probe.ProbeSize;
+import io.trainyard.engine.targets.ClassificationTarget;
 import io.trainyard.engine.vectors.SharedThreads;
 import java.nio.FloatBuffer;
 import java.util.HashMap;
@@ -48,10 +50,47 @@ class LayerProbeTest {
             fast.layout().rows(settings).views().stream().map(LayerView::name).toList());
     assertThat(actual).allMatch(layer -> layer.activationDeviation() != null);
     assertThat(actual.get(actual.size() - 1).gradient()).isPositive();
+    assertClose(actual, expected, "updateRatio");
+    assertSameOutputs(fast, slow);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"tabular, MLP", "recording, MLP", "recording, LSTM"})
+  void theFrontLayersOfARecipeAreMeasuredAsByDl4j(String recipe, ModelType model) {
+    boolean tabular = recipe.equals("tabular");
+    Hyperparameters settings =
+        new Hyperparameters(
+            1,
+            32,
+            0.01,
+            3,
+            tabular ? Map.of("recipe", recipe, "units", List.of(9)) : Map.of("units", List.of(9)));
+    NetworkLayout layout =
+        new NetworkLayout(
+            model,
+            model == ModelType.LSTM ? ItemShape.of(2, 90) : ItemShape.of(7),
+            new ClassificationTarget(3, 0),
+            tabular
+                ? NetworkArchitecture.of(model, settings)
+                : NetworkArchitecture.forRecordings(model, settings).orElseThrow());
+
+    List<LayerStatistics> actual = measure(Network.initialise(layout, settings), 32);
+
+    // The fast path always fuses a convolution over time with its ReLU.
+    assertClose(
+        actual,
+        measure(Network.withDl4jLayers(layout, settings), 32),
+        model == ModelType.LSTM ? "updateRatio|activation.*" : "updateRatio");
     assertThat(actual)
-        .as(random.layers())
+        .anyMatch(layer -> layer.deadShare() != null)
+        .noneMatch(layer -> layer.layer().equals("scale1") && layer.gradient() != null);
+  }
+
+  private static void assertClose(
+      List<LayerStatistics> actual, List<LayerStatistics> expected, String ignored) {
+    assertThat(actual)
         .usingRecursiveComparison()
-        .ignoringFields("updateRatio")
+        .ignoringFieldsMatchingRegexes(ignored)
         .withEqualsForType(
             (a, b) ->
                 (a == null || b == null)
@@ -59,7 +98,6 @@ class LayerProbeTest {
                     : Math.abs(a - b) <= 1e-5 + 0.011 * Math.abs(b),
             Double.class)
         .isEqualTo(expected);
-    assertSameOutputs(fast, slow);
   }
 
   private static void assertSameOutputs(Network fast, Network slow) {
