@@ -4,6 +4,7 @@ import io.trainyard.contract.internal.text.ImprovementSentences;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
@@ -11,10 +12,13 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.EstimateTexts;
+import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.SettingChangeTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -26,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says whether a change of the data has helped. It is hidden if there is no model of an earlier
- * version.
+ * Says whether a change of the data or of the settings has helped. It is hidden if there is no
+ * earlier model.
  */
 public final class ImprovementLine extends VBox {
   private static final Logger LOG = LoggerFactory.getLogger(ImprovementLine.class);
@@ -35,6 +39,7 @@ public final class ImprovementLine extends VBox {
   private final PageContext context;
   private List<Optional<String>> asked = List.of();
   private @Nullable Estimate verdict;
+  private volatile boolean besideVerdict;
 
   public ImprovementLine(PageContext context) {
     this.context = context;
@@ -59,15 +64,28 @@ public final class ImprovementLine extends VBox {
     Consumer<Optional<Node>> answer =
         node -> node.filter(any -> question.equals(asked)).ifPresent(getChildren()::add);
     context.start(
-        BackgroundTask.unlisted(
-                runId, progress -> new ModelApi(context.connection()).improvement(runId, since))
-            .onSuccess(found -> answer.accept(line(found)))
+        BackgroundTask.unlisted(runId, progress -> load(runId, since))
+            .onSuccess(found -> answer.accept(found.get()))
             .onFailure(failure -> answer.accept(failed(failure, runId, since))));
+  }
+
+  /** Blocks, and returns what creates the line. A change of the data has its own comparison. */
+  private Supplier<Optional<Node>> load(String runId, Optional<String> since) {
+    ModelApi api = new ModelApi(context.connection());
+    RunChanges.Effect effect = besideVerdict ? api.effect(runId).orElse(null) : null;
+    if (effect != null
+        && !effect.settings().isEmpty()
+        && effect.settings().stream().noneMatch(change -> change.key().equals("dataset"))) {
+      return () -> Optional.ofNullable(effect.improvement()).map(it -> lines(runId, effect, it));
+    }
+    Improvement found = api.improvement(runId, since);
+    return () -> line(found);
   }
 
   /** Shows the line below the verdict of a run, and does not repeat that verdict. */
   public void showBeside(RunView run) {
     verdict = EstimateTexts.of(run).orElse(null);
+    besideVerdict = true;
     show(run.runId(), Optional.empty());
   }
 
@@ -77,17 +95,41 @@ public final class ImprovementLine extends VBox {
         || it.caveats().contains(Improvement.OTHER_DATASET)) {
       return Optional.empty();
     }
+    return Optional.of(line(it, words().evidence(it)));
+  }
+
+  private Node lines(String runId, RunChanges.Effect effect, Improvement it) {
     Translations texts = context.texts();
-    ImprovementSentences words = new ImprovementSentences(texts.sentences());
+    String since = effect.sinceRunId();
+    String name = context.snapshot().run(since).map(RunTexts::name).orElse(RunTexts.shortId(since));
+    Label changes =
+        LabelFactory.wrapped(
+            texts.get("change.since", name, new SettingChangeTexts(texts).of(effect.settings())),
+            "muted");
+    VBox lines = new VBox(2, line(it, words().evidence(effect)), changes);
+    Nodes.fillWidth(lines);
+    return LabelFactory.line(
+        16,
+        lines,
+        Buttons.small(
+            texts.get("change.compare"),
+            () -> context.navigation().compare(List.of(since, runId))));
+  }
+
+  private ImprovementSentences words() {
+    return new ImprovementSentences(context.texts().sentences());
+  }
+
+  private Node line(Improvement it, String evidence) {
     String tone =
         switch (it.outcome()) {
           case Improvement.BETTER -> "success-text";
           case Improvement.WORSE -> "danger-text";
           default -> "neutral";
         };
-    Label outcome = LabelFactory.of(words.outcome(it) + ":", "strong", tone);
+    Label outcome = LabelFactory.of(words().outcome(it) + ":", "strong", tone);
     outcome.setMinWidth(USE_PREF_SIZE);
-    return Optional.of(new HBox(6, outcome, LabelFactory.wrapped(words.evidence(it), "note-text")));
+    return new HBox(6, outcome, LabelFactory.wrapped(evidence, "note-text"));
   }
 
   /** The model may be gone, or the master too old to compare; other failures may pass. */

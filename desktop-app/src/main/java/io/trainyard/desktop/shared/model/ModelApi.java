@@ -18,6 +18,7 @@ import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.Improvement;
+import io.trainyard.contract.score.RunChanges;
 import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.kind.forecast.ForecastItems;
@@ -110,6 +111,18 @@ public class ModelApi {
       }
       // The master is too old to assess a model.
       return ClassAccuracy.of(result, names);
+    }
+  }
+
+  /** What a run has changed since the run that it comes from; empty if the master is too old. */
+  Optional<RunChanges.Effect> effect(String runId) {
+    try {
+      return Optional.ofNullable(connection.client().runs().changes(runId).effect());
+    } catch (TrainyardException e) {
+      if (!ClusterApi.isNotFound(e)) {
+        throw e;
+      }
+      return Optional.empty();
     }
   }
 

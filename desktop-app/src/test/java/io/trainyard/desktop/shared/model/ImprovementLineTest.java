@@ -2,19 +2,24 @@ package io.trainyard.desktop.shared.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.api.Golden;
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
+import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.page.FakeWindow;
+import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import io.trainyard.desktop.text.Language;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
 import javafx.scene.layout.HBox;
 import org.junit.jupiter.api.Test;
@@ -59,6 +64,34 @@ class ImprovementLineTest {
                     "withinNoise", "b", 200, before, after, 0.0, 0.2, 24, 1, caveats, "")))
         .anyMatch(text -> text.endsWith("mit neuen Elementen."))
         .noneMatch(text -> text.contains("%"));
+  }
+
+  @Test
+  void saysWhichSettingsChangedAndWhetherThatHelped() throws Exception {
+    WindowThread.start();
+    FakeWindow window = new FakeWindow();
+    try (TestMaster master =
+        new TestMaster()
+            .on("/api/v1/runs/a/changes", Golden.answer(Route.RUN_CHANGES).orElseThrow())) {
+      List<String> shown =
+          WindowThread.get(
+              () -> {
+                ImprovementLine line =
+                    new ImprovementLine(
+                        window.context(new FakeConnection(master.client()), folder));
+                line.showBeside(SampleRuns.run("a", RunState.SUCCEEDED));
+                window.tasks().doAll();
+                ((Button) line.lookup(".button")).fire();
+                return line.lookupAll(".label").stream()
+                    .map(label -> ((Labeled) label).getText())
+                    .toList();
+              });
+
+      assertThat(shown)
+          .contains("The change helped:")
+          .anyMatch(text -> text.endsWith("Learning rate: 0.00002 → 0.001"));
+      assertThat(window.opened()).hasSize(2).endsWith("a");
+    }
   }
 
   @Test

@@ -7,9 +7,9 @@ import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
-import io.trainyard.desktop.shared.command.AdviceChanges;
 import io.trainyard.desktop.shared.command.RunCommandExecutor;
 import io.trainyard.desktop.text.EstimateTexts;
+import io.trainyard.desktop.text.SettingChangeTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,8 @@ public final class FindingBanner extends HBox {
 
   private void show(RunView run, List<Finding> findings) {
     // New samples must not replace a button that is being pressed.
-    List<Object> content = List.of(run, findings, expanded, tab.isSelected());
+    List<Object> content =
+        List.of(run.state(), run.steering(), findings, expanded, tab.isSelected());
     if (content.equals(drawn)) {
       return;
     }
@@ -85,16 +86,18 @@ public final class FindingBanner extends HBox {
 
   private HBox actions(RunView run, Finding finding) {
     HBox line = LabelFactory.line(10);
+    String changes = new SettingChangeTexts(texts).of(finding.remedy(), run);
     List<Remedy> remedies =
         run.state().isTerminal()
             ? List.of(finding.remedy().withoutSteering())
             : finding.remedy().alternatives();
-    for (Remedy remedy : remedies) {
+    // After a steering, the finding stays until the worker has measured again.
+    for (Remedy remedy : changes.isEmpty() ? List.<Remedy>of() : remedies) {
       texts
           .find("network.remedy." + remedy.action())
           .ifPresent(title -> line.getChildren().add(button(title, run, remedy)));
     }
-    line.getChildren().addAll(new AdviceChanges(texts, finding.remedy()), LabelFactory.spacer());
+    line.getChildren().addAll(LabelFactory.wrapped(changes, "medium"), LabelFactory.spacer());
     return line;
   }
 

@@ -8,11 +8,13 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.PanelCard;
 import io.trainyard.desktop.page.run.network.NetworkViewModel.Shown;
+import io.trainyard.desktop.shared.explain.FiltersView;
 import io.trainyard.desktop.shared.network.NetworkDiagram;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
@@ -25,6 +27,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
@@ -45,6 +48,9 @@ public final class NetworkView extends VBox implements AutoCloseable {
   private final Label status = LabelFactory.optional("caption");
   private final Slider time = new Slider(0, 0, 0);
   private final Label iteration = LabelFactory.of("", "card-note");
+  private final CardTabs parts = new CardTabs();
+  private final ToggleButton filtersTab;
+  private final FiltersView filters;
   private final PanelCard card;
   private @Nullable NetworkDiagram diagram;
   private @Nullable RunNetwork network;
@@ -57,12 +63,17 @@ public final class NetworkView extends VBox implements AutoCloseable {
     Button back = Buttons.small(texts.get("network.back"), layers::close);
     back.setId("network-back");
     Nodes.showWhile(back, layers.open());
-    this.card = new PanelCard(back, title, note).tools(iteration, time);
+    this.filters = new FiltersView(context);
+    this.card = new PanelCard(back, title, parts, note).tools(iteration, time);
+    Node table = table();
+    Node pictures = Nodes.scrolling(filters);
+    parts.add(texts.get("network.layers"), () -> card.body(table)).setSelected(true);
+    this.filtersTab = parts.add(texts.get("network.filters"), () -> card.body(pictures));
     build();
     bind();
   }
 
-  private void build() {
+  private Node table() {
     HBox body = new HBox(16, layers, charts);
     Nodes.fillWidth(charts);
     Nodes.showWhile(charts, layers.open());
@@ -72,11 +83,24 @@ public final class NetworkView extends VBox implements AutoCloseable {
     setVgrow(picture, Priority.ALWAYS);
     setVgrow(body, Priority.SOMETIMES);
     status.visibleProperty().bind(status.managedProperty());
-    setVgrow(card.body(new VBox(8, picture, body, status)), Priority.ALWAYS);
+    return new VBox(8, picture, body, status);
+  }
+
+  private void build() {
+    setVgrow(card, Priority.ALWAYS);
+    filtersTab.setId("network-filters");
+    Nodes.showWhile(filtersTab, filters.visibleProperty());
+    Nodes.showWhile(title, layers.open());
+    Nodes.showWhile(parts, layers.open().not());
     time.setId("network-time");
     time.setAccessibleText(texts.get("network.time"));
     time.setBlockIncrement(1);
-    Nodes.showWhile(time, layers.open().not().and(time.maxProperty().greaterThan(0)));
+    Nodes.showWhile(
+        time,
+        parts
+            .visibleProperty()
+            .and(filtersTab.selectedProperty().not())
+            .and(time.maxProperty().greaterThan(0)));
     Nodes.showWhile(iteration, time.visibleProperty());
     StyleSheets.addTo(this, "page/run/network/network.css");
   }
@@ -112,6 +136,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
 
   private void forget() {
     diagram = null;
+    parts.select(0);
     getChildren().clear();
     layers.open().set(false);
     layers.show(List.of(), Overview.EMPTY);
@@ -145,6 +170,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
       picture.getChildren().setAll(diagram);
     }
     diagram.show(now.inputShape(), now.layers());
+    filters.show(run);
     status.setText(layers.open().get() ? "" : status(run, now));
     boolean follows = sampleIndex() == time.getMax();
     time.setMax(Math.max(0, now.samples().size() - 1));
@@ -199,7 +225,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
               layer.first().parameters()));
       charts.show(layer, network.samples());
     } else {
-      title.setText(texts.get("network.layers"));
+
       note.setText(
           texts.get(
               "layers.parameters",

@@ -62,12 +62,14 @@ public final class NetworkViewModel {
     } else if (!stage.equals(stageOf(now))) {
       stage = stageOf(now);
       load();
+    } else {
+      publish();
     }
   }
 
-  /** The layers are known once the run trains, and a new attempt takes back samples. */
+  /** A result brings its own findings, and a new attempt takes back samples. */
   private static List<Object> stageOf(RunView run) {
-    return List.of(run.state(), Counting.of(run.attempts()), run.steering());
+    return List.of(run.state(), Counting.of(run.attempts()));
   }
 
   /** Takes what the feed has delivered. */

@@ -57,7 +57,7 @@ public final class ResultView extends VBox {
   /** Shows a run that has succeeded, and loads its assessment. */
   public void show(RunView next) {
     run = next;
-    verdict.show(Objects.requireNonNull(next.result()));
+    verdict.show(next, Objects.requireNonNull(next.result()));
     evidence.showLoading();
     viewModel.show(next);
     improvement.showBeside(next);
@@ -69,7 +69,7 @@ public final class ResultView extends VBox {
     RunView shown = Objects.requireNonNull(run);
     // The master adds what it knows about the dataset, and drops the advice that was taken.
     if (!assessment.findings().isEmpty() || assessment.curve() != null) {
-      verdict.show(Objects.requireNonNull(shown.result()).withAssessment(assessment));
+      verdict.show(shown, Objects.requireNonNull(shown.result()).withAssessment(assessment));
     }
     verdict.showWorstSeries(assessment);
     showThreshold(loaded);

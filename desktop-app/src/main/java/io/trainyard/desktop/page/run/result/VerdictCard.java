@@ -2,8 +2,8 @@ package io.trainyard.desktop.page.run.result;
 
 import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.model.Threshold;
-import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
@@ -13,16 +13,13 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.text.EstimateTexts;
-import io.trainyard.desktop.text.HyperparameterTexts;
+import io.trainyard.desktop.text.SettingChangeTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
@@ -53,7 +50,8 @@ final class VerdictCard extends VBox {
     setMinHeight(USE_PREF_SIZE);
   }
 
-  void show(RunResult result) {
+  /** The result may have more findings than the run itself. */
+  void show(RunView run, RunResult result) {
     Estimate estimate =
         Optional.ofNullable(result.withEstimate().estimate()).map(Estimate::current).orElse(null);
     boolean weak =
@@ -67,7 +65,7 @@ final class VerdictCard extends VBox {
         .applyTo(this);
     threshold.setText("");
     forecast = EstimateTexts.isForecast(estimate);
-    getChildren().setAll(leading.stream().map(this::line).toList());
+    getChildren().setAll(leading.stream().map(finding -> line(finding, run)).toList());
     statement =
         estimate == null
             ? new VBox(LabelFactory.wrapped(texts.sentences().get("verdict.none"), "medium"))
@@ -76,7 +74,7 @@ final class VerdictCard extends VBox {
     getChildren().addAll(LabelFactory.line(16, statement, fineTune), threshold, improvement);
     result.findings().stream()
         .filter(finding -> !finding.leadsTheVerdict())
-        .forEach(finding -> getChildren().add(line(finding)));
+        .forEach(finding -> getChildren().add(line(finding, run)));
   }
 
   /** Adds a line to the verdict that is shown, if the model has several series. */
@@ -105,8 +103,10 @@ final class VerdictCard extends VBox {
             LabelFactory.wrapped(expectation + " " + evidence, "note-text"));
   }
 
-  private Node line(Finding finding) {
-    Label text = LabelFactory.wrapped(words.finding(finding), "note-text");
+  private Node line(Finding finding, RunView run) {
+    Label changes = LabelFactory.optional("medium");
+    changes.setText(new SettingChangeTexts(texts).of(finding.remedy(), run));
+    VBox text = new VBox(2, LabelFactory.wrapped(words.finding(finding), "note-text"), changes);
     Nodes.fillWidth(text);
     HBox line = LabelFactory.line(16, text);
     line.getStyleClass().add(finding.leadsTheVerdict() ? "leading-finding" : "finding");
@@ -120,26 +120,8 @@ final class VerdictCard extends VBox {
         .find("result.remedy." + remedy.action())
         // Older versions proposed this, but the data of a forecast cannot be changed.
         .filter(title -> !(forecast && remedy.action().equals("add-data")))
-        .ifPresent(title -> line.getChildren().add(button(title, remedy)));
+        .ifPresent(
+            title -> line.getChildren().add(Buttons.small(title, () -> apply.accept(remedy))));
     return line;
-  }
-
-  private Button button(String title, Remedy remedy) {
-    Button button = Buttons.small(title, () -> apply.accept(remedy));
-    if (!remedy.request().isEmpty() && !remedy.action().equals(Remedy.THRESHOLD)) {
-      button.setTooltip(
-          new Tooltip(
-              remedy.request().entrySet().stream()
-                  .map(entry -> setting(entry.getKey(), entry.getValue()))
-                  .collect(Collectors.joining("\n"))));
-    }
-    return button;
-  }
-
-  private String setting(String key, Object value) {
-    HyperparameterTexts names = new HyperparameterTexts(texts);
-    return HyperparameterCatalog.find(key).map(names::label).orElse(key)
-        + ": "
-        + names.value(value);
   }
 }

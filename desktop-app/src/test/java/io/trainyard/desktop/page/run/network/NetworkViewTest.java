@@ -166,7 +166,7 @@ class NetworkViewTest {
     open(RunState.RUNNING);
     act(() -> tab.setSelected(false));
     deliver(SigmoidNetwork.point(1, 30, List.of(SLOW)));
-    assertThat(texts()).contains(SLOW.text());
+    assertThat(texts()).contains(SLOW.text(), "Learning rate: 0.001 → 0.01");
     assertThat(read(".hyperlink", link -> ((Labeled) link).getText())).contains("See the layers");
 
     act(() -> ((Button) root.lookup(".remedy-steer")).fire());

@@ -322,7 +322,8 @@ class ResultViewTest {
 
   private void open(Language language, RunView run) throws Exception {
     if (view == null) {
-      master.on(MODEL + "/improvement", Problem.of(ErrorCode.NOT_FOUND, "Too old."));
+      Problem tooOld = Problem.of(ErrorCode.NOT_FOUND, "Too old.");
+      master.on(MODEL + "/improvement", tooOld).on("/api/v1/runs/a/changes", tooOld);
     }
     act(
         () -> {
