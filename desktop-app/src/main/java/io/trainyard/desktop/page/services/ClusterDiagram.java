@@ -24,7 +24,7 @@ final class ClusterDiagram extends Pane {
   private static final double MAX_BOX_WIDTH = 240;
 
   /** This is wide enough for an address. With more boxes than fit, a row has several lines. */
-  private static final double MIN_BOX_WIDTH = 176;
+  private static final double MIN_BOX_WIDTH = 194;
 
   private final Group connections = new Group();
   private final List<List<VBox>> rows = new ArrayList<>();

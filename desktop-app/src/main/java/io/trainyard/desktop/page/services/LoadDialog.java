@@ -14,6 +14,7 @@ import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
+import io.trainyard.desktop.theme.StyleSheets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,6 +70,8 @@ final class LoadDialog {
         .add(texts.get("computers.load.day"), () -> showHours(LoadHistory.MAX_HOURS))
         .setId("load-day");
     ranges.select(0);
+    ranges.getStyleClass().add("view-tabs");
+    StyleSheets.addTo(dialog.getDialogPane(), "page/run/run.css");
     dialog.getDialogPane().setContent(new VBox(12, ranges, charts));
     dialog
         .getDialogPane()

@@ -44,8 +44,9 @@ record LoadStep(
     return joined;
   }
 
+  /** The first step after a gap stays alone, so that it tells when the gap ended. */
   private boolean joins(LoadStep next) {
-    return next.from.equals(to) && slot(next.to) == slot(to);
+    return from.isBefore(to) && next.from.equals(to) && slot(next.to) == slot(to);
   }
 
   private static long slot(Instant time) {

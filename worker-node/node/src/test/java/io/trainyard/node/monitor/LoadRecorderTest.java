@@ -87,7 +87,7 @@ class LoadRecorderTest {
 
     assertThat(ofComputer("host", 1).samples()).hasSize(5);
     assertThat(gapsOf("host", 1)).containsExactly(gap(20, 32));
-    assertThat(gapsOf("host", 24)).containsExactly(gap(20, 42));
+    assertThat(gapsOf("host", 24)).containsExactly(gap(20, 32));
   }
 
   @Test
