@@ -3,7 +3,11 @@ package io.trainyard.engine.explain;
 import io.trainyard.contract.model.Explanation;
 import io.trainyard.data.item.ItemContent;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -21,7 +25,7 @@ public final class WordOcclusion implements Occlusion {
 
   private final ItemContent item;
   private final List<Word> words = new ArrayList<>();
-  private int parts;
+  private final Map<String, Integer> parts = new HashMap<>();
 
   private record Word(int column, String text, int part) {}
 
@@ -35,15 +39,22 @@ public final class WordOcclusion implements Occlusion {
     int perPart = 1 + Math.max(0, columns.stream().mapToInt(List::size).sum() - 1) / maxParts;
     for (int column = 0; column < columns.size(); column++) {
       for (int i = 0; i < columns.get(column).size(); i++) {
-        parts += i % perPart == 0 ? 1 : 0;
-        words.add(new Word(column, columns.get(column).get(i), parts - 1));
+        String text = columns.get(column).get(i);
+        String key = column + " " + (perPart == 1 ? bare(text) : String.valueOf(i / perPart));
+        parts.putIfAbsent(key, parts.size());
+        words.add(new Word(column, text, Objects.requireNonNull(parts.get(key))));
       }
     }
   }
 
+  /** A repeated word is one part, because either of its places would stand in for the other. */
+  private static String bare(String word) {
+    return word.replaceAll("[\\s.,;:!?]", "").toLowerCase(Locale.ROOT);
+  }
+
   @Override
   public int parts() {
-    return parts;
+    return parts.size();
   }
 
   @Override

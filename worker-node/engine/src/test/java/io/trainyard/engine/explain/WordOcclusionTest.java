@@ -19,6 +19,15 @@ class WordOcclusionTest {
   }
 
   @Test
+  void leavesOutARepeatedWordEverywhere() {
+    WordOcclusion words =
+        new WordOcclusion(new ItemContent(new float[1], List.of("Awful, just awful!")), 24);
+
+    assertThat(words.parts()).isEqualTo(2);
+    assertThat(words.without(0).texts()).containsExactly("just");
+  }
+
+  @Test
   void neighboursInALongTextShareAPart() {
     WordOcclusion words =
         new WordOcclusion(new ItemContent(new float[1], List.of("a b c d e f g")), 3);
