@@ -40,7 +40,11 @@ public final class AnswerPane<T> extends VBox {
     this.request = request;
     this.retry = Buttons.small(texts.get("models.retry"), request::retry);
     this.progress =
-        LabelFactory.line(8, meter, Buttons.small(texts.get("explain.cancel"), request::cancel));
+        LabelFactory.line(
+            8,
+            LabelFactory.muted(texts.get("explain.working")),
+            meter,
+            Buttons.small(texts.get("explain.cancel"), request::cancel));
     Nodes.fillWidth(meter);
     Nodes.collapseIfHidden(retry, progress);
     meter.setMaxHeight(USE_PREF_SIZE);

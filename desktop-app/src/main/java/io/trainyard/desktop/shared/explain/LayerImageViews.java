@@ -20,7 +20,7 @@ import javafx.scene.paint.Color;
 
 /** Draws the filters or the activations of layers as rows of small images. */
 record LayerImageViews(Translations texts) {
-  private static final int TILE = 48;
+  private static final int TILE = 40;
   private static final int UNIT = 8;
   private static final int UNITS_OF_STRIP = 16;
 
