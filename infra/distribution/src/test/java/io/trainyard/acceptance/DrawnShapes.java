@@ -40,12 +40,19 @@ final class DrawnShapes {
   }
 
   /**
-   * Draws any shape, and a chequered patch in a corner from 0 to 3, row by row; -1 for no patch.
+   * Draws a disc anywhere, and a chequered patch in a corner from 0 to 3, row by row; -1 for no
+   * patch.
    */
   Path drawWithPatch(Path file, int corner) throws IOException {
-    BufferedImage image = ImageIO.read(draw(file, random.nextBoolean()).toFile());
+    BufferedImage image = new BufferedImage(240, 180, BufferedImage.TYPE_INT_RGB);
+    Graphics2D pen = image.createGraphics();
+    pen.setColor(Color.LIGHT_GRAY);
+    pen.fillRect(0, 0, 240, 180);
+    pen.setColor(Color.getHSBColor(0.6f, 0.3f * random.nextFloat(), 0.5f));
+    pen.fillOval(60 + random.nextInt(60), 30 + random.nextInt(60), 50 + random.nextInt(10), 55);
+    pen.dispose();
     for (int i = 0; corner >= 0 && i < 40 * 40; i++) {
-      int colour = (i % 40 / 8 + i / 40 / 8) % 2 == 0 ? 0x000000 : 0xFFFFFF;
+      int colour = (i % 40 / 8 + i / 40 / 8) % 2 == 0 ? 0xFF0000 : 0xFFFF00;
       image.setRGB(2 + corner % 2 * 196 + i % 40, 2 + corner / 2 * 136 + i / 40, colour);
     }
     ImageIO.write(image, "png", file.toFile());

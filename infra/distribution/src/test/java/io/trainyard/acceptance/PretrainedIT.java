@@ -79,16 +79,24 @@ class PretrainedIT {
       Path ofClass = Files.createDirectories(patches.resolve(i % 2 == 0 ? "plain" : "marked"));
       drawn.drawWithPatch(ofClass.resolve(i + ".png"), i % 2 == 0 ? -1 : i / 2 % 4);
     }
-    succeed(
-        "train", patches.toString(), "--encoder", "resnet18", "--folds", "1", "--name", "patches");
+    JsonNode run =
+        succeed(
+                "train",
+                patches.toString(),
+                "--encoder=resnet18",
+                "--folds=1",
+                "--name=patches",
+                "--json")
+            .lastJson();
+    assertThat(run.path("testAccuracy").asDouble()).isGreaterThan(0.7);
 
     int found = 0;
     for (int i = 0; i < 10; i++) {
       Path file = drawn.drawWithPatch(folder.resolve("new.png"), i % 4);
-      // The first two steps cover the whole picture once.
+      // The first step covers the whole picture once.
       HttpRequest.Builder request =
           cluster
-              .request(Route.MODEL_EXPLANATION.with("patches") + "?label=marked&step=2")
+              .request(Route.MODEL_EXPLANATION.with("patches") + "?label=marked&fit=whole&step=1")
               .header("Content-Type", "image/png")
               .POST(HttpRequest.BodyPublishers.ofFile(file));
       Explanation answer =
