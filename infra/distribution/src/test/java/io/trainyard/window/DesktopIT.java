@@ -136,6 +136,8 @@ class DesktopIT {
     window().awaitTexts(List.of("by-hand", "Succeeded", "Expect about", "Recall"));
     window().click("#run-training");
     window().awaitTexts(List.of("Training loss", "1 of 1"));
+    window().click("#run-network");
+    window().awaitTexts(List.of("dense1", "Update ratio"));
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -53,6 +54,7 @@ class EmbeddedDocsPictures {
     DocsCamera.prepare(window);
     firstSteps();
     comparison();
+    network();
     fruit();
     corrections();
     forecast();
@@ -83,6 +85,16 @@ class EmbeddedDocsPictures {
     window.clickNth("#runs-table .table-row-cell .check-box", 1);
     window.clickText("Compare");
     take("compare", "Learning rate", "calm", "bold");
+  }
+
+  private void network() throws IOException {
+    String layers = String.join(", ", Collections.nCopies(8, "dense 64, sigmoid"));
+    cluster.succeed("train", "mlp", "--layers", layers, "--name", "sigmoid");
+    window.press(KeyCode.CONTROL, KeyCode.DIGIT1);
+    window.click("#" + cluster.succeed("show", "last", "--json").json().path("runId").asText());
+    window.awaitVerdict();
+    window.click("#run-network");
+    take("network", "The gradients vanish", "dense8");
   }
 
   private void layers() throws IOException {

@@ -114,8 +114,7 @@ public final class RunCommandExecutor {
   private void offerToCancel(RunView replaced, @Nullable Window over) {
     List<RunView> runs = List.of(context.snapshot().run(replaced.runId()).orElse(replaced));
     if (RunCommand.CANCEL.appliesTo(runs)) {
-      dialogs.offerToCancel(
-          over, replaced, () -> callForEach(RunCommand.CANCEL, runs, RunsClient::cancel));
+      dialogs.offerToCancel(over, () -> callForEach(RunCommand.CANCEL, runs, RunsClient::cancel));
     }
   }
 

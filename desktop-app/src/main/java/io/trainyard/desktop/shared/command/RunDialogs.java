@@ -46,8 +46,9 @@ record RunDialogs(Translations texts) {
   }
 
   /** Asks whether to end a run whose successor has just been started. */
-  void offerToCancel(@Nullable Window over, RunView run, Runnable cancel) {
-    String title = texts.get("runs.confirm.cancel", 1, RunTexts.name(run));
+  void offerToCancel(@Nullable Window over, Runnable cancel) {
+    // Both runs have the same name.
+    String title = texts.get("network.cancel");
     Dialog<ButtonType> dialog = dialog(over, title, texts.get(RunCommand.CANCEL.key()));
     dialog
         .getDialogPane()

@@ -12,7 +12,6 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.EstimateTexts;
-import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.SettingChangeTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -101,10 +100,10 @@ public final class ImprovementLine extends VBox {
   private Node lines(String runId, RunChanges.Effect effect, Improvement it) {
     Translations texts = context.texts();
     String since = effect.sinceRunId();
-    String name = context.snapshot().run(since).map(RunTexts::name).orElse(RunTexts.shortId(since));
+
     Label changes =
         LabelFactory.wrapped(
-            texts.get("change.since", name, new SettingChangeTexts(texts).of(effect.settings())),
+            texts.get("change.since", new SettingChangeTexts(texts).of(effect.settings())),
             "muted");
     VBox lines = new VBox(2, line(it, words().evidence(effect)), changes);
     Nodes.fillWidth(lines);

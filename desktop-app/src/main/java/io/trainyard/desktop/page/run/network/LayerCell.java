@@ -43,6 +43,8 @@ final class LayerCell extends ListCell<LayerGroup> {
     name.setMinWidth(USE_PREF_SIZE);
     Nodes.collapseIfHidden(warning);
     row = list.columns(title, shape, parameters, List.copyOf(bars.values()));
+    row.prefWidthProperty().bind(list.widthProperty().subtract(LayerList.ROW_MARGINS));
+    row.setMaxWidth(USE_PREF_SIZE);
     overview.addListener((o, before, now) -> show());
     // The row has the width of the list, so the cell must not ask for one.
     setPrefWidth(0);

@@ -38,7 +38,7 @@ final class LayerList extends VBox {
   private static final double NUMBER_WIDTH = 76;
 
   /** The padding of a cell and the scroll bar. */
-  private static final double ROW_MARGINS = 26;
+  static final double ROW_MARGINS = 26;
 
   /** Below this width, the figures need the room of the shapes and parameters. */
   private static final double NARROW = 900;
@@ -58,6 +58,7 @@ final class LayerList extends VBox {
             LabelFactory.of(texts.get("layers.column.parameters"), "layer-column", "layer-number"),
             Stream.of(LayerFigure.values()).map(this::heading).toList());
     heading.setAlignment(Pos.BOTTOM_LEFT);
+    heading.setPadding(new Insets(4, ROW_MARGINS, 3, 0));
     heading.setMinHeight(USE_PREF_SIZE);
     heading.getStyleClass().add("layer-list-heading");
     Nodes.showWhile(heading, open.not());
@@ -112,8 +113,7 @@ final class LayerList extends VBox {
     Nodes.fillWidth(bars);
     Nodes.showWhile(bars, open.not().and(measured));
     row.getChildren().add(bars);
-    row.prefWidthProperty().bind(widthProperty().subtract(ROW_MARGINS));
-    row.setMaxWidth(USE_PREF_SIZE);
+
     return row;
   }
 

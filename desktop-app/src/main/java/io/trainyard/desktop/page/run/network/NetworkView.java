@@ -10,6 +10,7 @@ import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.EmptyStatePanel;
+import io.trainyard.desktop.control.KeyFigureLabel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.PanelCard;
@@ -51,6 +52,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
   private final CardTabs parts = new CardTabs();
   private final ToggleButton filtersTab;
   private final FiltersView filters;
+  private final KeyFigureLabel parameters;
   private final PanelCard card;
   private @Nullable NetworkDiagram diagram;
   private @Nullable RunNetwork network;
@@ -63,6 +65,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
     Button back = Buttons.small(texts.get("network.back"), layers::close);
     back.setId("network-back");
     Nodes.showWhile(back, layers.open());
+    this.parameters = new KeyFigureLabel(texts.get("layers.column.parameters"));
     this.filters = new FiltersView(context);
     this.card = new PanelCard(back, title, parts, note).tools(iteration, time);
     Node table = table();
@@ -87,10 +90,13 @@ public final class NetworkView extends VBox implements AutoCloseable {
   }
 
   private void build() {
+    setMinHeight(0);
+    card.setMinHeight(0);
     setVgrow(card, Priority.ALWAYS);
     filtersTab.setId("network-filters");
     Nodes.showWhile(filtersTab, filters.visibleProperty());
     Nodes.showWhile(title, layers.open());
+    Nodes.showWhile(note, layers.open());
     Nodes.showWhile(parts, layers.open().not());
     time.setId("network-time");
     time.setAccessibleText(texts.get("network.time"));
@@ -167,10 +173,12 @@ public final class NetworkView extends VBox implements AutoCloseable {
     if (diagram == null) {
       diagram = new NetworkDiagram(run.model(), Encoder.of(run.hyperparameters()).isPresent());
       Nodes.fillWidth(diagram);
-      picture.getChildren().setAll(diagram);
+      picture.getChildren().setAll(parameters, diagram);
     }
     diagram.show(now.inputShape(), now.layers());
     filters.show(run);
+    parameters.show(
+        texts.formats().integer(now.layers().stream().mapToLong(LayerView::parameters).sum()));
     status.setText(layers.open().get() ? "" : status(run, now));
     boolean follows = sampleIndex() == time.getMax();
     time.setMax(Math.max(0, now.samples().size() - 1));
@@ -224,12 +232,6 @@ public final class NetworkView extends VBox implements AutoCloseable {
               NetworkDiagram.shapeOf(layer.first().outputShape()),
               layer.first().parameters()));
       charts.show(layer, network.samples());
-    } else {
-
-      note.setText(
-          texts.get(
-              "layers.parameters",
-              network.layers().stream().mapToLong(LayerView::parameters).sum()));
     }
   }
 

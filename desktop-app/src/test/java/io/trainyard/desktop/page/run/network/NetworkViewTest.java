@@ -102,7 +102,7 @@ class NetworkViewTest {
         read(".list-cell", cell -> ((Region) cell.lookup(".figure-bar")).getWidth());
     assertThat(bars).isSorted().doesNotHaveDuplicates();
     assertThat(texts())
-        .contains("33,280 parameters", "iteration 20")
+        .contains("33,280", "iteration 20")
         .anyMatch(text -> text.contains("has found nothing"));
   }
 
