@@ -142,7 +142,7 @@ class NetworkViewTest {
     assertThat(texts()).contains("Weights", "dense 64, sigmoid · output 64 · 4,160 parameters");
 
     press(KeyCode.ESCAPE);
-    assertThat(texts()).contains("All layers").doesNotContain("Weights");
+    assertThat(texts()).contains("Parameters").doesNotContain("Weights");
   }
 
   @Test
