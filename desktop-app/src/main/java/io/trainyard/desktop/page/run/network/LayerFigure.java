@@ -75,16 +75,11 @@ enum LayerFigure {
           case UPDATE -> UPDATES;
           case GRADIENT, SPREAD -> decades(samples);
         };
-    double middle = Math.sqrt(range.from() * range.to());
     List<Tick> ticks =
-        Stream.of(range.from(), middle, range.to())
-            .distinct()
-            .map(at -> new Tick(at, format(texts, at)))
-            .toList();
+        Stream.of(range.from(), range.to()).map(at -> new Tick(at, format(texts, at))).toList();
     return new ItemAxis(title(texts), range, this != DEAD, ticks);
   }
 
-  /** Their number is even, so that the middle of the scale is a power of ten, too. */
   private AxisRange decades(List<NetworkSample> samples) {
     DoubleSummaryStatistics exponents =
         samples.stream()
@@ -94,6 +89,6 @@ enum LayerFigure {
             .collect(Collectors.summarizingDouble(Math::log10));
     double top = exponents.getCount() == 0 ? 0 : Math.ceil(exponents.getMax());
     double span = Math.max(MIN_DECADES, Math.min(MAX_DECADES, top - exponents.getMin()));
-    return new AxisRange(Math.pow(10, top - 2 * Math.ceil(span / 2)), Math.pow(10, top));
+    return new AxisRange(Math.pow(10, top - Math.ceil(span)), Math.pow(10, top));
   }
 }

@@ -134,15 +134,12 @@ final class LayerList extends VBox {
     return new VBox(2, title, help, scale);
   }
 
-  /** The ticks of a figure are at the ends and in the middle of its scale. */
+  /** The ticks of a figure are at the ends of its scale. */
   private static void showTicks(StackPane scale, ItemAxis axis) {
     scale.getChildren().clear();
     for (ItemAxis.Tick tick : axis.placedTicks()) {
       Label label = LabelFactory.of(tick.label(), "layer-tick");
-      StackPane.setAlignment(
-          label,
-          List.of(Pos.CENTER_LEFT, Pos.CENTER, Pos.CENTER_RIGHT)
-              .get((int) Math.round(2 * tick.value())));
+      StackPane.setAlignment(label, tick.value() == 0 ? Pos.CENTER_LEFT : Pos.CENTER_RIGHT);
       scale.getChildren().add(label);
     }
   }
