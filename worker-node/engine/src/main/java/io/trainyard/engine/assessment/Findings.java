@@ -81,7 +81,9 @@ final class Findings {
   /** Returns the findings, the cause first. */
   List<Finding> list() throws IOException {
     boolean atChance = isAtChanceLevel();
-    List<Finding> causes = diagnosis.atTheEnd();
+    // A loss can stay high although nearly all answers are right.
+    boolean answersWell = trainingError.value() < GOOD_RELATIVE_ERROR * heldOut.baselineError();
+    List<Finding> causes = answersWell ? List.of() : diagnosis.atTheEnd();
     List<Finding> found = new ArrayList<>(causes);
     if (causes.isEmpty()) {
       tooFewEpochs().ifPresent(found::add);

@@ -3,6 +3,7 @@ package io.trainyard.engine.diagnosis;
 import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
@@ -13,6 +14,7 @@ import java.math.MathContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -22,13 +24,15 @@ import java.util.stream.Stream;
  *
  * @param rate the learning rate that is set now, before its schedule
  * @param highestRate the highest one that the network has been trained with
+ * @param length the planned iterations as a multiple of the usual ones
  * @param loss the recent training loss
  */
 record Causes(
     TrainingJob job,
     double rate,
     double highestRate,
-    double usualRate,
+    Hyperparameters usual,
+    double length,
     double loss,
     LossScale scale,
     LayerEvidence layers) {
@@ -37,12 +41,11 @@ record Causes(
 
   // These are levels of LossScale.unlearned.
   private static final double LEARNED = 0.15;
-  private static final double PARTLY_LEARNED = 0.4;
+  private static final double PARTLY_LEARNED = 0.25;
 
   private static final double LARGE_STEP = 0.05;
   private static final double MOSTLY_DEAD = 0.9;
   private static final double VANISHING = 30;
-  private static final double STRONG_DECAY = 0.01;
 
   /** Returns the findings, a cause before its consequences. */
   List<Finding> list() {
@@ -50,7 +53,7 @@ record Causes(
       return List.of();
     }
     Optional<Finding> dead = deadUnits();
-    if (rate >= UNUSUAL_RATE * usualRate
+    if (rate >= UNUSUAL_RATE * usual.learningRate()
         && layers
             .largestStep()
             .map(step -> step.value() >= LARGE_STEP || dead.isPresent())
@@ -68,14 +71,17 @@ record Causes(
     return FindingCode.LEARNING_RATE_TOO_HIGH.with(
         remedy,
         rate,
-        usualRate,
+        usual.learningRate(),
         step.map(Figure::layer).orElse(""),
         step.map(found -> rounded(100 * found.value())).orElse(0.0),
         scale.percentOfGuessing(loss));
   }
 
   private Optional<Finding> rateTooLow() {
-    if (rate > usualRate / UNUSUAL_RATE || scale.unlearned(loss) < PARTLY_LEARNED) {
+    // A long run makes up for a low rate, so that a high loss then comes from the data.
+    boolean low =
+        UNUSUAL_RATE * rate <= usual.learningRate() && 2 * length * rate <= usual.learningRate();
+    if (!low || scale.unlearned(loss) < PARTLY_LEARNED) {
       return Optional.empty();
     }
     Optional<Figure> step = layers.largestStep().filter(found -> found.value() > 0);
@@ -83,37 +89,44 @@ record Causes(
         FindingCode.LEARNING_RATE_TOO_LOW.with(
             steerToUsualRate(),
             rate,
-            usualRate,
+            usual.learningRate(),
             step.map(Figure::layer).orElse(""),
             step.map(found -> rounded(1 / found.value())).orElse(0.0),
             scale.percentOfGuessing(loss)));
   }
 
   private Remedy steerToUsualRate() {
-    return Remedy.steer(Map.of(HyperparameterCatalog.LEARNING_RATE.key(), usualRate));
+    return Remedy.steer(Map.of(HyperparameterCatalog.LEARNING_RATE.key(), usual.learningRate()));
   }
 
   private Optional<Finding> deadUnits() {
     return layers
         .mostDead()
         .filter(dead -> dead.value() >= MOSTLY_DEAD && scale.unlearned(loss) >= PARTLY_LEARNED)
-        .map(this::deadUnits);
+        .flatMap(this::deadUnits);
   }
 
-  private Finding deadUnits(Figure dead) {
-    int percent = (int) Math.round(100 * dead.value());
-    double decay =
-        job.hyperparameters().get(HyperparameterCatalog.WEIGHT_DECAY, job.layout().model());
-    Remedy remedy = steerToUsualRate().withoutSteering();
-    int kind = 0;
-    if (highestRate < UNUSUAL_RATE * usualRate) {
-      kind = decay >= STRONG_DECAY && LayerRepairs.widened(hidden()).equals(hidden()) ? 2 : 1;
-      remedy =
-          kind == 2
-              ? Remedy.cloneWith(Map.of(HyperparameterCatalog.WEIGHT_DECAY.key(), 0.0))
-              : cloneWith(LayerRepairs.normalised(LayerRepairs.widened(hidden())));
+  /** With the usual settings, units die because the data have nothing to learn. */
+  private Optional<Finding> deadUnits(Figure dead) {
+    BiFunction<Remedy, Integer, Optional<Finding>> finding =
+        (remedy, kind) ->
+            Optional.of(
+                FindingCode.DEAD_UNITS.with(
+                    remedy, dead.layer(), (int) Math.round(100 * dead.value()), kind));
+    List<LayerSpec> wider = LayerRepairs.widened(hidden());
+    if (highestRate > 2 * usual.learningRate()) {
+      return finding.apply(steerToUsualRate().withoutSteering(), 0);
+    } else if (wider.equals(hidden()) && decay(job.hyperparameters()) > decay(usual)) {
+      return finding.apply(
+          Remedy.cloneWith(Map.of(HyperparameterCatalog.WEIGHT_DECAY.key(), decay(usual))), 2);
     }
-    return FindingCode.DEAD_UNITS.with(remedy, dead.layer(), percent, kind);
+    return job.layout().hasOwnLayers() || !wider.equals(hidden())
+        ? finding.apply(cloneWith(LayerRepairs.normalised(wider)), 1)
+        : Optional.empty();
+  }
+
+  private double decay(Hyperparameters settings) {
+    return settings.get(HyperparameterCatalog.WEIGHT_DECAY, job.layout().model());
   }
 
   /**

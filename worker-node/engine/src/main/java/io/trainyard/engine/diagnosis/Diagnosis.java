@@ -73,6 +73,7 @@ public final class Diagnosis implements TrainingListener {
     this.firstIteration = start.iteration();
     this.iteration = firstIteration;
     this.epochsDone = start.epochsDone();
+    this.epochs = job.hyperparameters().epochs();
     this.loss = start.lastLoss();
     this.best = start.best();
     this.rate = start.effectiveHyperparameters(job.hyperparameters()).learningRate();
@@ -143,7 +144,7 @@ public final class Diagnosis implements TrainingListener {
   }
 
   private Causes causes() {
-    return new Causes(job, rate, highestRate, usual.learningRate(), loss, scale, layers);
+    return new Causes(job, rate, highestRate, usual, length(epochs), loss, scale, layers);
   }
 
   /** A run that keeps its best epoch takes no harm from the later ones. */
@@ -181,8 +182,14 @@ public final class Diagnosis implements TrainingListener {
 
   /** Returns whether a run has at most a third of the usual iterations. */
   public boolean isShort(int runEpochs) {
-    return 3.0 * runEpochs / job.hyperparameters().batchSize()
-        <= (double) usual.epochs() / usual.batchSize();
+    return 3 * length(runEpochs) <= 1;
+  }
+
+  private double length(int runEpochs) {
+    return (double) runEpochs
+        * usual.batchSize()
+        / usual.epochs()
+        / job.hyperparameters().batchSize();
   }
 
   /** Returns whether the training loss is still far from that of the right answers. */

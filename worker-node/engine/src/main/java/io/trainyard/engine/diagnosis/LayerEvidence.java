@@ -16,7 +16,9 @@ final class LayerEvidence {
   /** The figure of one layer. */
   record Figure(String layer, double value) {}
 
-  /** By which factor the gradient of the first layer is smaller than that of the last. */
+  /**
+   * By which factor the gradient of the first layer is smaller than that of the last hidden one.
+   */
   record Shrinkage(String first, String last, double factor) {}
 
   private final List<Shrinkage> shrinkages = new ArrayList<>();
@@ -26,9 +28,10 @@ final class LayerEvidence {
   void add(NetworkSample sample) {
     latest = sample.layers();
     List<Figure> gradients = figures(LayerStatistics::gradient);
-    // A gradient of 0 comes from dead units, or from an output layer that starts at 0.
-    if (gradients.size() > 2 && gradients.get(0).value() > 0) {
-      Figure last = gradients.get(gradients.size() - 1);
+    // The output layer of a regression starts at 0, which makes all gradients but its own small.
+    // So the last hidden layer is compared, and a gradient of 0 says nothing.
+    if (gradients.size() > 3 && gradients.get(0).value() > 0) {
+      Figure last = gradients.get(gradients.size() - 2);
       shrinkages.add(
           new Shrinkage(
               gradients.get(0).layer(), last.layer(), last.value() / gradients.get(0).value()));

@@ -39,7 +39,7 @@ record AssessedTraining(
     FinishedTraining training, Assessment assessment, double share, EvaluationResult test)
     implements AutoCloseable {
   /** The rate with which the tests train, unless they are about it. */
-  static final Hyperparameters USUAL = new Hyperparameters(1, 32, 0.003, 1);
+  static final Hyperparameters USUAL = new Hyperparameters(10, 32, 0.003, 1);
 
   static AssessedTraining of(ModelProvenance provenance, TrainingJob job) throws IOException {
     Diagnosis diagnosis = new Diagnosis(job, USUAL);

@@ -41,7 +41,7 @@ class PlantedFaultsTest {
       LEARNING_RATE_TOO_LOW  | 2e-5  | dense 32, relu    | 1  | layer \\w+ by only 1/[\\d,]+ of
       LEARNING_RATE_TOO_HIGH | 0.4   | dense 32, relu    | 3  | layer \\w+ by [\\d,.]+ %
       DEAD_UNITS             | 0.003 | dense 1, relu     | 6  | layer relu\\d, 100 % .* batch norm
-      VANISHING_GRADIENTS    | 0.003 | dense 16, sigmoid | 10 | dense1, they are [\\d,]+ times smaller than in layer output
+      VANISHING_GRADIENTS    | 0.003 | dense 16, sigmoid | 10 | dense1, they are [\\d,]+ times smaller than in layer dense10
       """)
   void theFirstFindingNamesTheCauseAndItsRemedyHelps(
       String code, double rate, String block, int blocks, String evidence) throws IOException {
@@ -68,6 +68,13 @@ class PlantedFaultsTest {
   @Test
   void anUnusualRateThatWorksIsNoFault() throws IOException {
     assertThat(training.learning(15, 0.05).assess().findings()).isEmpty();
+  }
+
+  @Test
+  void aLowRateIsNotBlamedForNoisyDataAfterALongRun() throws IOException {
+    SampleTraining noisy = SampleTraining.table(4, 2, SampleTraining.clusters(2, 1));
+
+    assertThat(noisy.learning(80, 0.0003).assess().findings()).noneMatch(Finding::concernsLearning);
   }
 
   @Test
