@@ -8,7 +8,6 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
-import io.trainyard.contract.score.RareClass;
 import io.trainyard.contract.score.RoundedEstimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.SearchConclusion;
@@ -30,9 +29,9 @@ public record EstimateTexts(Translations texts) {
     return of(run).filter(estimate -> !estimate.beatsBaseline()).isPresent();
   }
 
-  /** Whether the model of a run misses most cases of its rare class. */
+  /** Whether the model of a run has two classes, and misses most cases of the rare one. */
   public static boolean missesCases(RunView run) {
-    return of(run).map(Estimate::rare).filter(RareClass::mostlyMissed).isPresent();
+    return of(run).filter(VerdictSentences::warnsOfMisses).isPresent();
   }
 
   /** Whether a model is a forecast, and so contains the history of its series. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
@@ -94,5 +95,6 @@ class EstimateTextsTest {
 
     assertThat(new EstimateTexts(new Translations(Language.ENGLISH)).figure(faces, null))
         .startsWith("52");
+    assertThat(VerdictSentences.warnsOfMisses(faces)).isFalse();
   }
 }

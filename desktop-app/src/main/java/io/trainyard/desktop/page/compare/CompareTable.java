@@ -26,6 +26,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.SimpleDoubleProperty;
 import javafx.geometry.HPos;
@@ -64,7 +65,15 @@ final class CompareTable extends GridPane {
 
   /** Keeps the names of the runs in view while this pane scrolls the table. */
   void keepHeadsIn(ScrollPane scroll) {
-    scrolled.bind(scroll.viewportBoundsProperty().map(view -> -view.getMinY()));
+    scrolled.bind(
+        Bindings.createDoubleBinding(
+            () ->
+                Math.rint(
+                    scroll.getVvalue()
+                        * Math.max(0, getHeight() - scroll.getViewportBounds().getHeight())),
+            scroll.vvalueProperty(),
+            scroll.viewportBoundsProperty(),
+            heightProperty()));
   }
 
   /**

@@ -186,7 +186,7 @@ public final class NetworkDiagram extends Pane {
       DiagramStage stage = figure.stage();
       String text = full ? shapeOf(stage.shape()) : Integer.toString(stage.width());
       if (full) {
-        captions.add(caption(figure, stage.kind().replace("global", ""), 1));
+        captions.add(caption(figure, stage.kind().replaceFirst("^global.*", "global"), 1));
         captions.add(caption(figure, text, 2));
       } else if (!(stage.kind().equals(DiagramStage.INPUT) && stage.shape().size() > 1)
           && figure.center() - widthOf(text) / 2 >= taken) {

@@ -161,7 +161,6 @@ class CompareTableTest {
           double headTop = head.localToScene(0, 0).getY();
 
           scroll.setVvalue(1);
-          scroll.layout();
 
           assertThat(name.localToScene(0, 0).getY()).isNegative();
           assertThat(head.localToScene(0, 0).getY()).isEqualTo(headTop);

@@ -26,6 +26,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.DialogPane;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -101,6 +102,34 @@ class EditLayersTest {
           press(editor, KeyCode.Z, false, true);
           assertThat(text(editor)).isEqualTo(SampleNetworks.PLAIN);
         });
+  }
+
+  @Test
+  void replacesOneActivationOrAllOfItsKind() throws Exception {
+    onPage(
+        Language.ENGLISH,
+        page -> {
+          DialogPane editor = edit(page);
+          ((TextField) editor.lookup("#layers-text")).setText("relu, dense 8, relu, dense 8, relu");
+
+          choose(editor.lookup("#layer-3"), "Replace", "Tanh");
+          choose(editor.lookup("#layer-5"), "Replace each ReLU", "Sigmoid");
+          assertThat(text(editor)).isEqualTo("sigmoid, dense 8, tanh, dense 8, sigmoid");
+
+          press(editor, KeyCode.Z, false, true);
+          assertThat(text(editor)).isEqualTo("relu, dense 8, tanh, dense 8, relu");
+        });
+  }
+
+  private static void choose(Node row, String menu, String item) {
+    row.lookupAll(".menu-button").stream()
+        .map(MenuButton.class::cast)
+        .filter(button -> button.getText().equals(menu))
+        .flatMap(button -> button.getItems().stream())
+        .filter(entry -> entry.getText().equals(item))
+        .findFirst()
+        .orElseThrow()
+        .fire();
   }
 
   @Test

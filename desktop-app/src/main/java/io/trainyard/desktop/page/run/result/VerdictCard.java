@@ -55,9 +55,7 @@ final class VerdictCard extends VBox {
     Estimate estimate =
         Optional.ofNullable(result.withEstimate().estimate()).map(Estimate::current).orElse(null);
     boolean weak =
-        estimate != null
-            && (!estimate.beatsBaseline()
-                || (estimate.rare() != null && estimate.rare().mostlyMissed()));
+        estimate != null && (!estimate.beatsBaseline() || VerdictSentences.warnsOfMisses(estimate));
     List<Finding> leading = result.findings().stream().filter(Finding::leadsTheVerdict).toList();
     (weak || leading.stream().anyMatch(finding -> !finding.rejectsFineTuning())
             ? StatusTone.WARNING

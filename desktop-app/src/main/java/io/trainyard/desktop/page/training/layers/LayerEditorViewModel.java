@@ -174,6 +174,18 @@ public final class LayerEditorViewModel {
     apply(draft().set(index, value.with().apply(number)), index + value.key());
   }
 
+  /** Gives a row, or all rows that have its activation, another one. */
+  void replaceActivation(int index, LayerSpec.Activation other, boolean everywhere) {
+    List<LayerDraft.Row> rows = draft().rows();
+    LayerDraft changed = draft();
+    for (int i = 0; i < rows.size(); i++) {
+      if (i == index || (everywhere && rows.get(i).layer().equals(rows.get(index).layer()))) {
+        changed = changed.set(i, other).draft();
+      }
+    }
+    apply(new Edit(changed, index), "");
+  }
+
   void use(LayerPreset preset) {
     apply(new Edit(LayerDraft.parse(preset.text()), 0), "");
   }

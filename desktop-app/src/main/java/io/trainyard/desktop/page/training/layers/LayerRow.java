@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.training.layers;
 
 import io.trainyard.contract.error.Problem;
+import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.model.LayerView;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
@@ -11,6 +12,7 @@ import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import javafx.css.PseudoClass;
@@ -19,6 +21,7 @@ import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
 import javafx.scene.control.TextField;
 import javafx.scene.control.TextFormatter;
 import javafx.scene.layout.HBox;
@@ -110,6 +113,9 @@ final class LayerRow extends VBox {
 
   private HBox values() {
     HBox line = LabelFactory.line(5);
+    if (built.layer() instanceof LayerSpec.Activation own) {
+      line.getChildren().addAll(replacements(own, false), replacements(own, true));
+    }
     for (LayerValue value : LayerValue.of(built.layer())) {
       TextField field = field(fields.size(), value.key().equals(LayerValue.RATE));
       field.setAccessibleText(name + " " + (index + 1) + ", " + texts.get(value.key()));
@@ -121,6 +127,17 @@ final class LayerRow extends VBox {
       line.getChildren().addAll(label, field);
     }
     return line;
+  }
+
+  private MenuButton replacements(LayerSpec.Activation own, boolean everywhere) {
+    MenuButton menu =
+        new MenuButton(texts.get(everywhere ? "layers.replaceAll" : "layers.replace", name));
+    for (LayerSpec.Activation other : EnumSet.complementOf(EnumSet.of(own))) {
+      String title = texts.get("layers.kind." + other.keyword());
+      menu.getItems()
+          .add(Buttons.menuItem(title, () -> editor.replaceActivation(index, other, everywhere)));
+    }
+    return menu;
   }
 
   /** An emptied field keeps its last number, which it shows as its prompt. */

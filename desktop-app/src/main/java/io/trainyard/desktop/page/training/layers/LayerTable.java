@@ -131,8 +131,13 @@ final class LayerTable extends VBox {
 
   /** Scrolls to a row that has just been selected, or else to one that has just become faulty. */
   private void reveal() {
-    List<Integer> wanted = List.of(editor.selected(), editor.faultyRow());
-    boolean moved = revealed.isEmpty() || !revealed.get(0).equals(wanted.get(0));
+    List<Integer> wanted =
+        List.of(editor.selected(), editor.faultyRow(), front.getChildren().size());
+    // The fixed rows arrive after the others, and push them down.
+    boolean moved =
+        revealed.isEmpty()
+            || !revealed.get(0).equals(wanted.get(0))
+            || revealed.get(2) < wanted.get(2);
     int index = moved || list.isFocusWithin() ? editor.selected() : editor.faultyRow();
     if (!wanted.equals(revealed) && index >= 0 && scroll.getHeight() > 0) {
       applyCss();

@@ -33,6 +33,12 @@ public record VerdictSentences(Sentences sentences) {
     return !estimate.beatsBaseline() && estimate.span() == null;
   }
 
+  /** Returns whether the verdict leads with a rare class of which most cases are missed. */
+  public static boolean warnsOfMisses(Estimate estimate) {
+    RareClass rare = estimate.rare();
+    return rare != null && isOneOfTwo(rare, estimate) && rare.mostlyMissed();
+  }
+
   public Optional<String> chanceWarning(Estimate estimate) {
     return warnsOfChance(estimate)
         ? Optional.of(sentences.get("verdict.nearChance"))
