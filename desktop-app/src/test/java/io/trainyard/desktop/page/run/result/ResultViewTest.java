@@ -190,7 +190,10 @@ class ResultViewTest {
         FindingCode.THRESHOLD_WOULD_HELP.with(Remedy.threshold(0.3), "yes", 60, 9, 0.3);
     BooleanSupplier stored = () -> master.requests().contains("PUT " + MODEL + "/threshold");
     Assessment plain = assessment(GOOD);
-    Assessment moved = assessment(GOOD.withRare(new RareClass("yes", 0.9, 0.7, null)));
+    Assessment moved =
+        assessment(
+            Estimate.ofAccuracy(0.91, 0.85, 160, 160)
+                .withRare(new RareClass("yes", 0.9, 0.7, null)));
     master.onEach(MODEL, () -> model(stored.getAsBoolean() ? 0.3 : null));
     master.onEach(
         MODEL + "/assessment",
