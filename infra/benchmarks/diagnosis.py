@@ -78,7 +78,7 @@ def plantings(fault: str, kind: str) -> list[tuple[str, ...]]:
     other = layers(("conv 8, relu, maxpool 2", 2)) if kind == "pictures" else ("--units", "48")
     wide = layers(("dense 32, relu" if kind == "recordings" else "dense 128, relu", 2))
     long = ("--keep", "last", "--weight-decay", "0", "--epochs")
-    return {
+    options: dict[str, list[tuple[str, ...]]] = {
         "low rate": [
             ("--learning-rate", "2e-5", *small),
             ("--learning-rate", "1e-6"),
@@ -115,7 +115,8 @@ def plantings(fault: str, kind: str) -> list[tuple[str, ...]]:
             ("--epochs", "2", "--batch-size", "128", *other),
             ("--epochs", "3", "--batch-size", "128", *small),
         ],
-    }[fault]
+    }
+    return options[fault]
 
 
 class Data(NamedTuple):
