@@ -72,13 +72,12 @@ final class Explainer {
     int step = Math.min(wantedStep, steps);
     float[] whole = outputs(networks, model, item.content(), occlusion, 1).get(0);
     Evidence evidence = new Evidence(model.provenance(), output(model, item, whole, label));
-    List<float[]> outputs =
-        outputs(
-            networks,
-            model,
-            item.content(),
-            occlusion,
-            1 + Math.min(occlusion.parts(), step * ofStep));
+    List<float[]> outputs = List.of(whole);
+    // The occluded pictures of all steps together could take 50 MB.
+    for (int next = 1; next <= step; next++) {
+      int count = 1 + Math.min(occlusion.parts(), next * ofStep);
+      outputs = outputs(networks, model, item.content(), occlusion, count);
+    }
     double[] effects = evidence.effects(whole, outputs.subList(1, outputs.size()));
     int strongest =
         IntStream.range(0, effects.length)
