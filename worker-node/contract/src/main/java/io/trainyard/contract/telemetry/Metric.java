@@ -54,8 +54,8 @@ public sealed interface Metric {
    * @param contributions what each of several workers contributes; null except about once a second
    * @param learningRate the rate of the last step, after its schedule; null from an older worker
    * @param network the statistics of the layers; null except at a few points of a run
-   * @param findings what keeps the network from learning; null unless that has changed, and empty
-   *     if the earlier findings no longer hold
+   * @param findings what keeps the network from learning; null if the earlier findings still hold,
+   *     and empty if there are none. A point with statistics may repeat them
    */
   record Iteration(
       String runId,

@@ -18,8 +18,11 @@ final class LiveFindings {
   private static final int CHECKS_PER_RUN = 50;
 
   private final Diagnosis diagnosis;
-  private @Nullable List<Remedy> sent;
+  private @Nullable List<Advice> sent;
   private long nextCheck;
+
+  /** A finding without its figures, which change at every point. */
+  private record Advice(String code, Remedy remedy) {}
 
   LiveFindings(Diagnosis diagnosis) {
     this.diagnosis = diagnosis;
@@ -45,9 +48,9 @@ final class LiveFindings {
       return null;
     }
     nextCheck = point.iteration() + point.totalIterations() / CHECKS_PER_RUN;
-    List<Remedy> remedies = findings.stream().map(Finding::remedy).toList();
-    boolean due = point.network() != null || !remedies.equals(sent);
-    sent = remedies;
+    List<Advice> advice = findings.stream().map(it -> new Advice(it.code(), it.remedy())).toList();
+    boolean due = point.network() != null || !advice.equals(sent);
+    sent = advice;
     return due ? findings : null;
   }
 }
