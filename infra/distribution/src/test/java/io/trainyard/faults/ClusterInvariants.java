@@ -9,16 +9,16 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Checks the invariants I1 to I8 of docs/contribute/fault-tests.md after a fault when all runs have
@@ -138,11 +138,11 @@ final class ClusterInvariants {
   }
 
   private List<Path> stagedFiles() {
-    try (Stream<Path> files = Files.walk(cluster.cluster().dataFolder())) {
-      return files
-          .filter(file -> Files.isRegularFile(file))
-          .filter(file -> file.toString().contains("staging"))
-          .toList();
+    try {
+      List<Path> files = new ArrayList<>();
+      // The master replaces the files of its monitor meanwhile, on which Files.walk would fail.
+      FileTree.forEachFile(cluster.cluster().dataFolder(), (file, bytes) -> files.add(file));
+      return files.stream().filter(file -> file.toString().contains("staging")).toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
