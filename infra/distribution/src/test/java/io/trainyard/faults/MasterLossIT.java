@@ -38,7 +38,10 @@ class MasterLossIT extends FaultTest {
     String run = submit(FaultTasks.endless());
     RunView before = cluster.awaitCheckpoint(run);
 
-    List<LoadHistory.Sample> samples = await().until(() -> load().samples(), all -> all.size() > 1);
+    List<LoadHistory.Sample> samples =
+        await()
+            .atMost(FaultTestCluster.TIMEOUT)
+            .until(() -> load().samples(), all -> all.size() > 1);
     Instant killed = Instant.now();
     long moment = FaultMeasurement.now();
     cluster.processes().kill("master-1");
