@@ -37,7 +37,7 @@ record TrainingRequests(NewTrainingViewModel form) {
    */
   TaskRequest openRequest(String suggestedName) {
     TaskRequest all = request(suggestedName);
-    Hyperparameters usual = form.options().defaultsOf(form.model().get());
+    Hyperparameters usual = form.defaultsOf(form.model().get());
     return new TaskRequest(
         all.dataset(),
         CloneRequestBuilder.ifChanged(usual.epochs(), all.epochs()),
