@@ -1,6 +1,7 @@
 package io.trainyard.desktop.control;
 
 import java.util.List;
+import javafx.beans.binding.BooleanBinding;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.ObservableList;
 import javafx.scene.Node;
@@ -43,6 +44,11 @@ public final class Nodes {
   public static void showWhile(Node node, ObservableValue<Boolean> condition) {
     node.visibleProperty().bind(condition);
     collapseIfHidden(node);
+  }
+
+  /** Whether a node is visible and in a window. A page that is not shown is in none. */
+  public static BooleanBinding seen(Node node) {
+    return node.visibleProperty().and(node.sceneProperty().isNotNull());
   }
 
   /** Lets a region take the rest of the width of its {@link HBox}. */

@@ -3,6 +3,7 @@ package io.trainyard.desktop.shared.model;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.KeyboardFocus;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.kind.FileButtons;
 import io.trainyard.desktop.kind.ItemInput;
 import io.trainyard.desktop.shared.change.DatasetChanges;
@@ -183,7 +184,7 @@ public final class TryPane extends HBox implements AutoCloseable {
     }
     inside =
         tried.models().size() == 1
-            ? new InsideCard(tried.models().get(0), api, context, visibleProperty())
+            ? new InsideCard(tried.models().get(0), api, context, Nodes.seen(this))
             : null;
     if (inside != null) {
       setHgrow(inside, Priority.ALWAYS);

@@ -303,6 +303,13 @@ class TryPaneTest {
         .contains("conv1", "32 channels, the first 2 shown", "3 units");
     after(pane, () -> pane.setVisible(false));
     after(pane, () -> pane.show(List.of(FakeModelApi.learning("run", ModelType.MLP, 1, 30L))));
+    after(
+        pane,
+        () -> {
+          // The window takes a page that is not shown out of its scene.
+          pane.getScene().setRoot(new StackPane());
+          pane.setVisible(true);
+        });
 
     assertThat(api.explanations)
         .containsExactly(

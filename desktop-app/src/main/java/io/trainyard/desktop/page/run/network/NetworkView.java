@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.beans.binding.BooleanBinding;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -41,6 +42,7 @@ import org.kordamp.ikonli.material2.Material2AL;
 public final class NetworkView extends VBox implements AutoCloseable {
   private final Translations texts;
   private final NetworkViewModel viewModel;
+  private final BooleanBinding seen = Nodes.seen(this);
   private final HBox picture = new HBox(24);
   private final LayerList layers;
   private final LayerCharts charts;
@@ -113,7 +115,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
 
   private void bind() {
     viewModel.shown().addListener((o, before, now) -> update());
-    visibleProperty().addListener((o, before, now) -> update());
+    seen.addListener((o, before, now) -> update());
     layers.open().addListener((o, before, now) -> update());
     layers.selected().addListener((o, before, now) -> showSelected());
     time.valueProperty().addListener((o, before, now) -> showOverview());
@@ -132,12 +134,12 @@ public final class NetworkView extends VBox implements AutoCloseable {
     network = shown == null ? null : shown.network();
     if (shown == null) {
       forget();
-    } else if (isVisible() && (network == null || network.layers().isEmpty())) {
+    } else if (seen.get() && (network == null || network.layers().isEmpty())) {
       getChildren().setAll(withoutLayers(shown));
-    } else if (isVisible() && network != null) {
+    } else if (seen.get() && network != null) {
       show(shown.run(), network);
     }
-    charts.setActive(isVisible() && layers.open().get());
+    charts.setActive(seen.get() && layers.open().get());
   }
 
   private void forget() {

@@ -26,6 +26,7 @@ public final class NetworkViewModel {
   private @Nullable Exception failure;
   private LiveNetwork live = new LiveNetwork();
   private long liveVersion;
+  private boolean complete;
   private List<Object> stage = List.of();
 
   /**
@@ -81,6 +82,7 @@ public final class NetworkViewModel {
 
   void load() {
     String id = Objects.requireNonNull(run).runId();
+    boolean ended = run.state().isTerminal();
     question.changed();
     failure = null;
     publish();
@@ -90,6 +92,7 @@ public final class NetworkViewModel {
                 .onSuccess(
                     network -> {
                       stored = network;
+                      complete = ended;
                       publish();
                     })
                 .onFailure(
@@ -101,10 +104,11 @@ public final class NetworkViewModel {
 
   private void publish() {
     liveVersion = live.version();
-    shown.set(Optional.ofNullable(run).map(now -> new Shown(now, network(now), failure)));
+    shown.set(Optional.ofNullable(run).map(now -> new Shown(now, network(), failure)));
   }
 
-  private @Nullable RunNetwork network(RunView now) {
-    return stored == null || now.state().isTerminal() ? stored : live.appendTo(stored);
+  /** The feed counts until the master has answered for the ended run. */
+  private @Nullable RunNetwork network() {
+    return stored == null || complete ? stored : live.appendTo(stored);
   }
 }

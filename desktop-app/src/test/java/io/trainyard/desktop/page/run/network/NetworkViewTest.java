@@ -205,6 +205,17 @@ class NetworkViewTest {
   }
 
   @Test
+  void keepsTheLiveSamplesOfAnEndedRunUntilTheMasterHasAnswered() throws Exception {
+    open(RunState.RUNNING);
+    deliver(SigmoidNetwork.point(1, 30, null));
+    answer = Problem.of(ErrorCode.NOT_FOUND, "There is no such run.");
+
+    act(() -> viewModel.show(SampleRuns.run("deep", RunState.CANCELLED), feed.network()));
+
+    assertThat(texts()).contains("iteration 30");
+  }
+
+  @Test
   void aRunThatHasEndedCannotBeSteered() throws Exception {
     answer = SigmoidNetwork.of(8, List.of(10L), SLOW);
 
