@@ -64,7 +64,7 @@ public final class NetworkViewModel {
       stage = stageOf(now);
       load();
     } else {
-      publish();
+      update();
     }
   }
 
@@ -76,6 +76,15 @@ public final class NetworkViewModel {
   /** Takes what the feed has delivered. */
   public void refresh() {
     if (live.version() != liveVersion) {
+      update();
+    }
+  }
+
+  /** Each live sample repeats a failed request, since the warnings need its answer. */
+  private void update() {
+    if (failure != null && live.version() != liveVersion) {
+      load();
+    } else {
       publish();
     }
   }

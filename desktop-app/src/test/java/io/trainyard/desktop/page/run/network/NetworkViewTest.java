@@ -251,6 +251,18 @@ class NetworkViewTest {
   }
 
   @Test
+  void theNextLiveSampleRepeatsAFailedRequest() throws Exception {
+    Object network = answer;
+    answer = Problem.of(ErrorCode.NOT_FOUND, "There is no such run.");
+    open(RunState.RUNNING);
+
+    answer = network;
+    deliver(SigmoidNetwork.point(1, 30, List.of(SLOW)));
+
+    assertThat(texts()).contains(SLOW.text());
+  }
+
+  @Test
   void createsOnlyTheVisibleRowsOfAHundredLayers() throws Exception {
     answer = SigmoidNetwork.of(100, List.of(10L));
 
