@@ -9,6 +9,7 @@ import io.trainyard.contract.cluster.StorageReport;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunTimeline;
 import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.util.List;
 
 /** The calls that ask the master about the cluster's computers and services. They block. */
@@ -26,6 +27,11 @@ public record ClusterApi(ClusterConnection connection) {
   /** Returns all events that the master keeps, or only the latest. */
   public List<ClusterEvent> events(boolean all) {
     return (all ? client().events(EventList.MAX_HOURS) : client().events()).events();
+  }
+
+  /** Returns at least the events of this past time, as far as the master keeps them. */
+  public List<ClusterEvent> events(Duration past) {
+    return client().events((int) Math.min(EventList.MAX_HOURS, past.abs().toHours() + 2)).events();
   }
 
   /** Returns the load of a computer or a service during the last hours. */

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.run;
 
 import io.trainyard.contract.cluster.ClusterEvent;
 import io.trainyard.contract.cluster.LoadHistory;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.text.ComputerWorkText;
 import io.trainyard.contract.run.RunTimeline;
 import io.trainyard.contract.run.RunView;
@@ -29,6 +30,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Rectangle;
+import org.slf4j.LoggerFactory;
 
 /** A lane for each computer of a run; hidden while there is only one. */
 final class TimelineCard extends VBox {
@@ -92,7 +94,7 @@ final class TimelineCard extends VBox {
     if (context.isConnected() && !context.snapshot().isEmbedded()) {
       context.start(
           selection.guard(
-              BackgroundTask.unlisted(run.runId(), progress -> load(run.runId()))
+              BackgroundTask.unlisted(run.runId(), progress -> load(run))
                   .onSuccess(this::draw)
                   .orLog("The master has no timeline")));
     }
@@ -107,10 +109,20 @@ final class TimelineCard extends VBox {
         .collect(Collectors.joining(" · "));
   }
 
-  private Loaded load(String run) {
-    RunTimeline timeline = context.clusterApi().timeline(run);
-    return new Loaded(
-        timeline, timeline.lanes().size() > 1 ? context.clusterApi().events(false) : List.of());
+  private Loaded load(RunView run) {
+    RunTimeline timeline = context.clusterApi().timeline(run.runId());
+    return new Loaded(timeline, timeline.lanes().size() > 1 ? events(run) : List.of());
+  }
+
+  private List<ClusterEvent> events(RunView run) {
+    try {
+      return context
+          .clusterApi()
+          .events(Duration.between(run.submittedAt(), context.clock().instant()));
+    } catch (TrainyardException e) {
+      LoggerFactory.getLogger(TimelineCard.class).debug("The timeline has no marks", e);
+      return List.of();
+    }
   }
 
   private void draw(Loaded loaded) {
