@@ -4,6 +4,7 @@ import io.trainyard.client.RunsClient;
 import io.trainyard.client.compare.Comparison;
 import io.trainyard.client.compare.NetworkComparison;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
@@ -184,7 +185,15 @@ public final class CompareViewModel implements AutoCloseable {
           BackgroundTask.unlisted(
                   VIEW, progress -> NetworkComparison.of(context.client().runs(), ids))
               .onSuccess(loaded -> networks.set(ids.equals(ids()) ? loaded : networks.get()))
-              .orLog("A comparison has no layers"));
+              .onFailure(
+                  failure -> {
+                    // An older master has no layers to compare.
+                    if (ids.equals(ids()) && !ClusterApi.isNotFound(failure)) {
+                      context
+                          .notifications()
+                          .failed(context.texts().get("compare.layersFailed"), failure);
+                    }
+                  }));
     }
   }
 

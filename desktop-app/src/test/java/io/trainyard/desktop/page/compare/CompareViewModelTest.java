@@ -57,6 +57,14 @@ class CompareViewModelTest {
   }
 
   @Test
+  void saysThatTheLayersCouldNotBeLoaded() {
+    master.on("/api/v1/runs/a/network", new byte[] {'{'});
+    window.tasks().doAll();
+
+    assertThat(window.failures()).containsExactly("Compare the layers");
+  }
+
+  @Test
   void clearsTheComparisonWhenFewerThanTwoRunsAreLeft() {
     viewModel.remove("b");
     window.tasks().doAll();
