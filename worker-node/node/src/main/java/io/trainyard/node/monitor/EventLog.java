@@ -36,6 +36,7 @@ final class EventLog {
 
   private final Instant stopped;
   private Instant oldest = Instant.EPOCH;
+  private Duration steady = Duration.ZERO;
 
   /** The only line of the file. The computers are those that have connected and not left. */
   record Stored(List<ClusterEvent> events, Set<String> computers) {
@@ -149,9 +150,14 @@ final class EventLog {
     return event.until() == null || !event.until().isBefore(time);
   }
 
+  /** Hides old events at once, and deletes them when the clock has run without a jump. */
   synchronized void forgetOld(Instant now) {
+    Instant before = oldest;
     oldest = now.minus(Duration.ofHours(EventList.MAX_HOURS));
-    if (events.removeIf(event -> !lastsUntil(event, oldest))) {
+    Duration pause = Duration.between(before, oldest);
+    steady = pause.abs().toMinutes() > 0 ? Duration.ZERO : steady.plus(pause);
+    if (steady.compareTo(LoadRecorder.PROBATION) >= 0
+        && events.removeIf(event -> !lastsUntil(event, oldest))) {
       file.outdate();
     }
   }
@@ -161,7 +167,7 @@ final class EventLog {
   }
 
   synchronized EventList list() {
-    return new EventList(events.stream().limit(EventList.LATEST_EVENTS).toList());
+    return new EventList(since(oldest).stream().limit(EventList.LATEST_EVENTS).toList());
   }
 
   synchronized List<ClusterEvent> since(Instant time) {

@@ -32,10 +32,14 @@ final class LoadRecorder {
   /** After a longer pause, the computer has slept or the master has been frozen. */
   private static final Duration LONGEST_STEP = Duration.ofMinutes(1);
 
+  /** A clock that has jumped may be wrong, so it deletes nothing for this long. */
+  static final Duration PROBATION = Duration.ofMinutes(10);
+
   private final String ownComputer;
   private final HistoryFile<LoadStep> file;
   private volatile List<LoadStep> steps;
   private @Nullable Observation before;
+  private Duration steady = Duration.ZERO;
 
   LoadRecorder(String ownComputer, Path path) {
     this.ownComputer = ownComputer;
@@ -54,7 +58,7 @@ final class LoadRecorder {
     Instant watched = null;
     for (LoadStep step : hours > FINE.toHours() ? LoadStep.coarse(steps, Instant.MAX) : steps) {
       Sample sample = (ofComputer ? step.computers() : step.services()).get(name);
-      if (sample != null && !sample.at().isBefore(from)) {
+      if (sample != null && !sample.at().isBefore(from) && !sample.at().isAfter(now)) {
         if (watched != null && step.from().isAfter(watched)) {
           gaps.add(new LoadHistory.Gap(samples.get(samples.size() - 1).at(), sample.at()));
         }
@@ -70,6 +74,7 @@ final class LoadRecorder {
     Duration pause = Duration.between(last.at(), now.at());
     if (before == null || pause.abs().compareTo(STEP) >= 0) {
       boolean watched = !pause.isNegative() && pause.compareTo(LONGEST_STEP) <= 0;
+      steady = watched ? steady.plus(pause) : Duration.ZERO;
       keep(
           new LoadStep(
               watched ? last.at() : now.at(), now.at(), services(now, last), computers(now)));
@@ -79,8 +84,13 @@ final class LoadRecorder {
 
   /** Steps from the future are dropped, too: the clock has been set back. */
   private void keep(LoadStep latest) {
-    Instant oldest = latest.to().minus(Duration.ofHours(LoadHistory.MAX_HOURS));
+    boolean trusted = steady.compareTo(PROBATION) >= 0;
+    Instant oldest =
+        trusted ? latest.to().minus(Duration.ofHours(LoadHistory.MAX_HOURS)) : Instant.MIN;
     if (lastLook().filter(latest.to()::isBefore).isPresent()) {
+      if (!trusted) {
+        return;
+      }
       file.outdate();
     }
     Stream<LoadStep> kept =

@@ -91,6 +91,33 @@ class LoadRecorderTest {
   }
 
   @Test
+  void aClockThatIsBrieflyWrongDeletesNoSamples() {
+    LongStream.of(0, 10, -9_000, -8_990, 20, 900_000, 900_010, 30)
+        .forEach(second -> recorder.add(at(second)));
+    assertThat(recorder.lastLook()).contains(START.plusSeconds(900_010));
+
+    LongStream.rangeClosed(4, 63).forEach(step -> recorder.add(at(10 * step)));
+
+    assertThat(recorder.lastLook()).contains(START.plusSeconds(630));
+    assertThat(ofComputer("host", 1).samples().get(0).at()).isBefore(START.plusSeconds(30));
+  }
+
+  @Test
+  void oldEventsAreDeletedOnlyByASteadyClock() {
+    EventLog events = new EventLog(ZoneOffset.UTC, folder.resolve("events.jsonl"), START);
+    events.connect("laptop", START);
+    Instant later = START.plusSeconds(40 * 86_400);
+
+    events.forgetOld(later);
+    assertThat(events.list().events()).isEmpty();
+    events.forgetOld(START);
+    assertThat(events.list().events()).hasSize(1);
+
+    LongStream.rangeClosed(0, 120).forEach(look -> events.forgetOld(later.plusSeconds(5 * look)));
+    assertThat(events.since(START)).isEmpty();
+  }
+
+  @Test
   void sleepAndAnAbsentComputerAreGaps() {
     WorkerView laptop = worker("laptop", "UP", WELL);
     Stream.of(at(0, laptop), at(10), at(20, laptop), at(500, laptop)).forEach(recorder::add);
