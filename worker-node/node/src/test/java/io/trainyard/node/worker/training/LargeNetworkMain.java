@@ -99,6 +99,11 @@ public final class LargeNetworkMain implements TrainingListener {
   }
 
   @Override
+  public boolean wantsLayerStatistics() {
+    return true;
+  }
+
+  @Override
   public void checkpointPossible(RunningTraining training, boolean epochEnded) {
     if (epochEnded) {
       TrainingSnapshot copy = training.copyState();
