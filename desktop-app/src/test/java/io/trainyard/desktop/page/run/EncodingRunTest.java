@@ -61,13 +61,13 @@ class EncodingRunTest {
             root.layout();
             assertThat(root.lookupAll("#run-items .image-view")).hasSize(20);
             assertThat(root.lookup("#run-items").isVisible()).isTrue();
-            assertThat(root.lookup(".run-columns").isVisible()).isFalse();
+            assertThat(root.lookup(".run-columns").getParent().isVisible()).isFalse();
 
             run.set(training);
             cluster.setRuns(training);
             window.tasks().doAll();
             assertThat(root.lookup("#run-items").isVisible()).isFalse();
-            assertThat(root.lookup(".run-columns").isVisible()).isTrue();
+            assertThat(root.lookup(".run-columns").getParent().isVisible()).isTrue();
             page.close();
             return page;
           });

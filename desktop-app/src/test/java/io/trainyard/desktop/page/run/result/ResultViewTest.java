@@ -220,7 +220,7 @@ class ResultViewTest {
     assertThat(texts())
         .anyMatch(
             text -> text.endsWith("threshold of 0.3; the figures are those with this threshold."))
-        .anyMatch(text -> text.contains("the model finds about 9 of 10 cases"));
+        .anyMatch(text -> text.startsWith("Finds about 9 of 10 cases"));
   }
 
   @Test
