@@ -68,17 +68,19 @@ public final class ImprovementLine extends VBox {
             .onFailure(failure -> answer.accept(failed(failure, runId, since))));
   }
 
-  /** Blocks, and returns what creates the line. A change of the data has its own comparison. */
+  /** Blocks, and returns what creates the line. */
   private Supplier<Optional<Node>> load(String runId, Optional<String> since) {
     ModelApi api = new ModelApi(context.connection());
     RunChanges.Effect effect = besideVerdict ? api.effect(runId).orElse(null) : null;
-    if (effect != null
-        && !effect.settings().isEmpty()
-        && effect.settings().stream().noneMatch(change -> change.key().equals("dataset"))) {
-      return () -> Optional.ofNullable(effect.improvement()).map(it -> lines(runId, effect, it));
+    if (effect != null) {
+      return () ->
+          Optional.ofNullable(effect.improvement())
+              .filter(this::tellsSomething)
+              .map(it -> lines(runId, effect, it));
     }
     Improvement found = api.improvement(runId, since);
-    return () -> line(found);
+    return () ->
+        Optional.of(found).filter(this::tellsSomething).map(it -> line(it, words().evidence(it)));
   }
 
   /** Shows the line below the verdict of a run, and does not repeat that verdict. */
@@ -88,13 +90,10 @@ public final class ImprovementLine extends VBox {
     show(run.runId(), Optional.empty());
   }
 
-  private Optional<Node> line(Improvement it) {
-    if (ImprovementSentences.addsNothingTo(verdict, it)
-        || it.caveats().contains(Improvement.NO_EARLIER_MODEL)
-        || it.caveats().contains(Improvement.OTHER_DATASET)) {
-      return Optional.empty();
-    }
-    return Optional.of(line(it, words().evidence(it)));
+  private boolean tellsSomething(Improvement it) {
+    return !ImprovementSentences.addsNothingTo(verdict, it)
+        && !it.caveats().contains(Improvement.NO_EARLIER_MODEL)
+        && !it.caveats().contains(Improvement.OTHER_DATASET);
   }
 
   private Node lines(String runId, RunChanges.Effect effect, Improvement it) {
@@ -105,6 +104,7 @@ public final class ImprovementLine extends VBox {
         LabelFactory.wrapped(
             texts.get("change.since", new SettingChangeTexts(texts).of(effect.settings())),
             "muted");
+    Nodes.setShown(changes, !effect.settings().isEmpty());
     VBox lines = new VBox(2, line(it, words().evidence(effect)), changes);
     Nodes.fillWidth(lines);
     return LabelFactory.line(

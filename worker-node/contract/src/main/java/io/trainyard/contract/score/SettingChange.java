@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -23,7 +24,8 @@ import java.util.stream.Collectors;
 public record SettingChange(String key, String before, String after) {
 
   /** Returns the settings that both runs have with different values, after any steering. */
-  public static List<SettingChange> between(RunView earlier, RunView later) {
+  public static List<SettingChange> between(
+      RunView earlier, RunView later, Function<RunView, String> datasetName) {
     Map<String, String> before = settingsOf(earlier);
     Map<String, String> after = settingsOf(later);
     if (later.parent() != null && later.parent().kind() == Lineage.Kind.CONTINUE) {
@@ -32,6 +34,9 @@ public record SettingChange(String key, String before, String after) {
     }
     if (Objects.equals(earlier.datasetId(), later.datasetId())) {
       after.remove("dataset");
+    } else if (earlier.datasetId() != null && later.datasetId() != null) {
+      before.put("dataset", datasetName.apply(earlier));
+      after.put("dataset", datasetName.apply(later));
     }
     return differences(before, after);
   }

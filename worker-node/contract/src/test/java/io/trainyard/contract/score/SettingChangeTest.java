@@ -43,7 +43,7 @@ class SettingChangeTest {
 
     assertThat(SettingChange.of(Remedy.moreEpochs(5), stopped))
         .containsExactly(new SettingChange("epochs", "12", "17"))
-        .isEqualTo(SettingChange.between(stopped, longer));
+        .isEqualTo(between(stopped, longer));
   }
 
   @Test
@@ -53,8 +53,7 @@ class SettingChangeTest {
             new Steering(SteerKey.LEARNING_RATE, 0.01, 1, Instant.EPOCH, 5L),
             new Steering(SteerKey.EPOCHS, 70, 2, Instant.EPOCH, null));
 
-    assertThat(
-            SettingChange.between(run(json -> {}), run(json -> json.putPOJO("steering", steering))))
+    assertThat(between(run(json -> {}), run(json -> json.putPOJO("steering", steering))))
         .containsExactly(new SettingChange("learningRate", "0.00002", "0.01"));
   }
 
@@ -62,11 +61,13 @@ class SettingChangeTest {
   void anotherNameOfTheSameDatasetIsNoChange() throws IOException {
     RunView first = run(json -> {});
 
-    assertThat(SettingChange.between(first, run(json -> json.put("dataset", "new")))).isEmpty();
-    assertThat(
-            SettingChange.between(
-                first, run(json -> json.put("dataset", "new").put("datasetId", "2"))))
+    assertThat(between(first, run(json -> json.put("dataset", "new")))).isEmpty();
+    assertThat(between(first, run(json -> json.put("dataset", "new").put("datasetId", "2"))))
         .containsExactly(new SettingChange("dataset", first.dataset(), "new"));
+  }
+
+  private static List<SettingChange> between(RunView earlier, RunView later) {
+    return SettingChange.between(earlier, later, RunView::dataset);
   }
 
   /** An MLP that has stopped after 12 of 50 epochs. */

@@ -1,5 +1,6 @@
 package io.trainyard.node.master.assessment;
 
+import io.trainyard.contract.dataset.StoredVersion;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.RunResult;
@@ -11,6 +12,7 @@ import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.SettingChange;
 import io.trainyard.engine.assessment.Improvements;
+import io.trainyard.node.dataset.version.VersionChain;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.RunViews;
@@ -59,13 +61,14 @@ record ChangeFinder(ImprovementFinder improvements) {
             .anyMatch(
                 remedy ->
                     SettingChange.of(remedy, view(run)).isEmpty()
-                        && SettingChange.between(view(adviser), view(run))
+                        && SettingChange.between(view(adviser), view(run), RunView::dataset)
                             .containsAll(SettingChange.of(remedy, view(adviser))));
   }
 
   private RunChanges.Effect effect(RunRegistry registry, Run earlier, Run later)
       throws IOException {
-    List<SettingChange> settings = SettingChange.between(view(earlier), view(later));
+    List<SettingChange> settings =
+        SettingChange.between(view(earlier), view(later), this::versionName);
     if (later.result() == null) {
       return new RunChanges.Effect(earlier.id(), settings, null, null, null);
     }
@@ -81,6 +84,17 @@ record ChangeFinder(ImprovementFinder improvements) {
             || !Objects.equals(earlier.datasetId(), later.datasetId())
         ? new RunChanges.Effect(earlier.id(), settings, unknown, null, null)
         : new RunChanges.Effect(earlier.id(), settings, unknown, before.as(after.metric()), after);
+  }
+
+  /** Returns a text such as {@code photos@2}, or the start of the id if no name is known. */
+  private String versionName(RunView run) {
+    String id = Objects.requireNonNull(run.datasetId());
+    VersionChain stored = improvements.datasets().apply(id).orElse(null);
+    if (stored == null || id.startsWith(run.dataset())) {
+      return id.substring(0, Math.min(8, id.length()));
+    }
+    StoredVersion version = stored.manifest().version();
+    return run.dataset().split("@", 2)[0] + "@" + (version == null ? 1 : version.info().number());
   }
 
   private static @Nullable Score validationScore(Run run) {

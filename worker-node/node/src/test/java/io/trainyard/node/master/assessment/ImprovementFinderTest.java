@@ -140,6 +140,15 @@ class ImprovementFinderTest {
   }
 
   @Test
+  void aNewerVersionOfTheSameNameIsAChangeOfTheData() throws IOException {
+    train("first", "v1", null, null);
+    train("second", "v2", "first", null);
+
+    assertThat(effect("second").settings())
+        .containsExactly(new SettingChange("dataset", "photos@1", "photos@2"));
+  }
+
+  @Test
   void aParentWithoutAModelLeavesOnlyTheValidationScores() throws IOException {
     scenario
         .then(JournalEvent.Submitted.of("first", RunScenario.spec().withDataset("v1"), "hash"))
@@ -239,7 +248,7 @@ class ImprovementFinderTest {
       @Nullable String parent,
       Hyperparameters settings,
       RunResult result) {
-    RunSpec spec = new RunSpec(ModelType.MLP, dataset, settings, null, List.of());
+    RunSpec spec = new RunSpec(ModelType.MLP, "photos", settings, null, List.of());
     Lineage lineage = parent == null ? null : new Lineage(parent, Lineage.Kind.CLONE);
     scenario
         .then(new JournalEvent.Submitted(id, spec, "hash", lineage, null, null, null))
