@@ -113,7 +113,7 @@ final class CardNetworks {
   private TaskRequest request(ModelOption model, Map<String, Object> settings) {
     Map<String, Object> additional = new HashMap<>(settings);
     // The answer then has the defaults that suit the other settings.
-    DependentDefaults.ADDITIONAL.forEach(setting -> additional.remove(setting.key()));
+    DependentDefaults.NUMBERS.forEach(setting -> additional.remove(setting.key()));
     boolean typed =
         model.equals(form.model().get()) && form.epochsError().or(form::batchError).isEmpty();
     Hyperparameters usual = form.options().defaultsOf(model);

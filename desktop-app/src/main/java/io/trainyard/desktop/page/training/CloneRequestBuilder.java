@@ -10,47 +10,41 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the request to clone a run with changed settings. */
 final class CloneRequestBuilder {
-  /** Like the learning rate, these are stated, so that the master keeps what the form shows. */
-  private static final Set<HyperparameterDefinition<?>> CHOSEN_ANEW =
-      Set.of(
-          HyperparameterCatalog.OPTIMIZER,
-          HyperparameterCatalog.WEIGHT_DECAY,
-          HyperparameterCatalog.MIRROR);
-
   private CloneRequestBuilder() {}
 
   /**
-   * Returns a request with only the changed settings. If the dataset is unchanged, the clone uses
-   * exactly its parent's data, even if another dataset has that name now.
+   * Returns a request that states the settings of the form, because the master may replace
+   * inherited ones. If the dataset is unchanged, the clone uses exactly its parent's data, even if
+   * another dataset has that name now.
    */
   static CloneRequest of(
       RunView parent, String parentDataset, ModelType model, TaskRequest request) {
     Hyperparameters old = parent.hyperparameters();
+    // The form has no defaults for a clone that stops fine-tuning, so it states only its changes.
+    boolean all =
+        old.fineTunes() == request.additional().containsKey(HyperparameterCatalog.FINE_TUNE.key());
     return new CloneRequest(
         ifChanged(parent.model(), model) == null ? null : model.name(),
         ifChanged(parentDataset, request.dataset()),
         ifChanged(old.epochs(), request.epochs()),
         ifChanged(old.batchSize(), request.batchSize()),
-        hasOwnLayers(old)
-            ? request.learningRate()
-            : ifChanged(old.learningRate(), request.learningRate()),
+        all ? request.learningRate() : ifChanged(old.learningRate(), request.learningRate()),
         ifChanged(old.seed(), request.seed()),
         null,
         request.name(),
         ifChanged(parent.tags(), request.tags()),
         null,
-        additional(old, model, request));
+        additional(old, model, request, all));
   }
 
   /** A value that became the default again is stated, too, because the clone inherits the rest. */
   private static Map<String, Object> additional(
-      Hyperparameters old, ModelType model, TaskRequest request) {
+      Hyperparameters old, ModelType model, TaskRequest request, boolean all) {
     Map<String, Object> inherited = old.additionalFor(model);
     Map<String, Object> changed = new TreeMap<>();
     for (HyperparameterDefinition<?> definition : HyperparameterCatalog.additional()) {
@@ -61,18 +55,12 @@ final class CloneRequestBuilder {
               usual -> {
                 Object before = inherited.getOrDefault(definition.key(), usual);
                 Object after = request.additional().getOrDefault(definition.key(), usual);
-                if (!after.equals(before)
-                    || (hasOwnLayers(old) && CHOSEN_ANEW.contains(definition))) {
+                if (!after.equals(before) || (all && inherited.containsKey(definition.key()))) {
                   changed.put(definition.key(), after);
                 }
               });
     }
     return changed;
-  }
-
-  /** Only for the clone of such a run may the master choose settings anew. */
-  private static boolean hasOwnLayers(Hyperparameters settings) {
-    return LayerSettings.hasOwnLayers(settings.additional());
   }
 
   static <T> @Nullable T ifChanged(T before, @Nullable T after) {

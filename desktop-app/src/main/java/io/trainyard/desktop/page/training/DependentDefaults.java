@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.training;
 
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.run.HyperparameterType;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.desktop.shared.choice.ModelOption;
 import java.util.HashMap;
@@ -9,12 +10,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The master's default learning rate, weight decay and warm-up depend on other settings, such as
- * the optimizer, the layers and the epochs. This keeps its last answer for each model.
+ * The master's defaults for the numbers of the learning, such as the rate, may depend on other
+ * settings. This keeps its last answer for each model.
  */
 final class DependentDefaults {
-  static final List<HyperparameterDefinition<Double>> ADDITIONAL =
-      List.of(HyperparameterCatalog.WEIGHT_DECAY, HyperparameterCatalog.WARMUP_EPOCHS);
+  static final List<HyperparameterDefinition<?>> NUMBERS =
+      HyperparameterCatalog.additional().stream()
+          .filter(setting -> setting.group() == HyperparameterDefinition.Group.LEARNING)
+          .filter(setting -> setting.type() instanceof HyperparameterType.DecimalNumber)
+          .toList();
 
   private final Map<ModelOption, Hyperparameters> answers = new HashMap<>();
 
@@ -29,10 +33,9 @@ final class DependentDefaults {
 
   Hyperparameters applyTo(Hyperparameters usual, ModelOption model) {
     Hyperparameters answer = answers.getOrDefault(model, usual);
-    Hyperparameters fitted = usual.withLearningRate(answer.learningRate());
-    for (HyperparameterDefinition<Double> setting : ADDITIONAL) {
-      fitted = fitted.with(setting, answer.get(setting, model.type()));
-    }
-    return fitted;
+    Map<String, Object> fitted = new HashMap<>(usual.additional());
+    NUMBERS.forEach(setting -> fitted.put(setting.key(), answer.get(setting, model.type())));
+    return new Hyperparameters(
+        usual.epochs(), usual.batchSize(), answer.learningRate(), usual.seed(), fitted);
   }
 }

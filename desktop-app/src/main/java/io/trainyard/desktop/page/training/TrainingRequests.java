@@ -6,23 +6,33 @@ import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.text.LocalFormats;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Turns the form into requests. Use it only while the form has no error. */
 record TrainingRequests(NewTrainingViewModel form) {
   /** Returns the request to submit. A name that the user has typed replaces the suggested one. */
   TaskRequest request(String suggestedName) {
     String typed = form.name().get().strip();
+    ModelOption model = form.model().get();
+    Double rate = LocalFormats.parse(form.learningRate().get());
+    Map<String, Object> additional = form.additional().request(model);
+    if (form.parent().isEmpty()) {
+      // The defaults that the form shows may still be those for its previous input.
+      rate = CloneRequestBuilder.ifChanged(form.defaultsOf(model).learningRate(), rate);
+      DependentDefaults.NUMBERS.forEach(setting -> additional.remove(setting.key()));
+      additional.putAll(form.additional().changed(model));
+    }
     return new TaskRequest(
         form.dataset().get().strip(),
         (int) BasicSettings.whole(form.epochs()),
         (int) BasicSettings.whole(form.batchSize()),
-        LocalFormats.parse(form.learningRate().get()),
+        rate,
         BasicSettings.whole(form.seed()),
         null,
         typed.isEmpty() ? suggestedName : typed,
         form.tagList(),
         null,
-        form.additional().request(form.model().get()));
+        additional);
   }
 
   /** Whether the master is to choose the encoder, so that the run records why it was chosen. */
@@ -42,7 +52,7 @@ record TrainingRequests(NewTrainingViewModel form) {
         all.dataset(),
         CloneRequestBuilder.ifChanged(usual.epochs(), all.epochs()),
         CloneRequestBuilder.ifChanged(usual.batchSize(), all.batchSize()),
-        CloneRequestBuilder.ifChanged(usual.learningRate(), all.learningRate()),
+        all.learningRate(),
         all.seed(),
         null,
         all.name(),

@@ -41,9 +41,11 @@ class CloneRequestBuilderTest {
   }
 
   @Test
-  void omitsUnchangedSettings() {
+  void omitsUnchangedDataAndDefaults() {
+    Double rate = parent.hyperparameters().learningRate();
+
     assertThat(changes())
-        .isEqualTo(new CloneRequest(null, null, null, null, null, null, null, "x", null, null));
+        .isEqualTo(new CloneRequest(null, null, null, null, rate, null, null, "x", null, null));
   }
 
   @Test
@@ -71,7 +73,8 @@ class CloneRequestBuilderTest {
     CloneRequest changes =
         CloneRequestBuilder.of(shifted, "mnist", ModelType.CNN, form.requests().request("x"));
 
-    assertThat(changes.additional()).isEqualTo(Map.of("shift", 0.0));
+    assertThat(changes.additional())
+        .isEqualTo(Map.of("shift", 0.0, "dropout", 0.2, "units", List.of(64)));
   }
 
   @Test
@@ -83,7 +86,7 @@ class CloneRequestBuilderTest {
     CloneRequest changes =
         CloneRequestBuilder.of(small, "mnist", ModelType.MLP, form.requests().request("x"));
 
-    assertThat(changes.additional()).isEqualTo(Map.of("units", List.of(512, 256)));
+    assertThat(changes.additional()).isEqualTo(Map.of("units", List.of(512, 256), "dropout", 0.2));
   }
 
   @Test
@@ -109,8 +112,7 @@ class CloneRequestBuilderTest {
         CloneRequestBuilder.of(own, "mnist", ModelType.CNN, form.requests().request("x"));
 
     assertThat(changes.learningRate()).isEqualTo(own.hyperparameters().learningRate());
-    assertThat(changes.additional())
-        .isEqualTo(Map.of("optimizer", "adam", "weightDecay", 0.05, "mirror", false));
+    assertThat(changes.additional()).isEqualTo(Map.of("layers", "lenet-5", "weightDecay", 0.05));
   }
 
   private static RunView withHyperparameters(String additional) {
@@ -158,7 +160,7 @@ class CloneRequestBuilderTest {
     assertThat(
             CloneRequestBuilder.of(fast, "own", ModelType.MLP, form.requests().request("x"))
                 .additional())
-        .isEmpty();
+        .isEqualTo(Map.of("encoder", "resnet18"));
 
     form.choose(ModelOption.of(ModelType.MLP));
     assertThat(

@@ -50,8 +50,10 @@ class NewTrainingViewModelTest {
     form.fitDefaults(cnn, forSgd);
 
     TaskRequest request = form.requests().request("x");
-    assertThat(request.learningRate()).isEqualTo(0.04);
-    assertThat(request.additional()).isEqualTo(forSgd.additional());
+    assertThat(form.learningRate().get()).isEqualTo("0,04");
+    assertThat(form.additional().request(cnn)).isEqualTo(forSgd.additional());
+    assertThat(request.learningRate()).as("the master has the newest default").isNull();
+    assertThat(request.additional()).isEmpty();
 
     form.learningRate().set("0,5");
     form.additional().typed(HyperparameterCatalog.WEIGHT_DECAY, cnn).set("0,2");
