@@ -4,8 +4,10 @@ import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.KafkaStatus;
+import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
+import io.trainyard.desktop.text.RunTexts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +40,11 @@ public record ClusterSnapshot(
 
   public Optional<RunView> run(String runId) {
     return runs.stream().filter(run -> run.runId().equals(runId)).findFirst();
+  }
+
+  /** A name for a clone of the run that no other run has. */
+  public String nameOfClone(RunView run) {
+    return RunNames.ofClone(RunTexts.name(run), runs.stream().map(RunTexts::name));
   }
 
   public boolean isEmbedded() {

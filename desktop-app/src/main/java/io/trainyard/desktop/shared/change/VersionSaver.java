@@ -6,7 +6,6 @@ import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.CloneRequest;
-import io.trainyard.contract.run.RunNames;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.UserNotifications;
@@ -14,7 +13,6 @@ import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.task.TaskProgressReporter;
 import io.trainyard.desktop.text.FailureMessage;
-import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -131,9 +129,8 @@ final class VersionSaver {
 
   private void train(String runId, DatasetView version) {
     ClusterSnapshot known = context.snapshot();
-    Stream<String> taken = known.runs().stream().map(RunTexts::name);
-    String name =
-        known.run(runId).map(run -> RunNames.ofClone(RunTexts.name(run), taken)).orElse(null);
+
+    String name = known.run(runId).map(known::nameOfClone).orElse(null);
     CloneRequest request = CloneRequest.ofDataset(version.pinnedName(), name);
     busyDuring(
         context.run(

@@ -16,8 +16,10 @@ import io.trainyard.desktop.task.BlockingWork;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import javafx.stage.Window;
@@ -90,10 +92,13 @@ public final class RunCommandExecutor {
     if (remedy.steerRequest().isPresent()) {
       steer(run, remedy.steerRequest().get());
     } else if (pending.add(key)) {
+      Map<String, Object> request = new HashMap<>(remedy.request());
+      request.put("name", context.snapshot().nameOfClone(run));
+      Remedy named = remedy.action().equals(Remedy.CLONE) ? Remedy.cloneWith(request) : remedy;
       context
           .run(
               texts.get("result.remedy.train"),
-              progress -> start(remedy, run.runId()),
+              progress -> start(named, run.runId()),
               started -> {
                 context.openNewRun(started);
                 offerToCancel(run, over);

@@ -35,13 +35,10 @@ final class FigureBar extends Region {
     return part;
   }
 
-  void show(ItemAxis axis, double value, String text) {
+  void show(ItemAxis axis, AxisRange updates, double value, String text) {
     number.setText(text);
     position = axis.position(value);
-    usual =
-        new AxisRange(
-            axis.position(LayerFigure.USUAL_UPDATE.from()),
-            axis.position(LayerFigure.USUAL_UPDATE.to()));
+    usual = new AxisRange(axis.position(updates.from()), axis.position(updates.to()));
     requestLayout();
   }
 

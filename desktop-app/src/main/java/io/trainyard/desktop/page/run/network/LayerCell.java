@@ -85,7 +85,11 @@ final class LayerCell extends ListCell<LayerGroup> {
     Nodes.mark(bar, "evidence", now.isEvidence(figure));
     value.ifPresent(
         it ->
-            bar.show(Objects.requireNonNull(now.axes().get(figure)), it, figure.format(texts, it)));
+            bar.show(
+                Objects.requireNonNull(now.axes().get(figure)),
+                now.usual(),
+                it,
+                figure.format(texts, it)));
     return value.map(it -> figure.title(texts) + " " + figure.format(texts, it));
   }
 }

@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.run.network;
 import io.trainyard.contract.network.Histogram;
 import io.trainyard.contract.network.LayerStatistics;
 import io.trainyard.contract.network.NetworkSample;
+import io.trainyard.desktop.chart.AxisRange;
 import io.trainyard.desktop.chart.ChartSeries;
 import io.trainyard.desktop.chart.HistogramPlot;
 import io.trainyard.desktop.chart.LiveChart;
@@ -94,15 +95,15 @@ final class LayerCharts extends GridPane implements AutoCloseable {
     return part;
   }
 
-  void show(LayerGroup layer, List<NetworkSample> samples) {
-    charts.forEach((figure, chart) -> chart.setSeries(series(layer, figure, samples)));
+  void show(LayerGroup layer, List<NetworkSample> samples, AxisRange usual) {
+    charts.forEach((figure, chart) -> chart.setSeries(series(layer, figure, samples, usual)));
     SortedMap<Long, Histogram> histograms = over(layer, samples, LayerStatistics::weights);
     weights.show(histograms);
     noWeights.setVisible(histograms.isEmpty());
   }
 
   private List<ChartSeries> series(
-      LayerGroup layer, LayerFigure figure, List<NetworkSample> samples) {
+      LayerGroup layer, LayerFigure figure, List<NetworkSample> samples, AxisRange usual) {
     SortedMap<Long, Double> values = over(layer, samples, figure::of);
     ChartSeries measured = curve(figure.title(texts), MEASURED, values);
     return switch (figure) {
@@ -117,8 +118,8 @@ final class LayerCharts extends GridPane implements AutoCloseable {
       case UPDATE ->
           List.of(
               measured,
-              level("network.usual.to", LayerFigure.USUAL_UPDATE.to(), values),
-              level("network.usual.from", LayerFigure.USUAL_UPDATE.from(), values));
+              level("network.usual.to", usual.to(), values),
+              level("network.usual.from", usual.from(), values));
     };
   }
 

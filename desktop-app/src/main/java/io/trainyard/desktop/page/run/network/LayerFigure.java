@@ -2,6 +2,8 @@ package io.trainyard.desktop.page.run.network;
 
 import io.trainyard.contract.network.LayerStatistics;
 import io.trainyard.contract.network.NetworkSample;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.desktop.chart.AxisRange;
@@ -25,12 +27,20 @@ enum LayerFigure {
   /** The rule of thumb for the update ratio is a thousandth, give or take a factor of ten. */
   static final AxisRange USUAL_UPDATE = new AxisRange(1e-4, 1e-2);
 
+  /** Muon takes larger steps, while the output layer still learns with AdamW. */
+  private static final AxisRange USUAL_WITH_MUON = new AxisRange(1e-4, 0.1);
+
   private static final AxisRange UPDATES = new AxisRange(1e-6, 1);
 
   /** A shorter scale would make the small differences of a healthy network look alarming. */
   private static final int MIN_DECADES = 4;
 
   private static final int MAX_DECADES = 12;
+
+  static AxisRange usualUpdate(RunView run) {
+    String optimizer = run.hyperparameters().get(HyperparameterCatalog.OPTIMIZER, run.model());
+    return optimizer.equals("muon") ? USUAL_WITH_MUON : USUAL_UPDATE;
+  }
 
   @Nullable Double of(LayerStatistics layer) {
     return switch (this) {

@@ -5,6 +5,7 @@ import io.trainyard.contract.model.LayerView;
 import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.chart.AxisRange;
 import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
@@ -58,6 +59,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
   private final PanelCard card;
   private @Nullable NetworkDiagram diagram;
   private @Nullable RunNetwork network;
+  private AxisRange usual = LayerFigure.USUAL_UPDATE;
 
   public NetworkView(PageContext context, NetworkViewModel viewModel) {
     this.texts = context.texts();
@@ -179,6 +181,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
     }
     diagram.show(now.inputShape(), now.layers());
     filters.show(run);
+    usual = LayerFigure.usualUpdate(run);
     parameters.show(
         texts.formats().integer(now.layers().stream().mapToLong(LayerView::parameters).sum()));
     status.setText(layers.open().get() ? "" : status(run, now));
@@ -212,7 +215,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
 
   private void showOverview() {
     if (network != null) {
-      Overview overview = Overview.of(texts, network, sampleIndex());
+      Overview overview = Overview.of(texts, network, sampleIndex(), usual);
       layers.show(LayerGroup.of(network.layers()), overview);
       iteration.setText(
           texts.get("chart.iteration", texts.formats().integer(overview.sample().iteration())));
@@ -233,7 +236,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
               layer.text(),
               NetworkDiagram.shapeOf(layer.first().outputShape()),
               layer.first().parameters()));
-      charts.show(layer, network.samples());
+      charts.show(layer, network.samples(), usual);
     }
   }
 

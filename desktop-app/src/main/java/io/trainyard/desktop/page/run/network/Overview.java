@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.run.network;
 import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.score.Finding;
+import io.trainyard.desktop.chart.AxisRange;
 import io.trainyard.desktop.chart.ItemAxis;
 import io.trainyard.desktop.text.Translations;
 import java.util.EnumMap;
@@ -14,11 +15,17 @@ import java.util.Map;
  *
  * @param sample the statistics at the chosen iteration
  * @param axes those of the figures; empty if the run has no statistics
+ * @param usual the range of usual update ratios
  */
-record Overview(NetworkSample sample, Map<LayerFigure, ItemAxis> axes, List<Finding> findings) {
-  static final Overview EMPTY = new Overview(new NetworkSample(0, List.of()), Map.of(), List.of());
+record Overview(
+    NetworkSample sample,
+    Map<LayerFigure, ItemAxis> axes,
+    AxisRange usual,
+    List<Finding> findings) {
+  static final Overview EMPTY =
+      new Overview(new NetworkSample(0, List.of()), Map.of(), LayerFigure.USUAL_UPDATE, List.of());
 
-  static Overview of(Translations texts, RunNetwork network, int index) {
+  static Overview of(Translations texts, RunNetwork network, int index, AxisRange usual) {
     if (network.samples().isEmpty()) {
       return EMPTY;
     }
@@ -26,7 +33,7 @@ record Overview(NetworkSample sample, Map<LayerFigure, ItemAxis> axes, List<Find
     for (LayerFigure figure : LayerFigure.values()) {
       axes.put(figure, figure.axis(texts, network.samples()));
     }
-    return new Overview(network.samples().get(index), axes, network.findings());
+    return new Overview(network.samples().get(index), axes, usual, network.findings());
   }
 
   boolean isNamed(LayerGroup layer) {

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.run.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
@@ -107,6 +108,25 @@ class NetworkViewTest {
   }
 
   @Test
+  void theGreenBandReachesFurtherWithMuon() throws Exception {
+    open(RunState.RUNNING);
+    double forAdam = bandWidth();
+    RunView muon =
+        SampleRuns.run(
+            "deep",
+            RunState.RUNNING,
+            json -> json.withObject("/hyperparameters").put("optimizer", "muon"));
+
+    act(() -> viewModel.show(muon, feed.network()));
+
+    assertThat(bandWidth() / forAdam).as("three decades for two").isCloseTo(1.5, within(0.05));
+  }
+
+  private double bandWidth() throws Exception {
+    return read(".figure-band", band -> ((Region) band).getWidth()).get(0);
+  }
+
+  @Test
   void followsTheFeedUntilAnEarlierIterationIsChosen() throws Exception {
     open(RunState.RUNNING);
 
@@ -190,6 +210,7 @@ class NetworkViewTest {
         () ->
             IntStream.range(0, 2).forEach(click -> ((Button) root.lookup(".remedy-clone")).fire()));
     assertThat(window.opened()).containsExactly("mended");
+    assertThat(master.body(RUN + "/clone")).contains("\"name\":\"deep-2\"");
     assertThat(master.requests())
         .containsOnlyOnce("POST " + RUN + "/clone")
         .doesNotContain("POST " + RUN + "/cancel");
