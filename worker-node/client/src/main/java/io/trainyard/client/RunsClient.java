@@ -88,7 +88,8 @@ public final class RunsClient {
             .query("sort", lowerCase(query.sort()))
             .query("limit", query.limit())
             .query("offset", query.offset())
-            .query("trials", query.trials());
+            .query("trials", query.trials())
+            .query("submittedBy", query.submittedBy());
     return calls.json(call, RunList.class);
   }
 

@@ -115,6 +115,10 @@ public final class TrainyardClient {
     return new ExplanationsClient(calls);
   }
 
+  public PeopleClient people() {
+    return new PeopleClient(calls);
+  }
+
   public ModelsClient models() {
     return new ModelsClient(calls);
   }

@@ -37,12 +37,19 @@ import io.trainyard.node.monitor.Observer;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.HealthProbe;
 import io.trainyard.node.service.Workers;
+import io.trainyard.node.team.Actions;
+import io.trainyard.node.team.People;
+import io.trainyard.node.team.Permissions;
+import io.trainyard.node.team.StorageLimit;
+import io.trainyard.node.team.TokenRows;
+import io.trainyard.node.team.TokenService;
 import io.trainyard.node.time.SystemScheduler;
 import io.trainyard.node.weights.WeightsService;
 import io.trainyard.store.log.Partition;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
@@ -83,7 +90,14 @@ final class MasterNode {
 
   private void startServices(String version) {
     MasterStores stores = new MasterStores(config, nodeResources, shared);
-    DatasetsService datasets = stores.datasets();
+    TokenRows tokens = stores.startTokens();
+    // The monitor needs the workers, which need the datasets.
+    CompletableFuture<Actions> actions = new CompletableFuture<>();
+    StorageLimit storage =
+        stores.storageLimit(
+            new People(tokens),
+            (code, person, subject) -> actions.join().record(code, person, subject));
+    DatasetsService datasets = stores.datasets(storage);
     shared.startJournal();
     TelemetryArchiver archiver = stores.startTelemetryArchiver();
     MasterHistory history = stores.history(archiver);
@@ -100,6 +114,7 @@ final class MasterNode {
             workers,
             shared.journal()::registry,
             shared.clock());
+    actions.complete(monitor);
     startCore(core, demand, monitor);
     AssessmentService assessments =
         new AssessmentService(
@@ -151,7 +166,8 @@ final class MasterNode {
             stores.auditor(runs),
             stores.recovery(datasets),
             stores.transfers(datasets, history, version),
-            stores.startTokens(),
+            new TokenService(tokens),
+            new Permissions(storage, datasets, datasets.uploads()),
             monitor,
             stores.storage());
     nodeResources.closeLater(

@@ -24,7 +24,6 @@ import io.trainyard.node.master.ModelService;
 import io.trainyard.node.master.RunService;
 import io.trainyard.node.master.StorageService;
 import io.trainyard.node.master.StoredModelOnnxWriter;
-import io.trainyard.node.master.TokenService;
 import io.trainyard.node.master.assessment.AssessmentService;
 import io.trainyard.node.master.predict.LoadedEncoder;
 import io.trainyard.node.master.predict.ModelPreparations;
@@ -38,6 +37,10 @@ import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.ClusterImportExport;
 import io.trainyard.node.service.Recovery;
+import io.trainyard.node.team.Actions;
+import io.trainyard.node.team.People;
+import io.trainyard.node.team.StorageLimit;
+import io.trainyard.node.team.TokenRows;
 import io.trainyard.node.weights.Hub;
 import io.trainyard.node.weights.WeightsBlobs;
 import io.trainyard.node.weights.WeightsFinder;
@@ -148,13 +151,13 @@ final class MasterStores {
         System::nanoTime);
   }
 
-  /** Creates the predict tokens, and starts to follow the changes of other masters. */
-  TokenService startTokens() {
-    TokenService tokens = new TokenService(shared.stores().tokens(), shared.clock());
+  /** Reads the tokens, and starts to follow the changes of other masters. */
+  TokenRows startTokens() {
+    TokenRows tokens = new TokenRows(shared.stores().tokens(), shared.clock());
     ScheduledExecutorService thread = nodeResources.scheduler("tokens");
     var unused =
         thread.scheduleWithFixedDelay(
-            tokens::refresh, 0, TokenService.REFRESH_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            tokens::refresh, 0, TokenRows.REFRESH_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     return tokens;
   }
 
@@ -228,7 +231,11 @@ final class MasterStores {
     return new MasterTransfers(shared, history, catalog, datasets, version);
   }
 
-  DatasetsService datasets() {
+  StorageLimit storageLimit(People people, Actions actions) {
+    return new StorageLimit(people, catalog::list, shared.journal()::registry, actions);
+  }
+
+  DatasetsService datasets(StorageLimit limit) {
     return new DatasetsService(
         shared.stores().datasets(),
         shared.blobs(),
@@ -242,6 +249,7 @@ final class MasterStores {
         this::usersOf,
         new StagingConfig(
             config.dataDir().resolve("staging"), StagingConfig.DEFAULT_MIN_FREE_BYTES),
+        limit::checkRoomFor,
         shared.clock());
   }
 

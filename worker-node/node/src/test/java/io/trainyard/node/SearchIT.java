@@ -63,7 +63,7 @@ class SearchIT {
           TestWorker two = new TestWorker("worker-2", log)) {
         String search;
         try (TestMaster first = new TestMaster("master-1", log)) {
-          search = searches.submit(request(), "key").searchId();
+          search = searches.submit(request(), "key", null).searchId();
           await().atMost(SOON).until(() -> searches.find(search).submittedTrials() >= 3);
         }
         try (TestMaster second = new TestMaster("master-2", log)) {

@@ -1,128 +1,144 @@
 package io.trainyard.contract.api;
 
-import static io.trainyard.contract.api.Route.Access.OPEN;
-import static io.trainyard.contract.api.Route.Access.TOKEN;
 import static io.trainyard.contract.api.Route.Answers.EVERY_NODE;
 import static io.trainyard.contract.api.Route.Answers.MASTER;
 import static io.trainyard.contract.api.Route.Answers.WORKER;
+import static io.trainyard.contract.api.Route.Caller.ADMIN;
+import static io.trainyard.contract.api.Route.Caller.ANYONE;
+import static io.trainyard.contract.api.Route.Caller.COMPUTER;
+import static io.trainyard.contract.api.Route.Caller.MEMBER;
+import static io.trainyard.contract.api.Route.Caller.OWNER;
+import static io.trainyard.contract.api.Route.Caller.VIEWER;
+
+import io.trainyard.contract.team.Role;
 
 /**
  * All routes of the REST API. The router, the OpenAPI document, the client and the access tests
  * read this table. Path parameters stand in braces.
  */
 public enum Route {
-  SEND_TASK("POST", "/send_task/{task_type}", TOKEN, MASTER),
-  LOG_STREAM("GET", "/logs/stream", TOKEN, EVERY_NODE),
-  KAFKA_STATUS("GET", "/kafka-status", TOKEN, EVERY_NODE),
-  TEST_PRODUCER("GET", "/test-producer", TOKEN, EVERY_NODE),
-  STORE_MNIST("POST", "/store_mnist_dataset_to_cassandra", TOKEN, MASTER),
-  WARM_CACHE("GET", "/store_data_from_cassandra_to_redis", TOKEN, MASTER),
-  HEALTH("GET", "/health", OPEN, EVERY_NODE),
-  METRICS("GET", "/metrics", OPEN, EVERY_NODE),
-  DOCS("GET", "/docs", OPEN, EVERY_NODE),
-  OPENAPI("GET", "/openapi.yaml", OPEN, EVERY_NODE),
-  STATUS("GET", "/status", TOKEN, WORKER),
+  SEND_TASK("POST", "/send_task/{task_type}", MEMBER, MASTER),
+  LOG_STREAM("GET", "/logs/stream", VIEWER, EVERY_NODE),
+  KAFKA_STATUS("GET", "/kafka-status", VIEWER, EVERY_NODE),
+  TEST_PRODUCER("GET", "/test-producer", MEMBER, EVERY_NODE),
+  STORE_MNIST("POST", "/store_mnist_dataset_to_cassandra", MEMBER, MASTER),
+  WARM_CACHE("GET", "/store_data_from_cassandra_to_redis", MEMBER, MASTER),
+  HEALTH("GET", "/health", ANYONE, EVERY_NODE),
+  METRICS("GET", "/metrics", ANYONE, EVERY_NODE),
+  DOCS("GET", "/docs", ANYONE, EVERY_NODE),
+  OPENAPI("GET", "/openapi.yaml", ANYONE, EVERY_NODE),
+  STATUS("GET", "/status", VIEWER, WORKER),
 
-  CLUSTER("GET", "/api/v1/cluster", TOKEN, MASTER),
-  CLUSTER_AUDIT("GET", "/api/v1/cluster/audit", TOKEN, MASTER),
-  LEFTOVERS("GET", "/api/v1/cluster/leftovers", TOKEN, MASTER),
-  LEFTOVERS_RECOVER("POST", "/api/v1/cluster/recover", TOKEN, MASTER),
-  LEFTOVERS_PRUNE("POST", "/api/v1/cluster/prune", TOKEN, MASTER),
-  CLUSTER_EVENTS("GET", "/api/v1/cluster/events", TOKEN, MASTER),
-  CLUSTER_LOAD("GET", "/api/v1/cluster/load", TOKEN, MASTER),
-  STORAGE("GET", "/api/v1/cluster/storage", TOKEN, MASTER),
-  STORAGE_FREE("POST", "/api/v1/cluster/storage/free", TOKEN, MASTER),
-  COMPUTERS("GET", "/api/v1/computers", TOKEN, MASTER),
-  WORKERS("GET", "/api/v1/workers", TOKEN, MASTER),
-  WORKER_EXITED("POST", "/api/v1/workers/{worker}/exited", TOKEN, MASTER),
-  SEND_TEST_RECORD("POST", "/api/v1/kafka/test-record", TOKEN, EVERY_NODE),
-  KAFKA_CLIENT("GET", "/api/v1/kafka/client", TOKEN, MASTER),
-  TASK_CHECK("POST", "/api/v1/tasks/{task_type}/check", TOKEN, MASTER),
-  NETWORK_PREVIEW("POST", "/api/v1/networks/{task_type}/preview", TOKEN, MASTER),
-  RUNS("GET", "/api/v1/runs", TOKEN, MASTER),
-  RUN("GET", "/api/v1/runs/{run}", TOKEN, MASTER),
-  RUN_REMOVE("DELETE", "/api/v1/runs/{run}", TOKEN, MASTER),
-  RUN_ANNOTATE("PATCH", "/api/v1/runs/{run}", TOKEN, MASTER),
-  RUN_PAUSE("POST", "/api/v1/runs/{run}/pause", TOKEN, MASTER),
-  RUN_RESUME("POST", "/api/v1/runs/{run}/resume", TOKEN, MASTER),
-  RUN_CANCEL("POST", "/api/v1/runs/{run}/cancel", TOKEN, MASTER),
-  RUN_STEER("POST", "/api/v1/runs/{run}/steer", TOKEN, MASTER),
-  RUN_PRIORITY("POST", "/api/v1/runs/{run}/priority", TOKEN, MASTER),
-  RUN_RETRY("POST", "/api/v1/runs/{run}/retry", TOKEN, MASTER),
-  RUN_CONTINUE("POST", "/api/v1/runs/{run}/continue", TOKEN, MASTER),
-  RUN_CLONE("POST", "/api/v1/runs/{run}/clone", TOKEN, MASTER),
-  RUN_METRICS("GET", "/api/v1/runs/{run}/metrics", TOKEN, MASTER),
-  RUN_NETWORK("GET", "/api/v1/runs/{run}/network", TOKEN, MASTER),
-  RUN_CHANGES("GET", "/api/v1/runs/{run}/changes", TOKEN, MASTER),
-  RUN_TIMELINE("GET", "/api/v1/runs/{run}/timeline", TOKEN, MASTER),
-  RUN_REPORT("GET", "/api/v1/runs/{run}/report", TOKEN, MASTER),
-  RUN_LOGS("GET", "/api/v1/runs/{run}/logs", TOKEN, MASTER),
-  SEARCHES("GET", "/api/v1/searches", TOKEN, MASTER),
-  SEARCH_SUBMIT("POST", "/api/v1/searches", TOKEN, MASTER),
-  SEARCH("GET", "/api/v1/searches/{search}", TOKEN, MASTER),
-  SEARCH_REMOVE("DELETE", "/api/v1/searches/{search}", TOKEN, MASTER),
-  SEARCH_PAUSE("POST", "/api/v1/searches/{search}/pause", TOKEN, MASTER),
-  SEARCH_RESUME("POST", "/api/v1/searches/{search}/resume", TOKEN, MASTER),
-  SEARCH_CANCEL("POST", "/api/v1/searches/{search}/cancel", TOKEN, MASTER),
-  DATASETS("GET", "/api/v1/datasets", TOKEN, MASTER),
-  DATASET_ADD("POST", "/api/v1/datasets", TOKEN, MASTER),
-  DATASET_STORE_MNIST("POST", "/api/v1/datasets/mnist", TOKEN, MASTER),
-  DATASET("GET", "/api/v1/datasets/{dataset}", TOKEN, MASTER),
-  DATASET_REMOVE("DELETE", "/api/v1/datasets/{dataset}", TOKEN, MASTER),
-  DATASET_WARM("POST", "/api/v1/datasets/{dataset}/warm", TOKEN, MASTER),
-  DATASET_CHUNKS("GET", "/api/v1/datasets/{dataset}/chunks", TOKEN, MASTER),
-  DATASET_ITEMS("GET", "/api/v1/datasets/{dataset}/items", TOKEN, MASTER),
-  DATASET_SAMPLES("GET", "/api/v1/datasets/{dataset}/samples", TOKEN, MASTER),
-  DATASET_DEFAULTS("GET", "/api/v1/datasets/{dataset}/defaults", TOKEN, MASTER),
-  DATASET_VERSIONS("GET", "/api/v1/datasets/{dataset}/versions", TOKEN, MASTER),
-  DATASET_VERSION_ADD("POST", "/api/v1/datasets/{dataset}/versions", TOKEN, MASTER),
-  UPLOADS("GET", "/api/v1/uploads", TOKEN, MASTER),
-  UPLOAD_STAGE("POST", "/api/v1/uploads", TOKEN, MASTER),
-  UPLOAD("GET", "/api/v1/uploads/{upload}", TOKEN, MASTER),
-  UPLOAD_CHANGE("PATCH", "/api/v1/uploads/{upload}", TOKEN, MASTER),
-  UPLOAD_PUBLISH("POST", "/api/v1/uploads/{upload}/publish", TOKEN, MASTER),
-  UPLOAD_DISCARD("DELETE", "/api/v1/uploads/{upload}", TOKEN, MASTER),
-  MODELS("GET", "/api/v1/models", TOKEN, MASTER),
-  MODEL("GET", "/api/v1/models/{model}", TOKEN, MASTER),
-  MODEL_CONTENT("GET", "/api/v1/models/{model}/content", TOKEN, MASTER),
-  MODEL_REMOVE("DELETE", "/api/v1/models/{model}", TOKEN, MASTER),
-  MODEL_LABEL("PUT", "/api/v1/models/{model}/labels/{label}", TOKEN, MASTER),
-  MODEL_UNLABEL("DELETE", "/api/v1/models/{model}/labels/{label}", TOKEN, MASTER),
-  MODEL_THRESHOLD("PUT", "/api/v1/models/{model}/threshold", TOKEN, MASTER),
-  MODEL_PREDICT("POST", "/api/v1/models/{model}/predict", TOKEN, MASTER),
-  MODEL_INPUTS("GET", "/api/v1/models/{model}/inputs", TOKEN, MASTER),
-  MODEL_TEST_ITEMS("GET", "/api/v1/models/{model}/test-items", TOKEN, MASTER),
-  MODEL_ASSESSMENT("GET", "/api/v1/models/{model}/assessment", TOKEN, MASTER),
-  MODEL_IMPROVEMENT("GET", "/api/v1/models/{model}/improvement", TOKEN, MASTER),
-  MODEL_SIMILAR("POST", "/api/v1/models/{model}/similar", TOKEN, MASTER),
-  MODEL_CLIP("POST", "/api/v1/models/{model}/clip", TOKEN, MASTER),
-  MODEL_EXPLANATION("POST", "/api/v1/models/{model}/explanation", TOKEN, MASTER),
-  MODEL_ACTIVATIONS("POST", "/api/v1/models/{model}/activations", TOKEN, MASTER),
-  MODEL_FILTERS("GET", "/api/v1/models/{model}/filters", TOKEN, MASTER),
-  MODEL_PREDICTIONS("POST", "/api/v1/models/{model}/predictions", TOKEN, MASTER),
-  MODEL_ONNX("GET", "/api/v1/models/{model}/onnx", TOKEN, MASTER),
-  ENCODERS("GET", "/api/v1/encoders", TOKEN, MASTER),
-  ENCODER("GET", "/api/v1/encoders/{encoder}", TOKEN, MASTER),
-  ENCODER_FETCH("POST", "/api/v1/encoders/{encoder}/fetch", TOKEN, MASTER),
-  ENCODER_CANCEL("POST", "/api/v1/encoders/{encoder}/cancel", TOKEN, MASTER),
-  ENCODER_FILE("GET", "/api/v1/encoders/{encoder}/files/{file}", TOKEN, MASTER),
-  ENCODER_FILE_STORE("PUT", "/api/v1/encoders/{encoder}/files/{file}", TOKEN, MASTER),
-  EXPORT("GET", "/api/v1/export", TOKEN, MASTER),
-  IMPORT("POST", "/api/v1/import", TOKEN, MASTER),
+  CLUSTER("GET", "/api/v1/cluster", VIEWER, MASTER),
+  CLUSTER_AUDIT("GET", "/api/v1/cluster/audit", ADMIN, MASTER),
+  LEFTOVERS("GET", "/api/v1/cluster/leftovers", VIEWER, MASTER),
+  LEFTOVERS_RECOVER("POST", "/api/v1/cluster/recover", ADMIN, MASTER),
+  LEFTOVERS_PRUNE("POST", "/api/v1/cluster/prune", ADMIN, MASTER),
+  CLUSTER_EVENTS("GET", "/api/v1/cluster/events", VIEWER, MASTER),
+  CLUSTER_LOAD("GET", "/api/v1/cluster/load", VIEWER, MASTER),
+  STORAGE("GET", "/api/v1/cluster/storage", VIEWER, MASTER),
+  STORAGE_FREE("POST", "/api/v1/cluster/storage/free", ADMIN, MASTER),
+  COMPUTERS("GET", "/api/v1/computers", VIEWER, MASTER),
+  WORKERS("GET", "/api/v1/workers", VIEWER, MASTER),
+  WORKER_EXITED("POST", "/api/v1/workers/{worker}/exited", COMPUTER, MASTER),
+  SEND_TEST_RECORD("POST", "/api/v1/kafka/test-record", MEMBER, EVERY_NODE),
+  KAFKA_CLIENT("GET", "/api/v1/kafka/client", COMPUTER, MASTER),
+  TASK_CHECK("POST", "/api/v1/tasks/{task_type}/check", VIEWER, MASTER),
+  NETWORK_PREVIEW("POST", "/api/v1/networks/{task_type}/preview", VIEWER, MASTER),
+  RUNS("GET", "/api/v1/runs", VIEWER, MASTER),
+  RUN("GET", "/api/v1/runs/{run}", VIEWER, MASTER),
+  RUN_REMOVE("DELETE", "/api/v1/runs/{run}", OWNER, MASTER),
+  RUN_ANNOTATE("PATCH", "/api/v1/runs/{run}", OWNER, MASTER),
+  RUN_PAUSE("POST", "/api/v1/runs/{run}/pause", OWNER, MASTER),
+  RUN_RESUME("POST", "/api/v1/runs/{run}/resume", OWNER, MASTER),
+  RUN_CANCEL("POST", "/api/v1/runs/{run}/cancel", OWNER, MASTER),
+  RUN_STEER("POST", "/api/v1/runs/{run}/steer", OWNER, MASTER),
+  RUN_PRIORITY("POST", "/api/v1/runs/{run}/priority", OWNER, MASTER),
+  RUN_RETRY("POST", "/api/v1/runs/{run}/retry", MEMBER, MASTER),
+  RUN_CONTINUE("POST", "/api/v1/runs/{run}/continue", MEMBER, MASTER),
+  RUN_CLONE("POST", "/api/v1/runs/{run}/clone", MEMBER, MASTER),
+  RUN_METRICS("GET", "/api/v1/runs/{run}/metrics", VIEWER, MASTER),
+  RUN_NETWORK("GET", "/api/v1/runs/{run}/network", VIEWER, MASTER),
+  RUN_CHANGES("GET", "/api/v1/runs/{run}/changes", VIEWER, MASTER),
+  RUN_TIMELINE("GET", "/api/v1/runs/{run}/timeline", VIEWER, MASTER),
+  RUN_REPORT("GET", "/api/v1/runs/{run}/report", VIEWER, MASTER),
+  RUN_LOGS("GET", "/api/v1/runs/{run}/logs", VIEWER, MASTER),
+  SEARCHES("GET", "/api/v1/searches", VIEWER, MASTER),
+  SEARCH_SUBMIT("POST", "/api/v1/searches", MEMBER, MASTER),
+  SEARCH("GET", "/api/v1/searches/{search}", VIEWER, MASTER),
+  SEARCH_REMOVE("DELETE", "/api/v1/searches/{search}", OWNER, MASTER),
+  SEARCH_PAUSE("POST", "/api/v1/searches/{search}/pause", OWNER, MASTER),
+  SEARCH_RESUME("POST", "/api/v1/searches/{search}/resume", OWNER, MASTER),
+  SEARCH_CANCEL("POST", "/api/v1/searches/{search}/cancel", OWNER, MASTER),
+  DATASETS("GET", "/api/v1/datasets", VIEWER, MASTER),
+  DATASET_ADD("POST", "/api/v1/datasets", MEMBER, MASTER),
+  DATASET_STORE_MNIST("POST", "/api/v1/datasets/mnist", MEMBER, MASTER),
+  DATASET("GET", "/api/v1/datasets/{dataset}", VIEWER, MASTER),
+  DATASET_REMOVE("DELETE", "/api/v1/datasets/{dataset}", OWNER, MASTER),
+  DATASET_WARM("POST", "/api/v1/datasets/{dataset}/warm", MEMBER, MASTER),
+  DATASET_CHUNKS("GET", "/api/v1/datasets/{dataset}/chunks", VIEWER, MASTER),
+  DATASET_ITEMS("GET", "/api/v1/datasets/{dataset}/items", VIEWER, MASTER),
+  DATASET_SAMPLES("GET", "/api/v1/datasets/{dataset}/samples", VIEWER, MASTER),
+  DATASET_DEFAULTS("GET", "/api/v1/datasets/{dataset}/defaults", VIEWER, MASTER),
+  DATASET_VERSIONS("GET", "/api/v1/datasets/{dataset}/versions", VIEWER, MASTER),
+  DATASET_VERSION_ADD("POST", "/api/v1/datasets/{dataset}/versions", OWNER, MASTER),
+  UPLOADS("GET", "/api/v1/uploads", VIEWER, MASTER),
+  UPLOAD_STAGE("POST", "/api/v1/uploads", MEMBER, MASTER),
+  UPLOAD("GET", "/api/v1/uploads/{upload}", VIEWER, MASTER),
+  UPLOAD_CHANGE("PATCH", "/api/v1/uploads/{upload}", OWNER, MASTER),
+  UPLOAD_PUBLISH("POST", "/api/v1/uploads/{upload}/publish", OWNER, MASTER),
+  UPLOAD_DISCARD("DELETE", "/api/v1/uploads/{upload}", OWNER, MASTER),
+  MODELS("GET", "/api/v1/models", VIEWER, MASTER),
+  MODEL("GET", "/api/v1/models/{model}", VIEWER, MASTER),
+  MODEL_CONTENT("GET", "/api/v1/models/{model}/content", VIEWER, MASTER),
+  MODEL_REMOVE("DELETE", "/api/v1/models/{model}", OWNER, MASTER),
+  MODEL_LABEL("PUT", "/api/v1/models/{model}/labels/{label}", OWNER, MASTER),
+  MODEL_UNLABEL("DELETE", "/api/v1/models/{model}/labels/{label}", OWNER, MASTER),
+  MODEL_THRESHOLD("PUT", "/api/v1/models/{model}/threshold", OWNER, MASTER),
+  MODEL_PREDICT("POST", "/api/v1/models/{model}/predict", VIEWER, MASTER),
+  MODEL_INPUTS("GET", "/api/v1/models/{model}/inputs", VIEWER, MASTER),
+  MODEL_TEST_ITEMS("GET", "/api/v1/models/{model}/test-items", VIEWER, MASTER),
+  MODEL_ASSESSMENT("GET", "/api/v1/models/{model}/assessment", VIEWER, MASTER),
+  MODEL_IMPROVEMENT("GET", "/api/v1/models/{model}/improvement", VIEWER, MASTER),
+  MODEL_SIMILAR("POST", "/api/v1/models/{model}/similar", VIEWER, MASTER),
+  MODEL_CLIP("POST", "/api/v1/models/{model}/clip", VIEWER, MASTER),
+  MODEL_EXPLANATION("POST", "/api/v1/models/{model}/explanation", VIEWER, MASTER),
+  MODEL_ACTIVATIONS("POST", "/api/v1/models/{model}/activations", VIEWER, MASTER),
+  MODEL_FILTERS("GET", "/api/v1/models/{model}/filters", VIEWER, MASTER),
+  MODEL_PREDICTIONS("POST", "/api/v1/models/{model}/predictions", VIEWER, MASTER),
+  MODEL_ONNX("GET", "/api/v1/models/{model}/onnx", VIEWER, MASTER),
+  ENCODERS("GET", "/api/v1/encoders", VIEWER, MASTER),
+  ENCODER("GET", "/api/v1/encoders/{encoder}", VIEWER, MASTER),
+  ENCODER_FETCH("POST", "/api/v1/encoders/{encoder}/fetch", MEMBER, MASTER),
+  ENCODER_CANCEL("POST", "/api/v1/encoders/{encoder}/cancel", ADMIN, MASTER),
+  ENCODER_FILE("GET", "/api/v1/encoders/{encoder}/files/{file}", VIEWER, MASTER),
+  ENCODER_FILE_STORE("PUT", "/api/v1/encoders/{encoder}/files/{file}", MEMBER, MASTER),
+  EXPORT("GET", "/api/v1/export", VIEWER, MASTER),
+  IMPORT("POST", "/api/v1/import", ADMIN, MASTER),
 
-  TOKENS("GET", "/api/v1/tokens", TOKEN, MASTER),
-  TOKEN_CREATE("POST", "/api/v1/tokens", TOKEN, MASTER),
-  TOKEN_REVOKE("DELETE", "/api/v1/tokens/{token}", TOKEN, MASTER);
+  TOKENS("GET", "/api/v1/tokens", ADMIN, MASTER),
+  TOKEN_CREATE("POST", "/api/v1/tokens", ADMIN, MASTER),
+  TOKEN_REVOKE("DELETE", "/api/v1/tokens/{token}", ADMIN, MASTER),
+  ME("GET", "/api/v1/me", VIEWER, MASTER),
+  PEOPLE("GET", "/api/v1/people", VIEWER, MASTER),
+  PERSON_SET("PUT", "/api/v1/people/{person}", ADMIN, MASTER),
+  PERSON_REMOVE("DELETE", "/api/v1/people/{person}", ADMIN, MASTER),
+  PERSON_TOKEN_CREATE("POST", "/api/v1/people/{person}/tokens", ADMIN, MASTER);
+
+  /**
+   * The gateway sends this header first on each connection that it passes on from another computer.
+   */
+  public static final String GATEWAY_HEADER = "X-Trainyard-Gateway";
 
   private final String method;
   private final String path;
-  private final Access access;
+  private final Caller caller;
   private final Answers answers;
 
-  Route(String method, String path, Access access, Answers answers) {
+  Route(String method, String path, Caller caller, Answers answers) {
     this.method = method;
     this.path = path;
-    this.access = access;
+    this.caller = caller;
     this.answers = answers;
   }
 
@@ -136,7 +152,12 @@ public enum Route {
   }
 
   public Access access() {
-    return access;
+    return caller == ANYONE ? Access.OPEN : Access.TOKEN;
+  }
+
+  /** The least that a caller must be. */
+  public Caller caller() {
+    return caller;
   }
 
   /** Which role answers. A worker forwards the routes of the master to a master. */
@@ -160,6 +181,31 @@ public enum Route {
   public enum Access {
     OPEN,
     TOKEN
+  }
+
+  /** Who may call a route. */
+  public enum Caller {
+    /** Needs no token. */
+    ANYONE(Role.VIEWER),
+    VIEWER(Role.VIEWER),
+    MEMBER(Role.MEMBER),
+    /** The member who has submitted the thing in the path, or an admin. */
+    OWNER(Role.MEMBER),
+    ADMIN(Role.ADMIN),
+    /**
+     * The host, or a computer that lends its cores; not a person elsewhere, whatever their role.
+     */
+    COMPUTER(Role.VIEWER);
+
+    private final Role role;
+
+    Caller(Role role) {
+      this.role = role;
+    }
+
+    public Role leastRole() {
+      return role;
+    }
   }
 
   /** Which role answers a route itself. */

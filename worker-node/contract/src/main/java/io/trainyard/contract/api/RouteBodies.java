@@ -61,6 +61,10 @@ import io.trainyard.contract.score.SimilarPictures;
 import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.PersonList;
+import io.trainyard.contract.team.PersonRequest;
+import io.trainyard.contract.team.PersonToken;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.MetricHistory;
@@ -93,6 +97,7 @@ public final class RouteBodies {
           Optional.of(ItemRequest.class);
       case MODEL_PREDICTIONS -> Optional.of(ItemsRequest.class);
       case TOKEN_CREATE -> Optional.of(TokenRequest.class);
+      case PERSON_SET -> Optional.of(PersonRequest.class);
       default -> Optional.empty();
     };
   }
@@ -169,6 +174,9 @@ public final class RouteBodies {
       case IMPORT -> Optional.of(ImportAnswer.class);
       case TOKENS -> Optional.of(TokenList.class);
       case TOKEN_CREATE -> Optional.of(NewToken.class);
+      case ME, PERSON_SET -> Optional.of(Person.class);
+      case PEOPLE -> Optional.of(PersonList.class);
+      case PERSON_TOKEN_CREATE -> Optional.of(PersonToken.class);
       case METRICS,
           DOCS,
           OPENAPI,
@@ -184,6 +192,7 @@ public final class RouteBodies {
           MODEL_REMOVE,
           ENCODER_FILE,
           TOKEN_REVOKE,
+          PERSON_REMOVE,
           EXPORT ->
           Optional.empty();
     };

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param testDrawn true if the user neither gave nor sized the test items, and they were drawn at
  *     random, so that folds may train on them; else null
  * @param version null for the first version of a dataset
+ * @param submittedBy the name of a person; null for the host. Equal data of two people are two
+ *     datasets, which share their chunks, so that neither can change or delete that of the other
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DatasetManifest(
@@ -46,7 +48,8 @@ public record DatasetManifest(
     @Nullable StoredOrigins origins,
     @Nullable Integer labelFloats,
     @Nullable Boolean testDrawn,
-    @Nullable StoredVersion version) {
+    @Nullable StoredVersion version,
+    @Nullable String submittedBy) {
   public static final String IMAGE_CLASSIFICATION = "image-classification";
   public static final String TABULAR_CLASSIFICATION = "tabular-classification";
 
@@ -57,6 +60,29 @@ public record DatasetManifest(
     itemShape = List.copyOf(itemShape);
     labels = List.copyOf(labels);
     features = features == null ? null : List.copyOf(features);
+  }
+
+  /** Creates the manifest of a dataset of the host. */
+  public DatasetManifest(
+      String kind,
+      List<Integer> itemShape,
+      int classes,
+      List<String> labels,
+      boolean synthetic,
+      @Nullable NumberFormat numbers,
+      @Nullable List<Feature> features,
+      DatasetSplit training,
+      DatasetSplit validated,
+      DatasetSplit test,
+      @Nullable Preparation prepared,
+      @Nullable StoredGroups groups,
+      @Nullable StoredOrigins origins,
+      @Nullable Integer floats,
+      @Nullable Boolean testDrawn,
+      @Nullable StoredVersion version) {
+    this(
+        kind, itemShape, classes, labels, synthetic, numbers, features, training, validated, test,
+        prepared, groups, origins, floats, testDrawn, version, null);
   }
 
   /** Creates the manifest of a first version. */
@@ -202,6 +228,27 @@ public record DatasetManifest(
         training,
         validation,
         test);
+  }
+
+  public DatasetManifest by(@Nullable String person) {
+    return new DatasetManifest(
+        kind,
+        itemShape,
+        classes,
+        labels,
+        synthetic,
+        numbers,
+        features,
+        training,
+        validation,
+        test,
+        preparation,
+        groups,
+        origins,
+        labelFloats,
+        testDrawn,
+        version,
+        person);
   }
 
   /** The stored format of the numbers; bytes if {@code numbers} is null. */

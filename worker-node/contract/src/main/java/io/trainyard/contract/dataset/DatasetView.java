@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param tagLabel set if the label is tags, each of which counts as a class
  * @param version null for the first version
  * @param allowedChanges only in the list of a dataset's versions, and not from older masters
+ * @param submittedBy the name of a person; null for the host
  */
 public record DatasetView(
     String id,
@@ -60,7 +61,8 @@ public record DatasetView(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean foldsLearnAll,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TagLabel tagLabel,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable VersionInfo version,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable AllowedChanges allowedChanges) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable AllowedChanges allowedChanges,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String submittedBy) {
   public DatasetView {
     itemShape = List.copyOf(itemShape);
     labels = List.copyOf(labels);
@@ -69,6 +71,40 @@ public record DatasetView(
     classItems = classItems == null ? List.of() : List.copyOf(classItems);
     otherNames = otherNames == null ? List.of() : List.copyOf(otherNames);
     textColumns = textColumns == null ? List.of() : List.copyOf(textColumns);
+  }
+
+  /** Creates the view of a dataset of the host. */
+  public DatasetView(
+      String id,
+      String name,
+      String source,
+      boolean synthetic,
+      Instant storedAt,
+      List<Integer> itemShape,
+      int classes,
+      List<String> labels,
+      long training,
+      long validated,
+      long testItems,
+      int chunks,
+      long rawBytes,
+      long stored,
+      int copies,
+      List<String> warnings,
+      String kind,
+      List<Long> perClass,
+      List<String> others,
+      List<String> texts,
+      @Nullable NumberLabel number,
+      @Nullable Integer learned,
+      @Nullable Boolean learnsAll,
+      @Nullable TagLabel tagLabel,
+      @Nullable VersionInfo version,
+      @Nullable AllowedChanges allowed) {
+    this(
+        id, name, source, synthetic, storedAt, itemShape, classes, labels, training, validated,
+        testItems, chunks, rawBytes, stored, copies, warnings, kind, perClass, others, texts,
+        number, learned, learnsAll, tagLabel, version, allowed, null);
   }
 
   @SuppressWarnings("NullAway") // The canonical constructor replaces null.
@@ -81,50 +117,27 @@ public record DatasetView(
       List<Integer> itemShape,
       int classes,
       List<String> labels,
-      long trainingItems,
-      long validationItems,
+      long training,
+      long validated,
       long testItems,
       int chunks,
       long rawBytes,
-      long storedBytes,
+      long stored,
       int copies,
       List<String> warnings,
       @Nullable String kind,
-      @Nullable List<Long> classItems,
-      @Nullable List<String> otherNames,
-      @Nullable List<String> textColumns,
-      @Nullable NumberLabel numberLabel,
-      @Nullable Integer learnedColumns,
-      @Nullable Boolean foldsLearnAll,
+      @Nullable List<Long> perClass,
+      @Nullable List<String> others,
+      @Nullable List<String> texts,
+      @Nullable NumberLabel number,
+      @Nullable Integer learned,
+      @Nullable Boolean learnsAll,
       @Nullable TagLabel tagLabel,
       @Nullable VersionInfo version) {
     this(
-        id,
-        name,
-        source,
-        synthetic,
-        storedAt,
-        itemShape,
-        classes,
-        labels,
-        trainingItems,
-        validationItems,
-        testItems,
-        chunks,
-        rawBytes,
-        storedBytes,
-        copies,
-        warnings,
-        kind,
-        classItems,
-        otherNames,
-        textColumns,
-        numberLabel,
-        learnedColumns,
-        foldsLearnAll,
-        tagLabel,
-        version,
-        null);
+        id, name, source, synthetic, storedAt, itemShape, classes, labels, training, validated,
+        testItems, chunks, rawBytes, stored, copies, warnings, kind, perClass, others, texts,
+        number, learned, learnsAll, tagLabel, version, null);
   }
 
   /** Creates the view of a dataset whose test items stay apart. */
@@ -137,45 +150,23 @@ public record DatasetView(
       List<Integer> itemShape,
       int classes,
       List<String> labels,
-      long trainingItems,
-      long validationItems,
+      long training,
+      long validated,
       long testItems,
       int chunks,
       long rawBytes,
-      long storedBytes,
+      long stored,
       int copies,
       List<String> warnings,
       @Nullable String kind,
-      @Nullable List<Long> classItems,
-      @Nullable List<String> otherNames,
-      @Nullable List<String> textColumns,
-      @Nullable NumberLabel numberLabel) {
+      @Nullable List<Long> perClass,
+      @Nullable List<String> others,
+      @Nullable List<String> texts,
+      @Nullable NumberLabel number) {
     this(
-        id,
-        name,
-        source,
-        synthetic,
-        storedAt,
-        itemShape,
-        classes,
-        labels,
-        trainingItems,
-        validationItems,
-        testItems,
-        chunks,
-        rawBytes,
-        storedBytes,
-        copies,
-        warnings,
-        kind,
-        classItems,
-        otherNames,
-        textColumns,
-        numberLabel,
-        null,
-        null,
-        null,
-        null);
+        id, name, source, synthetic, storedAt, itemShape, classes, labels, training, validated,
+        testItems, chunks, rawBytes, stored, copies, warnings, kind, perClass, others, texts,
+        number, null, null, null, null);
   }
 
   /** Creates the view of a dataset with classes. */
@@ -188,40 +179,21 @@ public record DatasetView(
       List<Integer> itemShape,
       int classes,
       List<String> labels,
-      long trainingItems,
-      long validationItems,
+      long training,
+      long validated,
       long testItems,
       int chunks,
       long rawBytes,
-      long storedBytes,
+      long stored,
       int copies,
       List<String> warnings,
       @Nullable String kind,
-      @Nullable List<Long> classItems,
-      @Nullable List<String> otherNames,
-      @Nullable List<String> textColumns) {
+      @Nullable List<Long> perClass,
+      @Nullable List<String> others,
+      @Nullable List<String> texts) {
     this(
-        id,
-        name,
-        source,
-        synthetic,
-        storedAt,
-        itemShape,
-        classes,
-        labels,
-        trainingItems,
-        validationItems,
-        testItems,
-        chunks,
-        rawBytes,
-        storedBytes,
-        copies,
-        warnings,
-        kind,
-        classItems,
-        otherNames,
-        textColumns,
-        null);
+        id, name, source, synthetic, storedAt, itemShape, classes, labels, training, validated,
+        testItems, chunks, rawBytes, stored, copies, warnings, kind, perClass, others, texts, null);
   }
 
   /** Creates the view of a dataset without texts. */
@@ -234,38 +206,20 @@ public record DatasetView(
       List<Integer> itemShape,
       int classes,
       List<String> labels,
-      long trainingItems,
-      long validationItems,
+      long training,
+      long validated,
       long testItems,
       int chunks,
       long rawBytes,
-      long storedBytes,
+      long stored,
       int copies,
       List<String> warnings,
       @Nullable String kind,
-      @Nullable List<Long> classItems,
-      @Nullable List<String> otherNames) {
+      @Nullable List<Long> perClass,
+      @Nullable List<String> others) {
     this(
-        id,
-        name,
-        source,
-        synthetic,
-        storedAt,
-        itemShape,
-        classes,
-        labels,
-        trainingItems,
-        validationItems,
-        testItems,
-        chunks,
-        rawBytes,
-        storedBytes,
-        copies,
-        warnings,
-        kind,
-        classItems,
-        otherNames,
-        null);
+        id, name, source, synthetic, storedAt, itemShape, classes, labels, training, validated,
+        testItems, chunks, rawBytes, stored, copies, warnings, kind, perClass, others, null);
   }
 
   /** Creates the view of a dataset with one name. */
@@ -278,36 +232,19 @@ public record DatasetView(
       List<Integer> itemShape,
       int classes,
       List<String> labels,
-      long trainingItems,
-      long validationItems,
+      long training,
+      long validated,
       long testItems,
       int chunks,
       long rawBytes,
-      long storedBytes,
+      long stored,
       int copies,
       List<String> warnings,
       @Nullable String kind,
-      @Nullable List<Long> classItems) {
+      @Nullable List<Long> perClass) {
     this(
-        id,
-        name,
-        source,
-        synthetic,
-        storedAt,
-        itemShape,
-        classes,
-        labels,
-        trainingItems,
-        validationItems,
-        testItems,
-        chunks,
-        rawBytes,
-        storedBytes,
-        copies,
-        warnings,
-        kind,
-        classItems,
-        null);
+        id, name, source, synthetic, storedAt, itemShape, classes, labels, training, validated,
+        testItems, chunks, rawBytes, stored, copies, warnings, kind, perClass, null);
   }
 
   public long items() {
@@ -390,6 +327,7 @@ public record DatasetView(
         foldsLearnAll,
         tagLabel,
         version,
-        allowed);
+        allowed,
+        submittedBy);
   }
 }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param testError mean absolute error on the test split; null unless the label is a number
  * @param threshold the {@link Threshold} that a user has stored; null if there is none
  * @param estimate the score to expect on new items; null if no item was held out
+ * @param submittedBy the name of a person; null for the host
  */
 public record ModelView(
     String id,
@@ -37,9 +38,48 @@ public record ModelView(
     List<String> labels,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double testError,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double threshold,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Estimate estimate) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Estimate estimate,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String submittedBy) {
   public ModelView {
     labels = List.copyOf(labels);
+  }
+
+  /** A model of the host. */
+  public ModelView(
+      String id,
+      String runId,
+      @Nullable String runName,
+      ModelType model,
+      String datasetId,
+      String dataset,
+      Hyperparameters hyperparameters,
+      int epochs,
+      double testAccuracy,
+      long parameters,
+      long bytes,
+      Instant createdAt,
+      List<String> labels,
+      @Nullable Double testError,
+      @Nullable Double threshold,
+      @Nullable Estimate estimate) {
+    this(
+        id,
+        runId,
+        runName,
+        model,
+        datasetId,
+        dataset,
+        hyperparameters,
+        epochs,
+        testAccuracy,
+        parameters,
+        bytes,
+        createdAt,
+        labels,
+        testError,
+        threshold,
+        estimate,
+        null);
   }
 
   /** A model with classes and without a threshold. */

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param offset number of matching runs to skip
  * @param trials {@code none} leaves out the trials of searches; the id or name of a search matches
  *     only its trials; null matches all runs
+ * @param submittedBy the name of a person, {@link Person#ME} or {@link Person#HOST}; null matches
+ *     all
  */
 public record RunQuery(
     @Nullable RunState state,
@@ -21,7 +23,22 @@ public record RunQuery(
     Sort sort,
     int limit,
     int offset,
-    @Nullable String trials) {
+    @Nullable String trials,
+    @Nullable String submittedBy) {
+  /** A query for the runs of everyone. */
+  public RunQuery(
+      @Nullable RunState state,
+      @Nullable ModelType model,
+      @Nullable String tag,
+      @Nullable String text,
+      Archived archived,
+      Sort sort,
+      int limit,
+      int offset,
+      @Nullable String trials) {
+    this(state, model, tag, text, archived, sort, limit, offset, trials, null);
+  }
+
   /** The value of {@code trials} that leaves out the trials of searches. */
   public static final String NO_TRIALS = "none";
 
@@ -75,16 +92,24 @@ public record RunQuery(
 
   /** Returns a copy that matches only this state; null matches all. */
   public RunQuery in(@Nullable RunState wanted) {
-    return new RunQuery(wanted, model, tag, text, archived, sort, limit, offset, trials);
+    return new RunQuery(
+        wanted, model, tag, text, archived, sort, limit, offset, trials, submittedBy);
   }
 
   /** Returns a copy that matches only ids and names that contain this text; null matches all. */
   public RunQuery with(@Nullable String part) {
-    return new RunQuery(state, model, tag, part, archived, sort, limit, offset, trials);
+    return new RunQuery(
+        state, model, tag, part, archived, sort, limit, offset, trials, submittedBy);
   }
 
   /** Returns a copy that matches only these trials, see the parameter {@code trials}. */
   public RunQuery withTrials(@Nullable String wanted) {
-    return new RunQuery(state, model, tag, text, archived, sort, limit, offset, wanted);
+    return new RunQuery(
+        state, model, tag, text, archived, sort, limit, offset, wanted, submittedBy);
+  }
+
+  /** Returns a copy that matches only this person's runs, see the parameter {@code submittedBy}. */
+  public RunQuery by(@Nullable String person) {
+    return new RunQuery(state, model, tag, text, archived, sort, limit, offset, trials, person);
   }
 }

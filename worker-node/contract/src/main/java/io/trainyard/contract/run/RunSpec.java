@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     test items that the folds train on. Otherwise null
  * @param predictsTags true if the label is tags, otherwise null. Released clients could not read
  *     that in {@code predict}
+ * @param submittedBy the name of a person; null for the host
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunSpec(
@@ -30,9 +31,36 @@ public record RunSpec(
     @Nullable ModelChoice choice,
     @Nullable LabelKind predict,
     @Nullable Boolean newerDataset,
-    @Nullable Boolean predictsTags) {
+    @Nullable Boolean predictsTags,
+    @Nullable String submittedBy) {
   public RunSpec {
     tags = List.copyOf(tags);
+  }
+
+  /** The settings of a run of the host. */
+  public RunSpec(
+      ModelType model,
+      String dataset,
+      Hyperparameters hyperparameters,
+      @Nullable String name,
+      List<String> tags,
+      @Nullable Integer workers,
+      @Nullable ModelChoice choice,
+      @Nullable LabelKind predict,
+      @Nullable Boolean newerDataset,
+      @Nullable Boolean predictsTags) {
+    this(
+        model,
+        dataset,
+        hyperparameters,
+        name,
+        tags,
+        workers,
+        choice,
+        predict,
+        newerDataset,
+        predictsTags,
+        null);
   }
 
   /** The settings of a run with classes or a number. */
@@ -124,6 +152,22 @@ public record RunSpec(
     return withData(predict, has, predictsTags);
   }
 
+  /** Returns a copy that belongs to this person; null stands for the host. */
+  public RunSpec by(@Nullable String person) {
+    return new RunSpec(
+        model,
+        dataset,
+        hyperparameters,
+        name,
+        tags,
+        workers,
+        choice,
+        predict,
+        newerDataset,
+        predictsTags,
+        person);
+  }
+
   private RunSpec with(@Nullable String title, String ref, @Nullable ModelChoice why) {
     return new RunSpec(
         model,
@@ -135,12 +179,23 @@ public record RunSpec(
         why,
         predict,
         newerDataset,
-        predictsTags);
+        predictsTags,
+        submittedBy);
   }
 
   private RunSpec withData(
       @Nullable LabelKind kind, @Nullable Boolean newer, @Nullable Boolean ofTags) {
     return new RunSpec(
-        model, dataset, hyperparameters, name, tags, workers, choice, kind, newer, ofTags);
+        model,
+        dataset,
+        hyperparameters,
+        name,
+        tags,
+        workers,
+        choice,
+        kind,
+        newer,
+        ofTags,
+        submittedBy);
   }
 }

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param predict NUMBER if the label is a number, otherwise null
  * @param predictsTags true if the label is tags, otherwise null. Released clients could not read
  *     that in {@code predict}
+ * @param submittedBy the name of a person; null for the host
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunView(
@@ -75,7 +76,8 @@ public record RunView(
     @Nullable CodedReason workerLimit,
     @Nullable ModelChoice choice,
     @Nullable LabelKind predict,
-    @Nullable Boolean predictsTags) {
+    @Nullable Boolean predictsTags,
+    @Nullable String submittedBy) {
   public RunView {
     // An empty name or note removes the old one.
     name = name == null || name.isEmpty() ? null : name;
@@ -83,6 +85,49 @@ public record RunView(
     tags = List.copyOf(tags);
     steering = List.copyOf(steering);
     attempts = List.copyOf(attempts);
+  }
+
+  /** A run of the host. */
+  public RunView(
+      String runId,
+      @Nullable String name,
+      RunState state,
+      Instant since,
+      String reason,
+      ModelType model,
+      String dataset,
+      @Nullable String datasetId,
+      Hyperparameters settings,
+      List<String> tags,
+      @Nullable String notes,
+      boolean archived,
+      int priority,
+      @Nullable Lineage parent,
+      int attempt,
+      int losses,
+      @Nullable String worker,
+      Instant submitted,
+      @Nullable Instant startedAt,
+      @Nullable Instant endedAt,
+      @Nullable Checkpoint saved,
+      List<Steering> steering,
+      @Nullable RunProgress progress,
+      @Nullable RunResult result,
+      @Nullable RunError error,
+      List<AttemptView> attempts,
+      @Nullable Origin origin,
+      @Nullable Trial trial,
+      @Nullable CodedReason coded,
+      @Nullable Integer workers,
+      @Nullable CodedReason limit,
+      @Nullable ModelChoice choice,
+      @Nullable LabelKind predict,
+      @Nullable Boolean ofTags) {
+    this(
+        runId, name, state, since, reason, model, dataset, datasetId, settings, tags, notes,
+        archived, priority, parent, attempt, losses, worker, submitted, startedAt, endedAt, saved,
+        steering, progress, result, error, attempts, origin, trial, coded, workers, limit, choice,
+        predict, ofTags, null);
   }
 
   /** A run with classes or a number. */

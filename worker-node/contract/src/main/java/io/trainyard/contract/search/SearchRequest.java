@@ -142,7 +142,8 @@ public record SearchRequest(
         spec.choice(),
         spec.predict(),
         spec.newerDataset(),
-        spec.predictsTags());
+        spec.predictsTags(),
+        spec.submittedBy());
   }
 
   private static void checkMethod(SearchMethod method, SearchSpace space) {

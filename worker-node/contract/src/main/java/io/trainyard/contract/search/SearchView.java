@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param conclusion null until it has finished, and if there is no default run to compare with
  * @param predictsTags true if the label is tags, otherwise null. Released clients could not read
  *     that in {@code predict}
+ * @param submittedBy the name of a person; null for the host
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SearchView(
@@ -74,13 +75,52 @@ public record SearchView(
     @Nullable LabelKind predict,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> finalRunIds,
     @Nullable SearchConclusion conclusion,
-    @Nullable Boolean predictsTags) {
+    @Nullable Boolean predictsTags,
+    @Nullable String submittedBy) {
 
   public SearchView {
     withinNoise = withinNoise == null ? List.of() : List.copyOf(withinNoise);
     finalRunIds = finalRunIds == null ? List.of() : List.copyOf(finalRunIds);
     space = Collections.unmodifiableMap(new LinkedHashMap<>(space));
     trials = List.copyOf(trials);
+  }
+
+  /** A search of the host. */
+  public SearchView(
+      String searchId,
+      @Nullable String name,
+      SearchState state,
+      String reason,
+      ModelType model,
+      String dataset,
+      SearchMethod method,
+      Map<String, String> space,
+      int runs,
+      @Nullable Integer minutes,
+      int epochs,
+      Instant submitted,
+      @Nullable Instant endedAt,
+      int begun,
+      int ended,
+      long trained,
+      long seconds,
+      @Nullable String bestRunId,
+      @Nullable Double accuracy,
+      @Nullable String label,
+      @Nullable String command,
+      List<TrialView> trials,
+      @Nullable String encoder,
+      @Nullable ModelChoice choice,
+      @Nullable Double bestError,
+      List<Integer> tied,
+      @Nullable LabelKind predict,
+      List<String> finalists,
+      @Nullable SearchConclusion outcome,
+      @Nullable Boolean ofTags) {
+    this(
+        searchId, name, state, reason, model, dataset, method, space, runs, minutes, epochs,
+        submitted, endedAt, begun, ended, trained, seconds, bestRunId, accuracy, label, command,
+        trials, encoder, choice, bestError, tied, predict, finalists, outcome, ofTags, null);
   }
 
   /** A search without a final. */
@@ -96,53 +136,26 @@ public record SearchView(
       int runs,
       @Nullable Integer minutes,
       int epochs,
-      Instant submittedAt,
+      Instant submitted,
       @Nullable Instant endedAt,
-      int submittedTrials,
-      int endedTrials,
-      long epochsTrained,
-      long activeSeconds,
+      int begun,
+      int ended,
+      long trained,
+      long seconds,
       @Nullable String bestRunId,
-      @Nullable Double bestAccuracy,
+      @Nullable Double accuracy,
       @Nullable String label,
       @Nullable String command,
       List<TrialView> trials,
       @Nullable String encoder,
       @Nullable ModelChoice choice,
       @Nullable Double bestError,
-      List<Integer> withinNoise,
+      List<Integer> tied,
       @Nullable LabelKind predict) {
     this(
-        searchId,
-        name,
-        state,
-        reason,
-        model,
-        dataset,
-        method,
-        space,
-        runs,
-        minutes,
-        epochs,
-        submittedAt,
-        endedAt,
-        submittedTrials,
-        endedTrials,
-        epochsTrained,
-        activeSeconds,
-        bestRunId,
-        bestAccuracy,
-        label,
-        command,
-        trials,
-        encoder,
-        choice,
-        bestError,
-        withinNoise,
-        predict,
-        List.of(),
-        null,
-        null);
+        searchId, name, state, reason, model, dataset, method, space, runs, minutes, epochs,
+        submitted, endedAt, begun, ended, trained, seconds, bestRunId, accuracy, label, command,
+        trials, encoder, choice, bestError, tied, predict, List.of(), null, null);
   }
 
   /** A search with classes. */
@@ -158,47 +171,23 @@ public record SearchView(
       int runs,
       @Nullable Integer minutes,
       int epochs,
-      Instant submittedAt,
+      Instant submitted,
       @Nullable Instant endedAt,
-      int submittedTrials,
-      int endedTrials,
-      long epochsTrained,
-      long activeSeconds,
+      int begun,
+      int ended,
+      long trained,
+      long seconds,
       @Nullable String bestRunId,
-      @Nullable Double bestAccuracy,
+      @Nullable Double accuracy,
       @Nullable String label,
       @Nullable String command,
       List<TrialView> trials,
       @Nullable String encoder,
       @Nullable ModelChoice choice) {
     this(
-        searchId,
-        name,
-        state,
-        reason,
-        model,
-        dataset,
-        method,
-        space,
-        runs,
-        minutes,
-        epochs,
-        submittedAt,
-        endedAt,
-        submittedTrials,
-        endedTrials,
-        epochsTrained,
-        activeSeconds,
-        bestRunId,
-        bestAccuracy,
-        label,
-        command,
-        trials,
-        encoder,
-        choice,
-        null,
-        List.of(),
-        null);
+        searchId, name, state, reason, model, dataset, method, space, runs, minutes, epochs,
+        submitted, endedAt, begun, ended, trained, seconds, bestRunId, accuracy, label, command,
+        trials, encoder, choice, null, List.of(), null);
   }
 
   /** A search of a given model type without an encoder. */
@@ -214,42 +203,21 @@ public record SearchView(
       int runs,
       @Nullable Integer minutes,
       int epochs,
-      Instant submittedAt,
+      Instant submitted,
       @Nullable Instant endedAt,
-      int submittedTrials,
-      int endedTrials,
-      long epochsTrained,
-      long activeSeconds,
+      int begun,
+      int ended,
+      long trained,
+      long seconds,
       @Nullable String bestRunId,
-      @Nullable Double bestAccuracy,
+      @Nullable Double accuracy,
       @Nullable String label,
       @Nullable String command,
       List<TrialView> trials) {
     this(
-        searchId,
-        name,
-        state,
-        reason,
-        model,
-        dataset,
-        method,
-        space,
-        runs,
-        minutes,
-        epochs,
-        submittedAt,
-        endedAt,
-        submittedTrials,
-        endedTrials,
-        epochsTrained,
-        activeSeconds,
-        bestRunId,
-        bestAccuracy,
-        label,
-        command,
-        trials,
-        null,
-        null);
+        searchId, name, state, reason, model, dataset, method, space, runs, minutes, epochs,
+        submitted, endedAt, begun, ended, trained, seconds, bestRunId, accuracy, label, command,
+        trials, null, null);
   }
 
   /**

@@ -19,7 +19,7 @@ record RegistryComparison(RunRegistry current, RunRegistry replayed) {
       }
     }
     compare(findings, "order of runs", current.submissionOrder(), replayed.submissionOrder());
-    compare(findings, "queue", current.queued(), replayed.queued());
+    compare(findings, "queue", current.queued().lanes(), replayed.queued().lanes());
     compare(findings, "list of dispatched runs", current.dispatched(), replayed.dispatched());
     compare(findings, "list of removed runs", current.removed(), replayed.removed());
     compare(findings, "list of workers", current.workers(), replayed.workers());

@@ -111,7 +111,7 @@ public interface NodeConfig {
     @WithConverter(Converters.PositiveByteCount.class)
     long uploadMaxBytes();
 
-    @WithDefault("200")
+    @WithDefault("500")
     @WithConverter(Converters.PositiveCount.class)
     int maxStreams();
   }

@@ -4,6 +4,8 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.team.Person;
+import org.jspecify.annotations.Nullable;
 
 /** Rules for names of datasets: 1 to 80 printable characters without blanks at the ends. */
 public final class DatasetName {
@@ -24,6 +26,13 @@ public final class DatasetName {
       throw invalid("must contain only printable characters");
     }
     return trimmed;
+  }
+
+  /** Validates the name that a person gives, and puts theirs before it unless it is there. */
+  public static String of(@Nullable String person, String given) {
+    String name = validate(given);
+    String prefix = person == null ? "" : person + Person.SEPARATOR;
+    return name.startsWith(prefix) ? name : validate(prefix + name);
   }
 
   /** Returns the name with the beginning of the id, to distinguish datasets of the same name. */

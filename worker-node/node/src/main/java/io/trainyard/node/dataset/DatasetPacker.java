@@ -38,6 +38,10 @@ public final class DatasetPacker {
       blobs = List.copyOf(blobs);
     }
 
+    PackedDataset by(@Nullable String person) {
+      return new PackedDataset(manifest.by(person), blobs);
+    }
+
     long rawBytes() {
       return chunks().mapToLong(BlobRecord::rawBytes).sum();
     }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +39,15 @@ import org.jspecify.annotations.Nullable;
 public final class DatasetPublisher {
   private final BlobStore blobs;
   private final DatasetTable table;
+  private final Consumer<DatasetView> storageLimit;
   private final Clock clock;
 
-  DatasetPublisher(BlobStore blobs, DatasetTable table, Clock clock) {
+  /**
+   * @param storageLimit throws if its owner has no room for a new dataset
+   */
+  DatasetPublisher(
+      BlobStore blobs, DatasetTable table, Consumer<DatasetView> storageLimit, Clock clock) {
+    this.storageLimit = storageLimit;
     this.blobs = blobs;
     this.table = table;
     this.clock = clock;
@@ -76,7 +83,8 @@ public final class DatasetPublisher {
    * @throws TrainyardException VERSION_CONFLICT if the parent has another successor
    */
   public synchronized DatasetView publishVersion(
-      DatasetView parent, DatasetDetails details, PackedDataset packed) {
+      DatasetView parent, DatasetDetails details, PackedDataset changed) {
+    PackedDataset packed = changed.by(parent.submittedBy());
     VersionChains chains = VersionChains.of(table.allWithQuorum());
     String id = idOf(packed);
     Optional<DatasetView> known = chains.find(id);
@@ -112,6 +120,7 @@ public final class DatasetPublisher {
     String id = manifest.id();
     boolean full = !manifest.underReplicated() && !packed.underReplicated();
     DatasetView view = view(id, name, details, packed, full);
+    storageLimit.accept(view);
     if (!table.put(new DatasetRow(view, Set.of(sourceDigest))) && full) {
       view = view(id, name, details, packed, false);
       table.put(new DatasetRow(view, Set.of(sourceDigest)));
@@ -222,7 +231,9 @@ public final class DatasetPublisher {
         foldsLearnAll(
             Boolean.TRUE.equals(manifest.testDrawn()), manifest.items(), manifest.classes()),
         TagLabel.of(manifest.preparation()),
-        manifest.version() == null ? null : manifest.version().info());
+        manifest.version() == null ? null : manifest.version().info(),
+        /* allowedChanges= */ null,
+        manifest.submittedBy());
   }
 
   /** Returns null instead of false, as the REST API does. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ingests a source: packs, stores and publishes it, unless it is stored already. Concurrent calls
@@ -59,12 +60,14 @@ final class DatasetStorer {
 
   /** Stores what one source contains. Used by one thread. */
   final class Ingest implements StoreProgressListener {
+    private final @Nullable String person;
     private final String name;
     private final String digest;
     private final ActiveIngest progress;
     private final List<String> storedChunks = new ArrayList<>();
 
-    private Ingest(String name, String digest) {
+    private Ingest(@Nullable String person, String name, String digest) {
+      this.person = person;
       this.name = name;
       this.digest = digest;
       this.progress = datasetStoringProgress.start(name);
@@ -76,7 +79,7 @@ final class DatasetStorer {
 
     PublishedDataset storeItems(NewDatasetItems input) throws IOException {
       return publisher.publish(
-          name, input.details(), packer.store(input, storedChunks, this), digest);
+          name, input.details(), packer.store(input, storedChunks, this).by(person), digest);
     }
 
     PublishedDataset storeChunks(ImportableDataset dataset) throws IOException {
@@ -95,16 +98,19 @@ final class DatasetStorer {
   /**
    * Ingests a source, or finds the dataset that it gave before, which then has this name, too.
    *
-   * @param digest identifies the source
+   * @param person whose dataset it becomes; another person's is never found
+   * @param content identifies the source
    */
-  PublishedDataset ingest(String name, String digest, IngestSource source) {
+  PublishedDataset ingest(
+      @Nullable String person, String name, String content, IngestSource source) {
+    String digest = person == null ? content : content + " of " + person;
     return sourceLocks.withLock(
         digest,
         () ->
             findStored(digest)
                 .flatMap(view -> withName(view, name, digest))
                 .map(view -> new PublishedDataset(view, true))
-                .orElseGet(() -> ingestNew(name, digest, source)));
+                .orElseGet(() -> ingestNew(person, name, digest, source)));
   }
 
   /** Returns empty if the dataset was removed meanwhile. */
@@ -139,9 +145,10 @@ final class DatasetStorer {
     return blobs.find(blob).filter(row -> !row.isDamaged()).isPresent();
   }
 
-  private PublishedDataset ingestNew(String name, String digest, IngestSource source) {
+  private PublishedDataset ingestNew(
+      @Nullable String person, String name, String digest, IngestSource source) {
     disk.check();
-    Ingest ingest = new Ingest(name, digest);
+    Ingest ingest = new Ingest(person, name, digest);
     try (ingest.progress) {
       return collector.withStoringLock(() -> open(source, ingest));
     } catch (RuntimeException e) {

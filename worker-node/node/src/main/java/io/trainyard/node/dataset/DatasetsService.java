@@ -49,7 +49,9 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The datasets of a master. Blocking; throws TrainyardExceptions. Safe for use by any thread. */
 public final class DatasetsService implements Datasets {
@@ -91,13 +93,14 @@ public final class DatasetsService implements Datasets {
       SyntheticDigitDataset synthetic,
       Function<String, List<String>> usage,
       StagingConfig stagingConfig,
+      Consumer<DatasetView> storageLimit,
       Clock clock) {
     this.catalog = new DatasetCatalog(table, blobs);
     this.disk = new FreeDiskCheck(stagingConfig);
     this.table = table;
     this.blobs = blobs;
     this.collector = new ChunkGarbageCollector(catalog, blobs, cache);
-    this.datasetPublisher = new DatasetPublisher(blobs, table, clock);
+    this.datasetPublisher = new DatasetPublisher(blobs, table, storageLimit, clock);
     this.ingestion =
         new DatasetStorer(
             table, catalog, blobs, datasetPublisher, collector, disk, datasetStoringProgress);
@@ -119,8 +122,8 @@ public final class DatasetsService implements Datasets {
   @Override
   public StoreAnswer storeMnist(MnistSourceChoice source) {
     return switch (source) {
-      case AUTO -> ingest(DatasetName.MNIST, MNIST_DIGEST, this::openMnist);
-      case SYNTHETIC -> ingest(DatasetName.SYNTHETIC, SYNTHETIC_DIGEST, this::openSynthetic);
+      case AUTO -> ingest(null, DatasetName.MNIST, MNIST_DIGEST, this::openMnist);
+      case SYNTHETIC -> ingest(null, DatasetName.SYNTHETIC, SYNTHETIC_DIGEST, this::openSynthetic);
     };
   }
 
@@ -155,7 +158,8 @@ public final class DatasetsService implements Datasets {
   @Override
   public StoreAnswer add(DatasetUpload upload) {
     return ingest(
-        DatasetName.validate(upload.name()),
+        upload.submittedBy(),
+        DatasetName.of(upload.submittedBy(), upload.name()),
         UploadDigest.of(upload),
         ingest -> {
           try (StagingDirectory directory = stagingDirectories.create();
@@ -170,7 +174,7 @@ public final class DatasetsService implements Datasets {
 
   /** Stores a dataset of another cluster; if its name is taken, adds a part of its id to it. */
   public StoreAnswer importDataset(ImportableDataset dataset) {
-    return ingest(nameOf(dataset), dataset.id(), ingest -> ingest.storeChunks(dataset));
+    return ingest(null, nameOf(dataset), dataset.id(), ingest -> ingest.storeChunks(dataset));
   }
 
   /** A dataset that is stored already keeps its names. */
@@ -190,9 +194,10 @@ public final class DatasetsService implements Datasets {
         .orElse(DatasetName.withIdPrefix(dataset.name(), dataset.id()));
   }
 
-  private StoreAnswer ingest(String name, String digest, IngestSource source) {
+  private StoreAnswer ingest(
+      @Nullable String person, String name, String digest, IngestSource source) {
     long start = System.nanoTime();
-    return answer(ingestion.ingest(name, digest, source), name, start);
+    return answer(ingestion.ingest(person, name, digest, source), name, start);
   }
 
   public StagedUploads uploads() {
@@ -202,9 +207,12 @@ public final class DatasetsService implements Datasets {
   private StagedUploads.Publisher publisher() {
     return new StagedUploads.Publisher() {
       @Override
-      public StoreAnswer publish(String name, String digest, ParsedDataset dataset) {
+      public StoreAnswer publish(DatasetUpload upload, String digest, ParsedDataset dataset) {
         return ingest(
-            name, digest, ingest -> ingest.storeItems(NewDatasetItems.of(dataset, UPLOAD)));
+            upload.submittedBy(),
+            upload.name(),
+            digest,
+            ingest -> ingest.storeItems(NewDatasetItems.of(dataset, UPLOAD)));
       }
 
       @Override

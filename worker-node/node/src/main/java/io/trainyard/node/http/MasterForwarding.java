@@ -1,5 +1,6 @@
 package io.trainyard.node.http;
 
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.vertx.core.Future;
@@ -45,6 +46,7 @@ final class MasterForwarding implements AutoCloseable {
           "origin",
           "referer",
           "cookie",
+          Route.GATEWAY_HEADER.toLowerCase(Locale.ROOT),
           "sec-fetch-site",
           "sec-fetch-mode",
           "sec-fetch-dest",

@@ -21,6 +21,7 @@ import io.trainyard.node.http.route.ItemRoutes;
 import io.trainyard.node.http.route.MetricsRoutes;
 import io.trainyard.node.http.route.ModelRoutes;
 import io.trainyard.node.http.route.MonitoringRoutes;
+import io.trainyard.node.http.route.PeopleRoutes;
 import io.trainyard.node.http.route.ReportRoute;
 import io.trainyard.node.http.route.RunControlRoutes;
 import io.trainyard.node.http.route.RunMetricsRoute;
@@ -31,6 +32,7 @@ import io.trainyard.node.http.route.StagedUploadRoutes;
 import io.trainyard.node.http.route.TokenRoutes;
 import io.trainyard.node.http.security.AccessFilter;
 import io.trainyard.node.http.security.ServerAccessToken;
+import io.trainyard.node.http.security.TeamGuard;
 import io.trainyard.node.http.stream.SseRoutes;
 import io.trainyard.node.http.upload.FileUploadRoutes;
 import io.trainyard.node.http.upload.RequestFolders;
@@ -91,7 +93,10 @@ record NodeRouter(
             new AccessFilter(
                 config,
                 token,
-                services instanceof NodeServices.MasterServices master ? master.tokens() : null));
+                services instanceof NodeServices.MasterServices master ? master.tokens() : null,
+                services instanceof NodeServices.MasterServices master
+                    ? master.permissions().people()
+                    : null));
 
     RouteHandlers handlers = new RouteHandlers(limits);
     new HealthRoutes(services.health(), services.kafka()).addTo(handlers, executors.healthChecks());
@@ -112,7 +117,11 @@ record NodeRouter(
     } else if (services instanceof NodeServices.WorkerServices worker) {
       handlers.onExecutor(Route.STATUS, executors.shortCalls(), request -> worker.status().get());
     }
-    servedRoutes.routes().forEach(route -> node.bindRoute(route, handlers));
+    TeamGuard guard =
+        services instanceof NodeServices.MasterServices master
+            ? new TeamGuard(master.permissions(), executors.shortCalls())
+            : null;
+    servedRoutes.routes().forEach(route -> node.bindRoute(route, handlers, guard));
     return node;
   }
 
@@ -158,6 +167,7 @@ record NodeRouter(
         .addTo(handlers, executors.predictions());
     new AssessmentRoutes(master.assessments(), master.predictor()).addTo(handlers, executors);
     new ExplanationRoutes(master.predictor()).addTo(handlers, executors);
+    new PeopleRoutes(master.permissions().storage()).addTo(handlers, executors);
     Map<String, String> kafkaClient = new HashMap<>();
     config.kafka().configFile().ifPresent(file -> kafkaClient.putAll(file.values()));
     kafkaClient.put("bootstrap.servers", String.join(",", kafka));
@@ -190,7 +200,7 @@ record NodeRouter(
     }
   }
 
-  private void bindRoute(Route route, RouteHandlers handlers) {
+  private void bindRoute(Route route, RouteHandlers handlers, @Nullable TeamGuard guard) {
     Handler<RoutingContext> handler =
         servedRoutes.forwards(route)
             ? forwarding::forward
@@ -204,7 +214,13 @@ record NodeRouter(
         .handler(
             context -> {
               HttpMetrics.setRoute(context, route);
-              handler.handle(context);
+              if (guard != null) {
+                guard.handle(route, context, handler);
+              } else if (AccessFilter.needsMaster(context)) {
+                forwarding.forward(context);
+              } else {
+                handler.handle(context);
+              }
             });
   }
 

@@ -19,6 +19,7 @@ import io.trainyard.node.service.Storage;
 import io.trainyard.node.service.Tokens;
 import io.trainyard.node.service.Uploads;
 import io.trainyard.node.service.Workers;
+import io.trainyard.node.team.Permissions;
 import java.util.function.Supplier;
 
 /** The services behind the routes of a node. */
@@ -46,6 +47,7 @@ public sealed interface NodeServices {
       Recovery recovery,
       ClusterImportExport transfers,
       Tokens tokens,
+      Permissions permissions,
       Monitoring monitoring,
       Storage storage)
       implements NodeServices {}

@@ -101,14 +101,17 @@ public final class RouteHandlers {
       BlockingHandler handler) {
     Context context = routing.vertx().getOrCreateContext();
     body.map(bytes -> RouteRequest.of(route, routing, bytes))
-        .compose(
-            request ->
-                executor.execute(
-                    request,
-                    context,
-                    () -> SerializedResponse.of(handler.handle(request), request.options())))
+        .compose(request -> executor.execute(request, context, () -> answer(handler, request)))
         .onSuccess(response -> response.sendTo(routing.response()))
         .onFailure(routing::fail);
+  }
+
+  /** The event is recorded here, because the client may be gone before the response is sent. */
+  private static SerializedResponse answer(BlockingHandler handler, RouteRequest request)
+      throws Exception {
+    Object answer = handler.handle(request);
+    request.admission().done().run();
+    return SerializedResponse.of(answer, request.options());
   }
 
   private static byte[] checkUnexpectedBody(Route route, byte[] body) {

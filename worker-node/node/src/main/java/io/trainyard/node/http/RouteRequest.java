@@ -2,18 +2,24 @@ package io.trainyard.node.http;
 
 import static io.trainyard.contract.error.ErrorCode.INVALID_REQUEST;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.team.Person;
 import io.trainyard.data.table.cell.DateOrder;
 import io.trainyard.node.http.security.AccessFilter;
+import io.trainyard.node.http.security.TeamGuard;
 import io.trainyard.node.service.Predictor;
+import io.trainyard.node.team.Admission;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +38,8 @@ public record RouteRequest(
     @Nullable String idempotencyKey,
     String mediaType,
     byte[] bytes,
-    ResponseOptions options) {
+    ResponseOptions options,
+    Admission admission) {
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
   private static final int MAX_KEY_LENGTH = 200;
 
@@ -40,15 +47,37 @@ public record RouteRequest(
   public static RouteRequest of(Route route, RoutingContext context, byte[] bytes) {
     MultiMap query = context.queryParams();
     QueryParameterCheck.check(route, query);
+    Admission admission = TeamGuard.admission(context);
+    String key = checkIdempotencyKey(context.request().getHeader(IDEMPOTENCY_KEY));
     return new RouteRequest(
         AccessFilter.boundLabel(context)
             .map(label -> Map.of("model", Predictor.LABEL_ONLY + label))
             .orElseGet(() -> Map.copyOf(context.pathParams())),
         query.names().stream().collect(Collectors.toMap(name -> name, query::getAll)),
-        checkIdempotencyKey(context.request().getHeader(IDEMPOTENCY_KEY)),
+        // Students who run the same script send the same keys. No key contains a line break.
+        key == null || admission.submitter() == null ? key : admission.submitter() + "\n" + key,
         RequestBodyReader.mediaType(context.request()),
         bytes,
-        ResponseOptions.of(context));
+        ResponseOptions.of(context),
+        admission);
+  }
+
+  /**
+   * Returns the person whose things a list is to show, perhaps {@link Person#HOST}; null for all.
+   */
+  public @Nullable String submittedBy() {
+    return queryParameter("submittedBy")
+        .map(name -> name.toLowerCase(Locale.ROOT))
+        .map(name -> name.equals(Person.ME) ? admission.caller().name() : name)
+        .orElse(null);
+  }
+
+  /** Filters a list by {@link #submittedBy}. */
+  public <T> List<T> submitted(List<T> things, Function<T, @Nullable String> submitter) {
+    String wanted = submittedBy();
+    return things.stream()
+        .filter(thing -> wanted == null || wanted.equals(Person.nameOf(submitter.apply(thing))))
+        .toList();
   }
 
   public String pathParameter(String name) {
@@ -111,11 +140,27 @@ public record RouteRequest(
 
   /** Reads the JSON body strictly; an empty body gives the default value. */
   public <T> T json(Class<T> type, T defaultValue) {
-    return bytes.length == 0 ? defaultValue : RequestJsonReader.read(bytes, type);
+    return bytes.length == 0 ? defaultValue : json(type);
   }
 
+  /**
+   * In a person's request, the field {@code dataset} means their own dataset of that name, if they
+   * have one.
+   */
   public <T> T json(Class<T> type) {
-    return RequestJsonReader.read(bytes, type);
+    T body = RequestJsonReader.read(bytes, type);
+    if (admission.submitter() == null) {
+      return body;
+    }
+    ObjectNode fields = RequestJsonReader.read(bytes, ObjectNode.class);
+    // A search has the field in its "run".
+    ObjectNode holder = fields.get("run") instanceof ObjectNode run ? run : fields;
+    String dataset = holder.path("dataset").textValue();
+    if (dataset == null) {
+      return body;
+    }
+    holder.put("dataset", admission.datasetNames().apply(dataset));
+    return RequestJsonReader.read(Json.bytes(fields), type);
   }
 
   private static <E extends Enum<E>> E parseConstant(String name, String text, Class<E> type) {

@@ -11,11 +11,16 @@ import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Predictor;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Finds a run by its id or name, a label, its model's id, or a unique prefix of an id. Pure. */
-public record ModelResolver(RunRegistry registry) {
+public record ModelResolver(RunRegistry registry, Predicate<Run> scope) {
   /** Shorter prefixes would soon be ambiguous. */
   static final int MIN_PREFIX_LENGTH = 4;
+
+  public ModelResolver(RunRegistry registry) {
+    this(registry, run -> true);
+  }
 
   /**
    * Finds a run with a trained model.
@@ -49,27 +54,39 @@ public record ModelResolver(RunRegistry registry) {
                       MODEL_NOT_FOUND,
                       "No model has the label \"" + Words.printable(label) + "\"."));
     }
-    return findExact(reference)
-        .or(() -> findByName(reference))
-        .or(() -> findByPrefix(reference))
-        .orElseThrow(() -> notFound(reference));
+    return find(reference).orElseThrow(() -> notFound(reference));
+  }
+
+  /** A run's id counts outside the scope, too. */
+  public Optional<Run> find(String reference) {
+    return findExact(reference).or(() -> findByName(reference)).or(() -> findByPrefix(reference));
   }
 
   private Optional<Run> findExact(String reference) {
     return registry
         .find(reference)
         .or(() -> findByLabel(reference))
-        .or(() -> registry.newestFirst().filter(run -> modelId(run).equals(reference)).findFirst());
+        .or(
+            () ->
+                registry
+                    .newestFirst()
+                    .filter(scope)
+                    .filter(run -> modelId(run).equals(reference))
+                    .findFirst());
   }
 
   private Optional<Run> findByLabel(String label) {
-    return Optional.ofNullable(registry.labels().get(label)).flatMap(registry::find);
+    return registry.withLabel(label).filter(scope);
   }
 
   /** Runs can share a name. Those without a model count only if no other run has the name. */
   private Optional<Run> findByName(String name) {
     List<Run> named =
-        registry.newestFirst().filter(run -> name.equals(run.annotations().name())).toList();
+        registry
+            .newestFirst()
+            .filter(scope)
+            .filter(run -> name.equals(run.annotations().name()))
+            .toList();
     List<Run> trained = named.stream().filter(Run::hasModel).toList();
     List<Run> matches = trained.isEmpty() ? named : trained;
     if (matches.size() > 1) {
@@ -89,6 +106,7 @@ public record ModelResolver(RunRegistry registry) {
     List<Run> matches =
         registry
             .newestFirst()
+            .filter(scope)
             .filter(run -> run.id().startsWith(reference) || modelId(run).startsWith(reference))
             .toList();
     // Identical runs share one model, so its id may mean any of them.

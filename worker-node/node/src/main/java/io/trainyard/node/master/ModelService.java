@@ -109,8 +109,13 @@ public record ModelService(
 
   @Override
   public void remove(String model) {
-    String id = modelIdOf(model);
-    List<Run> runs = runsWithModels().filter(run -> run.hasModel(id)).toList();
+    Run meant = new ModelResolver(journal.registry()).runWithModel(model);
+    String id = ModelResolver.modelId(meant);
+    // Others may have trained the same model, and keep it.
+    List<Run> runs =
+        runsWithModels()
+            .filter(run -> run.hasModel(id) && run.person().equals(meant.person()))
+            .toList();
     runs.forEach(this::requireUnlabelled);
     runs.forEach(this::removeModelOf);
   }
@@ -246,7 +251,8 @@ public record ModelService(
         registry.labelsOf(run.id()),
         Score.errorOf(result.testScore()),
         run.annotations().threshold(),
-        run.annotations().applyTo(result).estimate());
+        run.annotations().applyTo(result).estimate(),
+        run.spec().submittedBy());
   }
 
   /** Leaves out what was requested for the run, but is not in its model. */

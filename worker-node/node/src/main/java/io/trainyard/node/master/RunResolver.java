@@ -10,7 +10,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Finds a run by its id, its name or the first characters of its id, in this order. Pure. */
-public record RunResolver(RunRegistry registry) {
+public record RunResolver(RunRegistry registry, Predicate<Run> scope) {
+  public RunResolver(RunRegistry registry) {
+    this(registry, run -> true);
+  }
+
   /**
    * Returns empty if no run matches.
    *
@@ -25,7 +29,7 @@ public record RunResolver(RunRegistry registry) {
   }
 
   private Optional<Run> only(String reference, Predicate<Run> test) {
-    List<Run> matches = registry.newestFirst().filter(test).toList();
+    List<Run> matches = registry.newestFirst().filter(scope).filter(test).toList();
     if (matches.size() > 1) {
       throw new TrainyardException(
           ErrorCode.INVALID_REQUEST,

@@ -36,6 +36,7 @@ final class RunSearch {
     String text = query.text();
     return (query.state() == null || run.state() == query.state())
         && (query.model() == null || run.spec().model() == query.model())
+        && (query.submittedBy() == null || run.person().equals(query.submittedBy()))
         && (query.tag() == null || annotations.tags().contains(query.tag()))
         && (query.archived() == Archived.ALL
             || annotations.archived() == (query.archived() == Archived.TRUE))

@@ -81,6 +81,12 @@ public record RunService(
   }
 
   @Override
+  public Runs as(@Nullable String person) {
+    return new RunService(
+        journal, submissions.as(person), workers, waitReasons, history, models, networks);
+  }
+
+  @Override
   public SubmitAnswer submit(
       @Nullable ModelType model, TaskRequest request, @Nullable String idempotencyKey) {
     return submissions.submit(model, request, idempotencyKey);

@@ -78,12 +78,13 @@ public final class SearchService implements Searches {
   }
 
   @Override
-  public SearchView submit(SearchRequest request, @Nullable String idempotencyKey) {
+  public SearchView submit(
+      SearchRequest request, @Nullable String idempotencyKey, @Nullable String submittedBy) {
     String id = idempotencyKey == null ? RunIds.random() : RunIds.ofKey(idempotencyKey);
     String hash = RunIds.hash(Json.bytes(request));
     RunRegistry registry = journal.registry();
     if (registry.searches().find(id).isEmpty()) {
-      registry = submitNamed(id, request, hash);
+      registry = submitNamed(id, request, hash, submittedBy);
     }
     Search search =
         registry
@@ -101,10 +102,11 @@ public final class SearchService implements Searches {
     return SearchViews.full(search, registry, reasons, clock.instant());
   }
 
-  private RunRegistry submitNamed(String id, SearchRequest request, String hash) {
+  private RunRegistry submitNamed(
+      String id, SearchRequest request, String hash, @Nullable String person) {
     DatasetFinder.Found found = datasets.find(request.dataset(), /* needed= */ true);
     Optional<TrainingData> dataset = found.stored();
-    SearchSpec spec = check(request, found);
+    SearchSpec spec = check(request, found, person);
     SearchFinal last =
         dataset
             .flatMap(known -> new SearchFinalChoice(settings, known).of(request, spec))
@@ -122,7 +124,8 @@ public final class SearchService implements Searches {
   }
 
   /** Checks each trial now, so that none fails later because of its settings. */
-  private SearchSpec check(SearchRequest request, DatasetFinder.Found found) {
+  private SearchSpec check(
+      SearchRequest request, DatasetFinder.Found found, @Nullable String person) {
     Optional<TrainingData> dataset = found.stored();
     dataset.ifPresent(known -> requireValidation(known.view()));
     ModelType model = request.leavesModelOpen() ? null : request.modelType();
@@ -130,7 +133,8 @@ public final class SearchService implements Searches {
         settings.complete(model, request.common(), GivenSettings.of(request), dataset.orElse(null));
     boolean variesFolds = request.space().containsKey(HyperparameterCatalog.FOLDS.key());
     RunSpec single = dataset.map(known -> known.noteIn(complete, variesFolds)).orElse(complete);
-    SearchSpec spec = request.toSpec(single, dataset.map(known -> known.view().id()).orElse(null));
+    SearchSpec spec =
+        request.toSpec(single.by(person), dataset.map(known -> known.view().id()).orElse(null));
     List<Map<String, Object>> trials = TrialSettingsGenerator.all(spec);
     if (trials.size() < spec.runs()) {
       throw TrainyardException.ofField(

@@ -51,7 +51,8 @@ public final class SubmissionService {
   private final DatasetFinder datasets;
   private final RunSettings settings;
   private final DerivedRuns derivedRuns;
-  private final RunNaming naming = new RunNaming();
+  private final RunNaming naming;
+  private final @Nullable String person;
   private final MonotonicTimer timer;
 
   public SubmissionService(
@@ -61,6 +62,22 @@ public final class SubmissionService {
     this.datasets = new DatasetFinder(datasets);
     this.timer = timer;
     this.derivedRuns = new DerivedRuns(datasets);
+    this.naming = new RunNaming();
+    this.person = null;
+  }
+
+  private SubmissionService(SubmissionService shared, @Nullable String person) {
+    this.settings = shared.settings;
+    this.journal = shared.journal;
+    this.datasets = shared.datasets;
+    this.timer = shared.timer;
+    this.derivedRuns = shared.derivedRuns;
+    this.naming = shared.naming;
+    this.person = person;
+  }
+
+  SubmissionService as(@Nullable String submitter) {
+    return new SubmissionService(this, submitter);
   }
 
   DatasetDefaultsView defaults(String dataset) {
@@ -162,7 +179,7 @@ public final class SubmissionService {
   }
 
   private Run append(String runId, String hash, NewRun newRun, long since) {
-    RunSpec spec = newRun.spec();
+    RunSpec spec = newRun.spec().by(person);
     if (spec.name() != null) {
       return append(event(runId, hash, newRun, spec), since);
     }

@@ -24,6 +24,10 @@ import org.slf4j.event.Level;
 final class EventLog {
   static final int MAX_EVENTS = 1_000;
 
+  /** Alerts first, and otherwise the newest first. */
+  static final Comparator<ClusterEvent> ORDER =
+      Comparator.comparing(ClusterEvent::isAlert).thenComparing(ClusterEvent::since).reversed();
+
   private static final Logger LOG = LoggerFactory.getLogger("events");
 
   private final EventText text;
@@ -79,10 +83,7 @@ final class EventLog {
           old -> is(old, event.code(), event.subject()) && old.since().equals(event.since()));
       unconfirmed.removeIf(open -> !events.contains(open));
       events.add(event);
-      events.sort(
-          Comparator.comparing(ClusterEvent::isAlert)
-              .thenComparing(ClusterEvent::since)
-              .reversed());
+      events.sort(ORDER);
       events.subList(Math.min(MAX_EVENTS, events.size()), events.size()).clear();
       if (events.contains(event)) {
         file.outdate();

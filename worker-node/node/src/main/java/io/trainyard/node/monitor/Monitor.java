@@ -1,5 +1,6 @@
 package io.trainyard.node.monitor;
 
+import io.trainyard.contract.cluster.ClusterEvent;
 import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.cluster.ComputerList;
 import io.trainyard.contract.cluster.EventList;
@@ -10,21 +11,24 @@ import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Monitoring;
 import io.trainyard.node.service.Workers;
+import io.trainyard.node.team.Actions;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Watches the cluster for the master. */
-public final class Monitor implements Monitoring, AutoCloseable {
+public final class Monitor implements Monitoring, Actions, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Monitor.class);
   private static final long INTERVAL_SECONDS = 5;
 
@@ -39,7 +43,13 @@ public final class Monitor implements Monitoring, AutoCloseable {
   private @Nullable Memory memory;
   private boolean closed;
 
-  private record Memory(LoadRecorder load, EventLog events, EventRules rules) {}
+  /** Refusals have a log of their own, so that many of them push out nothing else. */
+  private record Memory(
+      LoadRecorder load,
+      EventLog events,
+      EventRules rules,
+      ActionLog actions,
+      ActionLog refusals) {}
 
   /**
    * @param own the master's computer; empty for containers
@@ -69,7 +79,13 @@ public final class Monitor implements Monitoring, AutoCloseable {
               folder.resolve("events.jsonl"),
               load.lastLook().orElse(Instant.EPOCH));
       events.forgetOld(clock.instant());
-      memory = new Memory(load, events, new EventRules(events, computer));
+      memory =
+          new Memory(
+              load,
+              events,
+              new EventRules(events, computer),
+              new ActionLog(ZoneId.systemDefault(), folder.resolve("actions.jsonl")),
+              new ActionLog(ZoneId.systemDefault(), folder.resolve("refusals.jsonl")));
     }
     return memory;
   }
@@ -97,6 +113,7 @@ public final class Monitor implements Monitoring, AutoCloseable {
         memory().load().add(now);
         memory().load().save();
         memory().events().save();
+        saveActions();
         timelines.save(registry.get().removed());
       }
     }
@@ -106,8 +123,20 @@ public final class Monitor implements Monitoring, AutoCloseable {
   public void close() {
     synchronized (writing) {
       closed = true;
+      saveActions();
       timelines.save(registry.get().removed());
     }
+  }
+
+  private void saveActions() {
+    memory().actions().save();
+    memory().refusals().save();
+  }
+
+  @Override
+  public void record(ClusterEvent.Code code, String person, String subject) {
+    ActionLog log = code.name().endsWith("_REFUSED") ? memory().refusals() : memory().actions();
+    log.add(code, person, subject, clock.instant());
   }
 
   public void onHeartbeat(Heartbeat heartbeat, Instant at) {
@@ -123,12 +152,21 @@ public final class Monitor implements Monitoring, AutoCloseable {
 
   @Override
   public EventList events() {
-    return memory().events().list();
+    return new EventList(
+        events(EventList.MAX_HOURS).events().stream().limit(EventList.LATEST_EVENTS).toList());
   }
 
   @Override
   public EventList events(int hours) {
-    return new EventList(memory().events().since(clock.instant().minus(Duration.ofHours(hours))));
+    Instant from = clock.instant().minus(Duration.ofHours(hours));
+    return new EventList(
+        Stream.of(
+                memory().events().since(from),
+                memory().actions().since(from),
+                memory().refusals().since(from))
+            .flatMap(List::stream)
+            .sorted(EventLog.ORDER)
+            .toList());
   }
 
   @Override

@@ -83,6 +83,7 @@ final class ImportRules {
     Hyperparameters settings = view.hyperparameters();
     return new RunSpec(view.model(), view.dataset(), settings, view.name(), view.tags())
         .withChoice(view.choice())
+        .by(view.submittedBy())
         .withPredict(view.predictsTags() == null ? view.predict() : LabelKind.TAGS);
   }
 

@@ -1,6 +1,9 @@
 package io.trainyard.node.run;
 
-/** A run's position in the queue: by priority, then by the offset of its Submitted event. */
+/**
+ * A run's position in its person's lane of the queue: by priority, then by the offset of its
+ * Submitted event.
+ */
 public record QueuePosition(int priority, long submittedOffset)
     implements Comparable<QueuePosition> {
   @Override

@@ -17,6 +17,7 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.team.Person;
 import io.trainyard.contract.telemetry.Counting;
 import java.time.Instant;
 import java.util.Map;
@@ -73,6 +74,11 @@ public record Run(
 
   public RunSpec spec() {
     return submission.spec();
+  }
+
+  /** Who has submitted it: the name of a person, or {@link Person#HOST}. */
+  public String person() {
+    return Person.nameOf(spec().submittedBy());
   }
 
   public RunPhase phase() {

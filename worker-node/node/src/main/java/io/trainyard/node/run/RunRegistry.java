@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
@@ -23,7 +24,7 @@ import org.pcollections.TreePMap;
  * @param runs by run id
  * @param submissionOrder run ids by the offset of their Submitted event
  * @param removed ids of removed runs, which cannot be used again
- * @param queued ids of the runs that wait for a slot, in the order of the queue
+ * @param queued the runs that wait for a slot
  * @param dispatched ids of the runs with an open or owned attempt
  * @param workers the newest process of each worker, by worker id
  * @param labels the id of the run whose model has the label, by label
@@ -33,7 +34,7 @@ public record RunRegistry(
     PMap<String, Run> runs,
     PSortedMap<Long, String> submissionOrder,
     PSet<String> removed,
-    PSortedMap<QueuePosition, String> queued,
+    RunQueue queued,
     PSet<String> dispatched,
     PMap<String, WorkerProcess> workers,
     PMap<String, String> labels,
@@ -48,7 +49,7 @@ public record RunRegistry(
           HashTreePMap.empty(),
           TreePMap.empty(),
           HashTreePSet.empty(),
-          TreePMap.empty(),
+          RunQueue.EMPTY,
           HashTreePSet.empty(),
           HashTreePMap.empty(),
           HashTreePMap.empty(),
@@ -103,7 +104,12 @@ public record RunRegistry(
 
   /** Returns the ids of the queued runs; the next one to start comes first. */
   public Collection<String> queuedIds() {
-    return queued.values();
+    return queued.inOrder(this::countOnWorkers);
+  }
+
+  /** Returns the number of runs with an open or owned attempt, by {@link Run#person}. */
+  public Map<String, Long> countOnWorkers() {
+    return dispatchedRuns().collect(Collectors.groupingBy(Run::person, Collectors.counting()));
   }
 
   /** Returns the registry at a later offset, after a record that had no effect. */
@@ -113,7 +119,7 @@ public record RunRegistry(
   }
 
   public int countAhead(Run run) {
-    return queued.headMap(run.queuePosition()).size();
+    return queued.countAhead(run, this::countOnWorkers);
   }
 
   /**
@@ -133,16 +139,13 @@ public record RunRegistry(
   RunRegistry with(Run run) {
     boolean held = run.phase() instanceof RunPhase.Open || run.phase() instanceof RunPhase.Owned;
     Run was = runs.get(run.id());
-    PSortedMap<QueuePosition, String> others =
-        was == null ? queued : queued.minus(was.queuePosition());
+
     return new RunRegistry(
         offset,
         runs.plus(run.id(), run),
         was == null ? submissionOrder.plus(run.submittedOffset(), run.id()) : submissionOrder,
         removed,
-        run.phase() instanceof RunPhase.Queued
-            ? others.plus(run.queuePosition(), run.id())
-            : others,
+        queued.with(was, run, offset),
         held ? dispatched.plus(run.id()) : dispatched.minus(run.id()),
         workers,
         labels,
@@ -173,6 +176,10 @@ public record RunRegistry(
         workers.plus(workerId, process),
         labels,
         searches);
+  }
+
+  public Optional<Run> withLabel(String label) {
+    return Optional.ofNullable(labels.get(label)).flatMap(this::find);
   }
 
   /** Returns the labels of the run's model, sorted. */

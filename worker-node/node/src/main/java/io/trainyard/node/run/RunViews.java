@@ -95,7 +95,8 @@ public final class RunViews {
         progress == null ? null : progress.workerLimit(),
         run.spec().choice(),
         run.spec().predict(),
-        run.spec().predictsTags());
+        run.spec().predictsTags(),
+        run.spec().submittedBy());
   }
 
   private static @Nullable Integer workers(

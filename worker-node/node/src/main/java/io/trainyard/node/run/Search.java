@@ -5,6 +5,7 @@ import io.trainyard.contract.journal.JournalEvent.SearchSubmitted;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.TrialSettingsGenerator;
+import io.trainyard.contract.team.Person;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,11 @@ public record Search(
     return submission.searchId();
   }
 
+  /** See {@link Run#person}. */
+  public String person() {
+    return Person.nameOf(spec().run().submittedBy());
+  }
+
   public SearchSpec spec() {
     return submission.spec();
   }
@@ -78,7 +84,8 @@ public record Search(
 
   /** Returns the settings of the next trial; call only if there is one. */
   public RunSpec nextRun() {
-    return TrialSettingsGenerator.run(spec(), nextNumber(), settings.get(trials.size()));
+    return TrialSettingsGenerator.run(spec(), nextNumber(), settings.get(trials.size()))
+        .by(spec().run().submittedBy());
   }
 
   Search enter(Phase next, ActiveTime time) {

@@ -1,6 +1,9 @@
 package io.trainyard.node.search;
 
 import io.trainyard.contract.run.RunNames;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunRegistry;
+import io.trainyard.node.run.Search;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,6 +15,21 @@ final class BestModelLabel {
   private static final int LONGEST = 63;
 
   private BestModelLabel() {}
+
+  /** A person's label ends with their name. No search takes a label from another's model. */
+  static Optional<String> of(Search search, RunRegistry registry) {
+    String name = search.spec().run().name();
+    String person = search.spec().run().submittedBy();
+    return of(name)
+        .flatMap(label -> person == null ? Optional.of(label) : of(name + " " + person))
+        .filter(
+            label ->
+                registry
+                    .withLabel(label)
+                    .map(Run::person)
+                    .orElse(search.person())
+                    .equals(search.person()));
+  }
 
   /**
    * Returns empty if no user has named the search, or if the name has no character that a label can

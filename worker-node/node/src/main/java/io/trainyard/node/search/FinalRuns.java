@@ -103,7 +103,7 @@ record FinalRuns(RunRegistry registry, Search search) {
     int priority = search.spec().priority();
     return new Submitted(
         id(role),
-        spec.withName(name),
+        spec.withName(name).by(search.spec().run().submittedBy()),
         search.submission().requestHash(),
         parent,
         null,

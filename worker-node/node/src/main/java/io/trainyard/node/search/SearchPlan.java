@@ -46,7 +46,7 @@ public final class SearchPlan {
       int unassigned = capacity.unassigned().getAsInt();
       events.addAll(TrialPreemption.events(registry, capacity.waiting(), unassigned));
     }
-    events.addAll(TrialStarts.events(registry, capacity.free(), pending));
+    events.addAll(TrialStarts.events(registry, capacity, pending));
     return events;
   }
 }

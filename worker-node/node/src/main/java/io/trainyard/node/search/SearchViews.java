@@ -94,7 +94,8 @@ public final class SearchViews {
         spec.run().predict(),
         new FinalRuns(registry, search).runs().stream().map(Run::id).toList(),
         end == null ? null : end.event().conclusion(),
-        spec.run().predictsTags());
+        spec.run().predictsTags(),
+        spec.run().submittedBy());
   }
 
   private static List<Integer> withinNoise(Run best, List<TrialView> trials, RunRegistry registry) {

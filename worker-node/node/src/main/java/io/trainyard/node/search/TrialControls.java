@@ -149,7 +149,7 @@ record TrialControls(RunRegistry registry, Search search, Instant now) {
         search.phase() == Search.Phase.CANCELLED
             ? Optional.empty()
             : BestTrial.withModel(search, registry).map(BestTrial::run);
-    String label = best.flatMap(run -> BestModelLabel.of(search.spec().run().name())).orElse(null);
+    String label = best.flatMap(run -> BestModelLabel.of(search, registry)).orElse(null);
     return new SearchEnded(
         search.id(),
         best.map(Run::id).orElse(null),

@@ -8,10 +8,14 @@ import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.Search;
 import io.trainyard.node.run.Search.Phase;
+import io.trainyard.node.search.SearchPlan.Capacity;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntSupplier;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Chooses the trials that start or continue on free workers. */
@@ -19,24 +23,38 @@ final class TrialStarts {
   private TrialStarts() {}
 
   /**
-   * Returns the events to append now. Each search gets at most one free worker at a time, and the
-   * search with the fewest trials on workers comes first.
+   * Returns the events to append now. Each search gets at most one free worker at a time. People
+   * take turns as in the queue, and among one person's searches, that with the fewest trials on
+   * workers comes first. If the runs of others leave no worker free, a person's next trial waits in
+   * the queue for its turn.
    *
-   * @param free how many workers are free for trials
    * @param pending whether an event of a run is still on its way to the journal
    */
-  static List<RunEvent> events(RunRegistry registry, IntSupplier free, Predicate<String> pending) {
-    List<RunEvent> wanted =
+  static List<RunEvent> events(RunRegistry registry, Capacity capacity, Predicate<String> pending) {
+    List<Search> ready =
         registry.searches().active().stream()
-            .sorted(Comparator.comparingLong(search -> countOnWorkers(registry, search)))
-            .flatMap(search -> next(registry, search).stream())
+            .filter(search -> next(registry, search).isPresent())
+            .sorted(byTurn(registry))
             .toList();
-    return wanted.isEmpty()
-        ? List.of()
-        : wanted.stream()
-            .limit(Math.max(0, free.getAsInt()))
-            .filter(event -> !pending.test(event.runId()))
-            .toList();
+    int free = ready.isEmpty() ? 0 : capacity.free().getAsInt();
+    Set<String> served = new HashSet<>();
+    List<RunEvent> events = new ArrayList<>();
+    for (Search search : ready) {
+      String person = search.person();
+      boolean first = served.add(person) && !registry.queued().hasRunOf(person);
+      if (free-- > 0
+          || (first && capacity.waiting().stream().anyMatch(run -> !run.person().equals(person)))) {
+        next(registry, search).filter(event -> !pending.test(event.runId())).ifPresent(events::add);
+      }
+    }
+    return events;
+  }
+
+  private static Comparator<Search> byTurn(RunRegistry registry) {
+    Map<String, Long> slots = registry.countOnWorkers();
+    return Comparator.<Search>comparingLong(search -> slots.getOrDefault(search.person(), 0L))
+        .thenComparingLong(search -> registry.queued().lastTurn(search.person()))
+        .thenComparingLong(search -> countOnWorkers(registry, search));
   }
 
   private static long countOnWorkers(RunRegistry registry, Search search) {

@@ -8,8 +8,18 @@ import org.jspecify.annotations.Nullable;
  * Uploaded files that become a dataset.
  *
  * @param ask whether an unclear label is a question even if it can be guessed
+ * @param submittedBy the name of a person; null for the host
  */
-public record DatasetUpload(String name, Content content, UploadOptions options, boolean ask) {
+public record DatasetUpload(
+    String name,
+    Content content,
+    UploadOptions options,
+    boolean ask,
+    @Nullable String submittedBy) {
+  public DatasetUpload(String name, Content content, UploadOptions options, boolean ask) {
+    this(name, content, options, ask, null);
+  }
+
   public DatasetUpload(String name, Content content, UploadOptions options) {
     this(name, content, options, false);
   }

@@ -23,6 +23,9 @@ public interface Runs {
   int MIN_SAMPLED_POINTS = 10;
   int MAX_SAMPLED_POINTS = 10_000;
 
+  /** Returns a service whose new runs belong to this person; null stands for the host. */
+  Runs as(@Nullable String person);
+
   /**
    * Submits a run. Returns once the journal has stored it.
    *

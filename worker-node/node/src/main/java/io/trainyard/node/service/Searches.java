@@ -18,7 +18,8 @@ public interface Searches {
    * @param idempotencyKey the same key and request always return the same search; null for a new
    *     search each time
    */
-  SearchView submit(SearchRequest request, @Nullable String idempotencyKey);
+  SearchView submit(
+      SearchRequest request, @Nullable String idempotencyKey, @Nullable String submittedBy);
 
   /** Returns all searches, newest first, without their trials. */
   SearchList list();

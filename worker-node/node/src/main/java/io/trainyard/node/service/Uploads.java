@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.UploadChange;
 import io.trainyard.contract.dataset.UploadList;
+import java.util.Optional;
 
 /** Uploads to preview before publishing. Blocking; failures are TrainyardExceptions. */
 public interface Uploads {
@@ -19,6 +20,9 @@ public interface Uploads {
   UploadList list();
 
   StagedUpload find(String id);
+
+  /** Like {@link #find}, but does not block; empty if there is no such upload. */
+  Optional<StagedUpload> staged(String id);
 
   /**
    * Renames the future dataset, or reads the files again with other options. If that fails, the

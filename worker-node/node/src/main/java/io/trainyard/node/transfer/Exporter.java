@@ -121,7 +121,10 @@ public record Exporter(
   /** Returns the oldest format that holds these, so that older versions import what they can. */
   private int formatFor(Collection<String> datasets, Collection<Run> runs) {
     return IntStream.concat(
-            datasets.stream().map(source::manifest).mapToInt(DataKinds::formatOf),
+            datasets.stream()
+                .map(source::manifest)
+                .mapToInt(
+                    manifest -> manifest.submittedBy() == null ? DataKinds.formatOf(manifest) : 6),
             runs.stream().mapToInt(run -> Math.max(run.formatOfSettings(), formatOf(run))))
         .max()
         .orElseThrow();

@@ -39,7 +39,7 @@ class ConfigLoaderTest {
     assertThat(config.http().advertisedUrl()).isEmpty();
     assertThat(config.http().curlHeaderFile()).isEmpty();
     assertThat(config.http().uploadMaxBytes()).isEqualTo(4L << 30);
-    assertThat(config.http().maxStreams()).isEqualTo(200);
+    assertThat(config.http().maxStreams()).isEqualTo(500);
     assertThat(HostPort.join(config.kafka().bootstrap())).isEqualTo("127.0.0.1:9092");
     assertThat(config.kafka().advertised()).isEmpty();
     assertThat(config.cassandra().contactPoints()).containsExactly(new HostPort("127.0.0.1", 9042));

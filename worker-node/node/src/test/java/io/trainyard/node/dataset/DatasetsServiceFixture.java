@@ -71,6 +71,7 @@ public abstract class DatasetsServiceFixture {
         new SyntheticDigitDataset(new GeneratedItems(700, 1), new GeneratedItems(100, 2)),
         dataset -> users,
         config,
+        view -> {},
         Clock.systemUTC());
   }
 

@@ -85,7 +85,8 @@ class StagedUploadsTest {
   /** Records what it should store; reads one item to check that it is readable. */
   private final class Publisher implements StagedUploads.Publisher {
     @Override
-    public StoreAnswer publish(String name, String digest, ParsedDataset dataset) {
+    public StoreAnswer publish(DatasetUpload upload, String digest, ParsedDataset dataset) {
+      String name = upload.name();
       ByteBuffer item = ByteBuffer.allocate(dataset.training().itemBytes());
       try {
         dataset.training().read(0, item);

@@ -26,6 +26,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 record FakeRuns(FakeBackend backend) implements Runs {
+  @Override
+  public Runs as(@Nullable String person) {
+    return this;
+  }
 
   @Override
   public SubmitAnswer submit(@Nullable ModelType model, TaskRequest request, @Nullable String key) {

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 record FakeSearches(FakeBackend backend) implements Searches {
 
   @Override
-  public SearchView submit(SearchRequest request, @Nullable String key) {
+  public SearchView submit(
+      SearchRequest request, @Nullable String key, @Nullable String submittedBy) {
     request.toSpec(null);
     return backend.answer(
         "search " + Json.text(request) + " " + key, Route.SEARCH_SUBMIT, SearchView.class);

@@ -9,8 +9,13 @@ import io.trainyard.contract.dataset.UploadChange;
 import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Uploads;
+import java.util.Optional;
 
 record FakeUploads(FakeBackend backend) implements Uploads {
+  @Override
+  public Optional<StagedUpload> staged(String id) {
+    return Optional.empty();
+  }
 
   @Override
   public StagedUpload stage(DatasetUpload upload) {

@@ -10,8 +10,13 @@ import io.trainyard.node.config.ConfigLoader;
 import io.trainyard.node.config.NodeConfig;
 import io.trainyard.node.config.NodeFlags;
 import io.trainyard.node.config.Role;
-import io.trainyard.node.master.MemoryTokenStore;
-import io.trainyard.node.master.TokenService;
+import io.trainyard.node.run.RunRegistry;
+import io.trainyard.node.team.MemoryTokenStore;
+import io.trainyard.node.team.People;
+import io.trainyard.node.team.Permissions;
+import io.trainyard.node.team.StorageLimit;
+import io.trainyard.node.team.TokenRows;
+import io.trainyard.node.team.TokenService;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -56,7 +61,9 @@ final class TestWebServer implements AutoCloseable {
           100);
 
   final FakeBackend fakeBackend = new FakeBackend();
-  final TokenService tokens = new TokenService(new MemoryTokenStore(), Clock.systemUTC());
+  private final TokenRows rows = new TokenRows(new MemoryTokenStore(), Clock.systemUTC());
+  final TokenService tokens = new TokenService(rows);
+  final People people = new People(rows);
   final FakeStreams streams = new FakeStreams();
   final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   final HttpClient client = HttpClient.newHttpClient();
@@ -70,7 +77,7 @@ final class TestWebServer implements AutoCloseable {
 
   TestWebServer(Path home, Role role, HttpLimits httpLimits, String... settings) {
     this.home = home;
-    tokens.refresh();
+    rows.refresh();
     NodeConfig config = config(home, role, settings);
     server = WebServer.start(config, "1.2.3", services(role), registry, httpLimits);
     authorization = readHeader(home);
@@ -116,6 +123,11 @@ final class TestWebServer implements AutoCloseable {
             new FakeClusterServices.FakeRecovery(fakeBackend),
             new FakeTransfers(fakeBackend),
             tokens,
+            new Permissions(
+                new StorageLimit(
+                    people, List::of, () -> RunRegistry.EMPTY, (code, person, subject) -> {}),
+                new FakeDatasets(fakeBackend),
+                new FakeUploads(fakeBackend)),
             new FakeClusterServices.FakeMonitoring(fakeBackend),
             new FakeClusterServices.FakeStorage(fakeBackend));
   }

@@ -224,6 +224,7 @@ class SearchFinalTest {
     searches.submit(
         new SearchRequest(
             model, Map.of("learningRate", "0.01,0.02"), null, minutes, SearchMethod.GRID, run),
+        null,
         null);
     succeed(step().trials().get(0).runId(), 0.7, 200);
     succeed(step().trials().get(1).runId(), 0.75, 200);

@@ -54,10 +54,10 @@ class SearchServiceTest {
   @Test
   void theSameKeyAndRequestGiveTheSameSearch() {
     SearchRequest request = request(Map.of("dropout", "0,0.5"));
-    SearchView first = searches.submit(request, "k");
+    SearchView first = searches.submit(request, "k", null);
 
-    assertThat(searches.submit(request, "k").searchId()).isEqualTo(first.searchId());
-    assertThat(searches.submit(request, null).searchId()).isNotEqualTo(first.searchId());
+    assertThat(searches.submit(request, "k", null).searchId()).isEqualTo(first.searchId());
+    assertThat(searches.submit(request, null, null).searchId()).isNotEqualTo(first.searchId());
     assertThat(refusal(request(Map.of("dropout", "0,0.4")), "k").code())
         .isEqualTo(ErrorCode.IDEMPOTENCY_CONFLICT);
     assertThat(searches.list().searches()).hasSize(2);
@@ -76,8 +76,8 @@ class SearchServiceTest {
     SearchRequest request =
         new SearchRequest("mlp", Map.of("dropout", "0,0.5"), null, null, null, null);
 
-    assertThat(searches.submit(request, null).name()).isEqualTo("mnist-search-1");
-    String second = searches.submit(request, null).searchId();
+    assertThat(searches.submit(request, null, null).name()).isEqualTo("mnist-search-1");
+    String second = searches.submit(request, null, null).searchId();
 
     assertThat(journal.registry().searches().find(second).orElseThrow().nextRun().name())
         .isEqualTo("mnist-search-2 1");
@@ -122,7 +122,7 @@ class SearchServiceTest {
 
   @Test
   void aSearchIsFoundByItsIdItsBeginningAndItsName() {
-    String id = searches.submit(request(Map.of("dropout", "0,0.5")), null).searchId();
+    String id = searches.submit(request(Map.of("dropout", "0,0.5")), null, null).searchId();
 
     for (String reference : List.of(id, id.substring(0, 4), "digits")) {
       assertThat(searches.find(reference).searchId()).isEqualTo(id);
@@ -135,7 +135,7 @@ class SearchServiceTest {
 
   @Test
   void aRequestThatTheStateDoesNotAllowIsAConflict() {
-    String id = searches.submit(request(Map.of("dropout", "0,0.5")), null).searchId();
+    String id = searches.submit(request(Map.of("dropout", "0,0.5")), null, null).searchId();
 
     assertThat(searches.control(id, SearchAction.PAUSE).state()).isEqualTo(SearchState.PAUSED);
     TrainyardException refused =
@@ -173,7 +173,7 @@ class SearchServiceTest {
   @Test
   void theKeyOfARemovedSearchIsAConflict() {
     SearchRequest request = request(Map.of("dropout", "0,0.5"));
-    String id = searches.submit(request, "k").searchId();
+    String id = searches.submit(request, "k", null).searchId();
     searches.control(id, SearchAction.CANCEL);
     journal.scenario.then(new SearchEnded(id, null, null));
     searches.remove(id);
@@ -183,7 +183,7 @@ class SearchServiceTest {
 
   @Test
   void removesAnEndedSearchWithItsTrialsButKeepsLabelledModels() {
-    String running = searches.submit(request(Map.of("dropout", "0,0.5")), null).searchId();
+    String running = searches.submit(request(Map.of("dropout", "0,0.5")), null, null).searchId();
     endedSearch();
 
     searches.remove(SearchScenario.SEARCH);
@@ -233,7 +233,8 @@ class SearchServiceTest {
   }
 
   private TrainyardException refusal(SearchRequest request, @Nullable String key) {
-    return catchThrowableOfType(TrainyardException.class, () -> searches.submit(request, key));
+    return catchThrowableOfType(
+        TrainyardException.class, () -> searches.submit(request, key, null));
   }
 
   @ParameterizedTest
@@ -250,7 +251,7 @@ class SearchServiceTest {
 
     SearchView search =
         searches.submit(
-            new SearchRequest("Auto", Map.of(key, range), null, null, null, null), null);
+            new SearchRequest("Auto", Map.of(key, range), null, null, null, null), null, null);
 
     assertThat(search.model()).isEqualTo(model);
     assertThat(search.encoder()).isEqualTo(encoder);

@@ -79,6 +79,7 @@ class RecoveryServiceIT {
             SyntheticDigitDataset.likeMnist(),
             id -> List.of(),
             new StagingConfig(folder, 0),
+            view -> {},
             Clock.systemUTC());
     model =
         stores

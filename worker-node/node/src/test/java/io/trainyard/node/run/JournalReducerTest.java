@@ -173,7 +173,7 @@ class JournalReducerTest {
     assertThat(scenario.decision().counted()).isFalse();
     assertThat(scenario.run("a").state()).isEqualTo(RunState.CANCELLED);
     assertThat(scenario.run("b").state()).isEqualTo(RunState.CANCELLED);
-    assertThat(scenario.registry().queued()).isEmpty();
+    assertThat(scenario.registry().queuedIds()).isEmpty();
   }
 
   @Test

@@ -36,7 +36,7 @@ class RequestRulesTest {
     scenario.submitted("a").then(new PauseRequested("a"));
 
     assertThat(scenario.run("a").state()).isEqualTo(RunState.PAUSED);
-    assertThat(scenario.registry().queued()).isEmpty();
+    assertThat(scenario.registry().queuedIds()).isEmpty();
   }
 
   @Test

@@ -81,6 +81,7 @@ public final class RealWorker {
         new SyntheticDigitDataset(new SyntheticDigits(2_000, 1), new SyntheticDigits(500, 2)),
         dataset -> List.of(),
         new StagingConfig(folder, 0),
+        view -> {},
         Clock.systemUTC());
   }
 }

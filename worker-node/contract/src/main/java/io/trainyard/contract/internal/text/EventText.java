@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 
 /** Words the events of a cluster, with the times of a zone. */
@@ -18,9 +19,10 @@ public record EventText(Sentences sentences, ZoneId zone) {
     return sentences
         .find(
             "event." + event.code() + (over ? ".over" : ""),
-            name(event.subject()),
+            event.person() == null ? name(event.subject()) : event.subject(),
             DateTimeFormatter.ofPattern("HH:mm").withZone(zone).format(event.since()),
-            until == null ? "" : length(Duration.between(event.since(), until)))
+            until == null ? "" : length(Duration.between(event.since(), until)),
+            Objects.toString(event.person(), ""))
         .orElse(event.sentence());
   }
 

@@ -8,6 +8,7 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.layers.LayerFault;
 import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.team.Denial;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -50,7 +51,8 @@ class SentencesTest {
     assertKeysAre(
         "reason.",
         Stream.concat(
-            Stream.of(ReasonCode.values()).map(Enum::name),
+            Stream.concat(Stream.of(ReasonCode.values()), Stream.of(Denial.values()))
+                .map(Enum::name),
             Stream.of(LayerFault.values()).map(LayerFault::code)));
     assertKeysAre("error.", ErrorCode.values());
   }

@@ -53,7 +53,13 @@ public record PendingUpload(
 
   StagedUpload view() {
     return new StagedUpload(
-        "staged", id, files.upload().name(), stagedAt, expiresAt, items.preview());
+        "staged",
+        id,
+        files.upload().name(),
+        stagedAt,
+        expiresAt,
+        items.preview(),
+        files.upload().submittedBy());
   }
 
   boolean resultsFrom(String digest, String name) {

@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,6 +40,7 @@ import java.util.function.Function;
 public final class StagedUploads implements Uploads {
   static final Duration LIFETIME = Duration.ofHours(1);
   private static final int MAX_UPLOADS = 32;
+  private static final int MAX_UPLOADS_OF_A_PERSON = 4;
   private static final int ID_LENGTH = 16;
 
   private final UploadReader uploadReader;
@@ -51,7 +53,7 @@ public final class StagedUploads implements Uploads {
 
   /** Stores an upload as a dataset, unless it is stored already. */
   public interface Publisher {
-    StoreAnswer publish(String name, String digest, ParsedDataset dataset);
+    StoreAnswer publish(DatasetUpload upload, String digest, ParsedDataset dataset);
 
     /** Returns the answer for a dataset that was published with this name before. */
     StoreAnswer findStored(String datasetId, String name);
@@ -79,8 +81,9 @@ public final class StagedUploads implements Uploads {
   @Override
   public StagedUpload stage(DatasetUpload given) {
     uses.incrementAndGet();
-    String name = DatasetName.validate(given.name());
-    DatasetUpload upload = new DatasetUpload(name, given.content(), given.options(), given.ask());
+    String name = DatasetName.of(given.submittedBy(), given.name());
+    DatasetUpload upload =
+        new DatasetUpload(name, given.content(), given.options(), given.ask(), given.submittedBy());
     String hashes = UploadDigest.ofFiles(upload.content());
     Optional<StagedUpload> staged = Optional.empty();
     for (int copy = 0; staged.isEmpty(); copy++) {
@@ -119,11 +122,16 @@ public final class StagedUploads implements Uploads {
   }
 
   private PendingUpload read(String id, DatasetUpload upload, String hashes) {
-    if (pendingUploads.size() >= MAX_UPLOADS) {
+    long own =
+        pendingUploads.values().stream()
+            .filter(
+                other -> Objects.equals(other.files().upload().submittedBy(), upload.submittedBy()))
+            .count();
+    if (own >= (upload.submittedBy() == null ? MAX_UPLOADS : MAX_UPLOADS_OF_A_PERSON)) {
       throw new TrainyardException(
           ErrorCode.BUSY,
           "%d uploads already wait to be published. Publish or discard some: `trainyard dataset uploads` shows them."
-              .formatted(MAX_UPLOADS));
+              .formatted(own));
     }
     UploadFiles files = uploadReader.take(upload, hashes);
     try {
@@ -156,10 +164,13 @@ public final class StagedUploads implements Uploads {
 
   private PendingUpload apply(UploadChange change, PendingUpload known) {
     DatasetUpload old = known.files().upload();
-    String name = change.name() == null ? old.name() : DatasetName.validate(change.name());
+    String name =
+        change.name() == null ? old.name() : DatasetName.of(old.submittedBy(), change.name());
     UploadOptions options = change.uploadOptions().orElse(old.options());
     UploadFiles files =
-        known.files().with(new DatasetUpload(name, old.content(), options, old.ask()));
+        known
+            .files()
+            .with(new DatasetUpload(name, old.content(), options, old.ask(), old.submittedBy()));
     boolean same = options.equals(old.options());
     return known.with(files, same ? known.items() : uploadReader.read(files));
   }
@@ -178,6 +189,11 @@ public final class StagedUploads implements Uploads {
   public StagedUpload find(String id) {
     discardExpired();
     return require(id).view();
+  }
+
+  @Override
+  public Optional<StagedUpload> staged(String id) {
+    return Optional.ofNullable(pendingUploads.get(id)).map(PendingUpload::view);
   }
 
   /** Reads an upload while nothing changes it; empty if there is none with this id. */
@@ -210,7 +226,8 @@ public final class StagedUploads implements Uploads {
             throw faultsRefused(dataset);
           }
           String name = upload.files().upload().name();
-          StoreAnswer stored = publisher.publish(name, upload.sourceDigest(), dataset);
+          StoreAnswer stored =
+              publisher.publish(upload.files().upload(), upload.sourceDigest(), dataset);
           publishedUploads.put(
               id, new PublishedUpload(stored.id(), name, clock.instant().plus(LIFETIME)));
           release(id);

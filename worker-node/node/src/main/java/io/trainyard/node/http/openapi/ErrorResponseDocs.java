@@ -39,6 +39,9 @@ final class ErrorResponseDocs {
     if (route.access() == Route.Access.TOKEN) {
       codes.add(ErrorCode.UNAUTHORIZED);
     }
+    if (route.caller().compareTo(Route.Caller.VIEWER) > 0) {
+      codes.add(ErrorCode.FORBIDDEN);
+    }
     if (route != Route.DOCS && route != Route.OPENAPI) {
       codes.add(ErrorCode.BUSY);
       codes.add(ErrorCode.INTERNAL);

@@ -50,6 +50,7 @@ public final class RouteDocs {
           "encoders",
           "transfer",
           "tokens",
+          "people",
           "cluster",
           "node");
 

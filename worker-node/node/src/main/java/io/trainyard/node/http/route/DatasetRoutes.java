@@ -2,6 +2,7 @@ package io.trainyard.node.http.route;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.DatasetList;
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.WarmAnswer;
@@ -28,7 +29,7 @@ public record DatasetRoutes(Datasets datasets) {
         .onExecutor(Route.WARM_CACHE, executors.transfers(), this::warmNamed)
         .onExecutor(
             Route.DATASET_WARM, executors.transfers(), request -> datasets.warm(ref(request)))
-        .onExecutor(Route.DATASETS, executors.shortCalls(), request -> datasets.list())
+        .onExecutor(Route.DATASETS, executors.shortCalls(), this::list)
         .onExecutor(Route.DATASET, executors.shortCalls(), request -> datasets.find(ref(request)))
         .onExecutor(
             Route.DATASET_CHUNKS,
@@ -41,6 +42,14 @@ public record DatasetRoutes(Datasets datasets) {
             request ->
                 new DatasetList(datasets.versionsWithAllowedChanges(ref(request)), List.of()))
         .onExecutor(Route.DATASET_REMOVE, executors.shortCalls(), this::remove);
+  }
+
+  private DatasetList list(RouteRequest request) {
+    DatasetList all = datasets.list();
+    return new DatasetList(
+        request.submitted(all.datasets(), DatasetView::submittedBy),
+        all.storing(),
+        all.earlierVersions());
   }
 
   private static String ref(RouteRequest request) {

@@ -14,6 +14,7 @@ import io.trainyard.node.http.RouteResponse;
 import io.trainyard.node.service.Models;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -47,7 +48,13 @@ public record ModelRoutes(
         request.queryParameter("limit").isEmpty()
             ? Integer.MAX_VALUE
             : request.intParameter("limit", MAX_MODELS, 1, MAX_MODELS);
-    return models.list(limit, request.intParameter("offset", 0, 0, Integer.MAX_VALUE));
+    int offset = request.intParameter("offset", 0, 0, Integer.MAX_VALUE);
+    if (request.submittedBy() == null) {
+      return models.list(limit, offset);
+    }
+    List<ModelView> found =
+        request.submitted(models.list(Integer.MAX_VALUE, 0).models(), ModelView::submittedBy);
+    return new ModelList(found.stream().skip(offset).limit(limit).toList(), found.size());
   }
 
   private RouteResponse remove(RouteRequest request) {

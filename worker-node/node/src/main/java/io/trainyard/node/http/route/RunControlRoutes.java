@@ -44,17 +44,22 @@ public record RunControlRoutes(Runs runs) {
   }
 
   private RouteResponse retry(RouteRequest request) {
-    return created(runs.retry(run(request), request.idempotencyKey()));
+    return created(asCaller(request).retry(run(request), request.idempotencyKey()));
   }
 
   private RouteResponse continueRun(RouteRequest request) {
     ContinueRequest changes = request.json(ContinueRequest.class);
-    return created(runs.continueRun(run(request), changes, request.idempotencyKey()));
+    return created(asCaller(request).continueRun(run(request), changes, request.idempotencyKey()));
   }
 
   private RouteResponse cloneRun(RouteRequest request) {
     CloneRequest changes = request.json(CloneRequest.class, CloneRequest.SAME);
-    return created(runs.cloneRun(run(request), changes, request.idempotencyKey()));
+    return created(asCaller(request).cloneRun(run(request), changes, request.idempotencyKey()));
+  }
+
+  /** A run that is derived from another's belongs to the caller. */
+  private Runs asCaller(RouteRequest request) {
+    return runs.as(request.admission().submitter());
   }
 
   private static RouteResponse created(RunView run) {

@@ -51,7 +51,8 @@ public record RunRoutes(Runs runs) {
   private RouteResponse submit(RouteRequest request) {
     ModelType model = model(request);
     TaskRequest settings = request.json(TaskRequest.class, TaskRequest.DEFAULTS);
-    SubmitAnswer accepted = runs.submit(model, settings, request.idempotencyKey());
+    SubmitAnswer accepted =
+        runs.as(request.admission().submitter()).submit(model, settings, request.idempotencyKey());
     return RouteResponse.accepted(accepted).withLocation(accepted.location());
   }
 
@@ -105,7 +106,8 @@ public record RunRoutes(Runs runs) {
                 request.enumParameter("sort", Sort.class).orElse(Sort.NEWEST),
                 several ? Integer.MAX_VALUE : limit,
                 several ? 0 : offset,
-                request.queryParameter("trials").filter(t -> !t.equals(ALL_TRIALS)).orElse(null)));
+                request.queryParameter("trials").filter(t -> !t.equals(ALL_TRIALS)).orElse(null),
+                request.submittedBy()));
     if (!several) {
       return found;
     }

@@ -2,6 +2,7 @@ package io.trainyard.node.http.route;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.search.SearchAction;
+import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.node.http.RequestExecutor;
@@ -14,7 +15,12 @@ public record SearchRoutes(Searches searches) {
 
   public void addTo(RouteHandlers handlers, RequestExecutor executor) {
     handlers
-        .onExecutor(Route.SEARCHES, executor, request -> searches.list())
+        .onExecutor(
+            Route.SEARCHES,
+            executor,
+            request ->
+                new SearchList(
+                    request.submitted(searches.list().searches(), SearchView::submittedBy)))
         .onExecutor(Route.SEARCH_SUBMIT, executor, this::submit)
         .onExecutor(Route.SEARCH, executor, request -> searches.find(search(request)))
         .onExecutor(Route.SEARCH_REMOVE, executor, this::remove)
@@ -26,7 +32,10 @@ public record SearchRoutes(Searches searches) {
 
   private RouteResponse submit(RouteRequest request) {
     SearchView search =
-        searches.submit(request.json(SearchRequest.class), request.idempotencyKey());
+        searches.submit(
+            request.json(SearchRequest.class),
+            request.idempotencyKey(),
+            request.admission().submitter());
     return RouteResponse.accepted(search).withLocation(Route.SEARCH.with(search.searchId()));
   }
 

@@ -4,6 +4,7 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.PublishRequest;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadChange;
+import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.node.http.RequestExecutors;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteRequest;
@@ -15,7 +16,12 @@ public record StagedUploadRoutes(Uploads uploads) {
 
   public void addTo(RouteHandlers handlers, RequestExecutors executors) {
     handlers
-        .onExecutor(Route.UPLOADS, executors.shortCalls(), request -> uploads.list())
+        .onExecutor(
+            Route.UPLOADS,
+            executors.shortCalls(),
+            request ->
+                new UploadList(
+                    request.submitted(uploads.list().uploads(), StagedUpload::submittedBy)))
         .onExecutor(
             Route.UPLOAD,
             executors.shortCalls(),

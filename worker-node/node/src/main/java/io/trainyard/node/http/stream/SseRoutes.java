@@ -65,7 +65,9 @@ public final class SseRoutes {
     QueryParameterCheck.check(Route.LOG_STREAM, routing.queryParams());
     String run = notBlank(routing.queryParams().get("run")).orElse(null);
     String lastEventId = lastEventId(routing);
-    if (SseFormat.endId(run).equals(lastEventId)) {
+    // The id names the run as the client does.
+    if (SseFormat.endId(run == null ? null : routing.request().getParam("run"))
+        .equals(lastEventId)) {
       // EventSource reconnects after any status except this one and errors.
       RouteHandlers.send(routing, RouteResponse.noContent());
       return;

@@ -11,6 +11,7 @@ import io.trainyard.node.http.QueryParameterCheck;
 import io.trainyard.node.http.RequestBodyReader;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteResponse;
+import io.trainyard.node.http.security.TeamGuard;
 import io.trainyard.node.service.ClusterImportExport;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
@@ -37,7 +38,13 @@ public record FileUploadRoutes(
     handlers
         .onEventLoop(Route.DATASET_VERSION_ADD, new VersionRoute(datasets, folders)::handle)
         .onEventLoop(
-            Route.DATASET_ADD, routing -> receiveMultipart(Route.DATASET_ADD, routing, this::add))
+            Route.DATASET_ADD,
+            routing ->
+                receiveMultipart(
+                    Route.DATASET_ADD,
+                    routing,
+                    (fields, files) ->
+                        RouteResponse.stored(datasets.add(upload(routing, fields, files, false)))))
         .onEventLoop(
             Route.UPLOAD_STAGE,
             routing -> {
@@ -46,7 +53,7 @@ public record FileUploadRoutes(
               receiveMultipart(
                   Route.UPLOAD_STAGE,
                   routing,
-                  (fields, files) -> stage(UploadForm.read(fields, files), ask));
+                  (fields, files) -> stage(upload(routing, fields, files, ask)));
             })
         .onEventLoop(
             Route.IMPORT, routing -> receiveMultipart(Route.IMPORT, routing, this::importFile));
@@ -58,13 +65,18 @@ public record FileUploadRoutes(
         throws IOException;
   }
 
-  private RouteResponse add(MultiMap fields, Map<UploadPartName, UploadedFile> files) {
-    return RouteResponse.stored(datasets.add(UploadForm.read(fields, files)));
+  private static DatasetUpload upload(
+      RoutingContext routing,
+      MultiMap fields,
+      Map<UploadPartName, UploadedFile> files,
+      boolean ask) {
+    DatasetUpload form = UploadForm.read(fields, files);
+    return new DatasetUpload(
+        form.name(), form.content(), form.options(), ask, TeamGuard.admission(routing).submitter());
   }
 
-  private RouteResponse stage(DatasetUpload form, boolean ask) {
-    StagedUpload staged =
-        uploads.stage(new DatasetUpload(form.name(), form.content(), form.options(), ask));
+  private RouteResponse stage(DatasetUpload upload) {
+    StagedUpload staged = uploads.stage(upload);
     return RouteResponse.created(staged).withLocation(Route.UPLOAD.with(staged.id()));
   }
 

@@ -86,6 +86,7 @@ class DatasetLoaderIT {
             new SyntheticDigitDataset(new EmptyItemSource(), new EmptyItemSource()),
             dataset -> List.of(),
             new StagingConfig(folder, 0),
+            view -> {},
             Clock.systemUTC());
     Path images = IdxFixture.images(folder.resolve("images"), ITEMS, 1);
     Path labels = IdxFixture.labels(folder.resolve("labels"), ITEMS);

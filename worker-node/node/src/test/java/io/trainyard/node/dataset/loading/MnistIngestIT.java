@@ -64,6 +64,7 @@ class MnistIngestIT {
               new SyntheticDigitDataset(new EmptyItemSource(), new EmptyItemSource()),
               dataset -> List.of(),
               new StagingConfig(folder, StagingConfig.DEFAULT_MIN_FREE_BYTES),
+              view -> {},
               Clock.systemUTC());
 
       StoreAnswer first = datasets.storeMnist(MnistSourceChoice.AUTO);

@@ -27,6 +27,8 @@ routes:
     summary: List datasets
     description: Lists the newest version of each dataset, and those that are being stored.
     errors: [CASSANDRA_UNAVAILABLE]
+    query:
+      {{> submitted-by}}
 
   DATASET_ADD:
     summary: Upload a dataset
@@ -179,6 +181,8 @@ routes:
   UPLOADS:
     summary: List uploads
     description: Lists the uploads of this master that are neither published nor discarded.
+    query:
+      {{> submitted-by}}
 
   UPLOAD_STAGE:
     summary: Upload files for a preview

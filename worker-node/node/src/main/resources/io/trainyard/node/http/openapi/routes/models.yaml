@@ -6,6 +6,7 @@ routes:
       Lists trained models with their labels, newest first: all of them, unless there is a `limit`.
       `total` is the number of all models.
     query:
+      {{> submitted-by}}
       - name: limit
         description: Maximum number of models.
         schema: {type: integer, minimum: 1, maximum: 500}

@@ -7,6 +7,7 @@ routes:
       number of matching runs. With `Accept: text/csv`, the answer is CSV, and the header
       `X-Total-Count` has this number.
     query:
+      {{> submitted-by}}
       - name: state
         description: Only runs in this state; if it is repeated, in any of the states.
         schema: {type: array, items: {$ref: "#/components/schemas/RunState"}}

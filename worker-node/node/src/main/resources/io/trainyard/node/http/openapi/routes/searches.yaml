@@ -3,6 +3,8 @@ routes:
   SEARCHES:
     summary: List searches
     description: Lists all searches, newest first, without their trials.
+    query:
+      {{> submitted-by}}
 
   SEARCH_SUBMIT:
     summary: Search for good hyperparameters

@@ -16,7 +16,7 @@ routes:
 
   TOKEN_REVOKE:
     summary: Revoke a predict token
-    description: Revokes the token with this id or name for good.
+    description: Revokes the predict token with this id or name, or a person's token with this id, for good.
     response:
       status: 204
     errors: [TOKEN_NOT_FOUND, CASSANDRA_UNAVAILABLE]

@@ -1,4 +1,4 @@
-package io.trainyard.node.master;
+package io.trainyard.node.team;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;

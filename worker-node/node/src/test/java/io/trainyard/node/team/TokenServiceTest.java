@@ -1,4 +1,4 @@
-package io.trainyard.node.master;
+package io.trainyard.node.team;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,8 +19,9 @@ class TokenServiceTest {
   private final TokenService master = started();
 
   private TokenService started() {
-    TokenService tokens = new TokenService(store, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
-    tokens.refresh();
+    TokenService tokens =
+        new TokenService(new TokenRows(store, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC)));
+    tokens.rows().refresh();
     return tokens;
   }
 
@@ -38,11 +39,11 @@ class TokenServiceTest {
   void anotherMasterFollowsCreationAndRevocation() {
     TokenService other = started();
     String secret = master.create(new TokenRequest("shop", null)).secret();
-    other.refresh();
+    other.rows().refresh();
     assertThat(other.withSecret(secret)).isPresent();
 
     master.revoke("shop");
-    other.refresh();
+    other.rows().refresh();
 
     assertThat(other.withSecret(secret)).isEmpty();
     assertThat(started().withSecret(secret)).isEmpty();
@@ -64,7 +65,7 @@ class TokenServiceTest {
   void withoutCassandraKnownTokensStayAndANewMasterIsNotReady() {
     String secret = master.create(new TokenRequest("shop", null)).secret();
     store.down = true;
-    master.refresh();
+    master.rows().refresh();
 
     assertThat(master.withSecret(secret)).isPresent();
     assertFails(() -> started().withSecret(secret), ErrorCode.NOT_READY);

@@ -1,0 +1,64 @@
+package io.trainyard.client;
+
+import io.trainyard.client.http.Call;
+import io.trainyard.client.http.Calls;
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.PersonList;
+import io.trainyard.contract.team.PersonRequest;
+import io.trainyard.contract.team.PersonToken;
+import io.trainyard.contract.team.Role;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The people who share a cluster. Blocking; failures are TrainyardExceptions. Thread-safe. */
+public final class PeopleClient {
+  private final Calls calls;
+
+  PeopleClient(Calls calls) {
+    this.calls = calls;
+  }
+
+  /** Returns whose token this client has. A master up to 0.5.0 knows only the host. */
+  public Person me() {
+    try {
+      return calls.json(Call.of(Route.ME), Person.class);
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.NOT_FOUND) {
+        throw e;
+      }
+      return new Person(Person.HOST, Role.ADMIN, null, null, List.of());
+    }
+  }
+
+  /** Needs no store, and is cheap enough to be called every second. */
+  public PersonList list() {
+    return calls.json(Call.of(Route.PEOPLE), PersonList.class);
+  }
+
+  public PersonList listWithStorage() {
+    return calls.json(Call.of(Route.PEOPLE).query("storage", true), PersonList.class);
+  }
+
+  /** Adds a person, or changes the role or the storage limit of one. */
+  public Person set(String name, PersonRequest request) {
+    return calls.json(Call.of(Route.PERSON_SET, name).json(request), Person.class);
+  }
+
+  /**
+   * Creates a further token of a person.
+   *
+   * @param computer the computer that will lend its cores with it; otherwise null
+   */
+  public PersonToken createToken(String name, @Nullable String computer) {
+    return calls.json(
+        Call.of(Route.PERSON_TOKEN_CREATE, name).query("computer", computer), PersonToken.class);
+  }
+
+  /** Revokes all tokens of a person at once. Their runs and datasets stay. */
+  public void remove(String name) {
+    calls.done(Call.of(Route.PERSON_REMOVE, name));
+  }
+}

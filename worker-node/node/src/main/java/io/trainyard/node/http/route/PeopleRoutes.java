@@ -1,0 +1,60 @@
+package io.trainyard.node.http.route;
+
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.team.Denial;
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.PersonList;
+import io.trainyard.contract.team.PersonRequest;
+import io.trainyard.node.http.RequestExecutors;
+import io.trainyard.node.http.RouteHandlers;
+import io.trainyard.node.http.RouteRequest;
+import io.trainyard.node.http.RouteResponse;
+import io.trainyard.node.http.security.TeamGuard;
+import io.trainyard.node.team.StorageLimit;
+
+/** Routes for the people of a shared cluster. */
+public record PeopleRoutes(StorageLimit storage) {
+  public void addTo(RouteHandlers handlers, RequestExecutors executors) {
+    handlers
+        // The gateway asks this for each connection, so it must not wait behind other calls.
+        .onEventLoop(
+            Route.ME,
+            routing ->
+                RouteHandlers.send(
+                    routing, RouteResponse.ok(TeamGuard.admission(routing).caller().person())))
+        .onExecutor(Route.PEOPLE, executors.shortCalls(), this::list)
+        .onExecutor(Route.PERSON_SET, executors.shortCalls(), this::set)
+        .onExecutor(Route.PERSON_REMOVE, executors.shortCalls(), this::remove)
+        .onExecutor(Route.PERSON_TOKEN_CREATE, executors.shortCalls(), this::createToken);
+  }
+
+  private PersonList list(RouteRequest request) {
+    return new PersonList(
+        request.booleanParameter("storage") ? storage.usage() : storage.people().list());
+  }
+
+  private Person set(RouteRequest request) {
+    return storage
+        .people()
+        .set(
+            request.pathParameter("person"),
+            request.json(PersonRequest.class, new PersonRequest(null, null)));
+  }
+
+  private RouteResponse remove(RouteRequest request) {
+    storage.people().remove(request.pathParameter("person"));
+    return RouteResponse.noContent();
+  }
+
+  /** Otherwise an admin elsewhere could get the passwords of the services with a new token. */
+  private RouteResponse createToken(RouteRequest request) {
+    String computer = request.queryParameter("computer").map(Words::printable).orElse(null);
+    if (computer != null && !request.admission().caller().lends()) {
+      throw Denial.NEEDS_LENDING.of(ErrorCode.FORBIDDEN);
+    }
+    return RouteResponse.created(
+        storage.people().createToken(request.pathParameter("person"), computer));
+  }
+}

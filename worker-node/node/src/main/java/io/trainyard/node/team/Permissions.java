@@ -1,0 +1,200 @@
+package io.trainyard.node.team;
+
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.cluster.ClusterEvent.Code;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.team.Denial;
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.Role;
+import io.trainyard.contract.token.TokenView;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.service.Datasets;
+import io.trainyard.node.service.Uploads;
+import io.trainyard.node.team.References.Thing;
+import io.vertx.core.MultiMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides whether a person may call a route, and records what must leave a trace. Thread-safe. */
+public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploads) {
+  private static final Map<Route, Code> EVENTS =
+      Map.of(
+          Route.RUN_REMOVE,
+          Code.RUN_DELETED,
+          Route.RUN_CANCEL,
+          Code.RUN_CANCELLED,
+          Route.SEARCH_REMOVE,
+          Code.SEARCH_DELETED,
+          Route.SEARCH_CANCEL,
+          Code.SEARCH_CANCELLED,
+          Route.DATASET_REMOVE,
+          Code.DATASET_DELETED,
+          Route.MODEL_REMOVE,
+          Code.MODEL_DELETED,
+          Route.PERSON_SET,
+          Code.PERSON_CHANGED,
+          Route.PERSON_REMOVE,
+          Code.PERSON_REMOVED,
+          Route.PERSON_TOKEN_CREATE,
+          Code.PERSON_INVITED,
+          Route.TOKEN_REVOKE,
+          Code.TOKEN_REVOKED);
+
+  private static final Set<Route> STORING =
+      EnumSet.of(
+          Route.SEND_TASK,
+          Route.RUN_RETRY,
+          Route.RUN_CONTINUE,
+          Route.RUN_CLONE,
+          Route.SEARCH_SUBMIT,
+          Route.DATASET_ADD,
+          Route.UPLOAD_STAGE);
+
+  /** The routes that take a reference in the query, with the names of these parameters. */
+  private static final Map<Route, List<String>> QUERY_REFERENCES =
+      Map.of(
+          Route.LOG_STREAM,
+          List.of("run"),
+          Route.EXPORT,
+          List.of("run", "model", "dataset"),
+          Route.WARM_CACHE,
+          List.of("dataset"),
+          Route.DATASET_ITEMS,
+          List.of("model"));
+
+  public People people() {
+    return storage.people();
+  }
+
+  /** The host of a cluster without people is neither checked nor recorded. */
+  public boolean concerns(Route route, Caller caller) {
+    return !caller.isHost() || people().exist() || route == Route.PERSON_SET;
+  }
+
+  /** Returns whether {@link #admit} asks the store of datasets. */
+  public static boolean blocks(Route route) {
+    return STORING.contains(route)
+        || route.path().contains("{dataset}")
+        || QUERY_REFERENCES.getOrDefault(route, List.of()).contains("dataset");
+  }
+
+  /**
+   * Throws FORBIDDEN or INSUFFICIENT_STORAGE unless the caller may make the request.
+   *
+   * @param path the parameters of the path. Like those of the query, they are replaced with
+   *     references to the things that were checked
+   */
+  public Admission admit(Route route, Caller caller, Map<String, String> path, MultiMap query) {
+    References references =
+        new References(caller.person(), storage.registry().get(), datasets, uploads);
+    Optional<Thing> thing = resolve(path, references);
+    for (String kind : QUERY_REFERENCES.getOrDefault(route, List.of())) {
+      List<String> given = query.getAll(kind);
+      query.remove(kind);
+      given.forEach(
+          one -> query.add(kind, references.find(kind, one).map(Thing::reference).orElse(one)));
+    }
+    String subject = thing.map(Thing::title).orElseGet(() -> titleOf(path));
+    refusal(route, caller, thing, path)
+        .ifPresent(refusal -> refuse(route, caller, subject, refusal));
+    if (STORING.contains(route)) {
+      storage.check(caller.person(), Stream.empty());
+    }
+    Optional<Code> event = Optional.ofNullable(EVENTS.get(route));
+    return new Admission(
+        caller,
+        name -> references.ownDataset(name).map(Thing::reference).orElse(name),
+        () -> event.ifPresent(code -> storage.actions().record(code, caller.name(), subject)));
+  }
+
+  private static Optional<Thing> resolve(Map<String, String> path, References references) {
+    for (String kind : List.copyOf(path.keySet())) {
+      Optional<Thing> thing = references.find(kind, Objects.requireNonNull(path.get(kind)));
+      if (thing.isPresent()) {
+        path.put(kind, thing.get().reference());
+        return thing;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The name of a person or a token, or the reference to a thing that does not exist. */
+  private String titleOf(Map<String, String> path) {
+    String given = path.values().stream().findFirst().orElse("");
+    return people()
+        .rows()
+        .all()
+        .filter(row -> row.id().equals(given))
+        .map(TokenView::name)
+        .findFirst()
+        .orElse(Words.printable(given));
+  }
+
+  private Optional<TrainyardException> refusal(
+      Route route, Caller caller, Optional<Thing> thing, Map<String, String> path) {
+    Person person = caller.person();
+    Role least = route.caller().leastRole();
+    if (!person.role().includes(least)) {
+      return denied(least == Role.ADMIN ? Denial.NEEDS_ADMIN : Denial.NEEDS_MEMBER, person.name());
+    }
+    if (route.caller() == Route.Caller.COMPUTER && !caller.lends()) {
+      return denied(Denial.NEEDS_LENDING);
+    }
+    if (route.caller() == Route.Caller.OWNER
+        && thing.isPresent()
+        && !person.mayChange(thing.get().submittedBy())) {
+      return denied(
+          Denial.NOT_OWNER, thing.get().title(), Person.nameOf(thing.get().submittedBy()));
+    }
+    String label = path.get("label");
+    return route == Route.MODEL_LABEL && label != null && person.role() != Role.ADMIN
+        ? holderOf(label)
+            .filter(holder -> !holder.equals(person.name()))
+            .flatMap(holder -> denied(Denial.LABEL_OF_ANOTHER, label, holder))
+        : Optional.empty();
+  }
+
+  /**
+   * A free label of a predict token is the host's, or a member's model would answer its programs.
+   */
+  private Optional<String> holderOf(String label) {
+    return storage
+        .registry()
+        .get()
+        .withLabel(label)
+        .map(Run::person)
+        .or(
+            () ->
+                people()
+                    .rows()
+                    .all()
+                    .filter(row -> label.equals(row.label()))
+                    .findAny()
+                    .map(row -> Person.HOST));
+  }
+
+  private static Optional<TrainyardException> denied(Denial denial, Object... values) {
+    return Optional.of(denial.of(ErrorCode.FORBIDDEN, values));
+  }
+
+  private void refuse(Route route, Caller caller, String subject, TrainyardException refusal) {
+    if (route.caller() == Route.Caller.OWNER) {
+      boolean deletes = route.method().equals("DELETE") && route != Route.MODEL_UNLABEL;
+      storage
+          .actions()
+          .record(deletes ? Code.DELETION_REFUSED : Code.CHANGE_REFUSED, caller.name(), subject);
+    } else {
+      storage
+          .actions()
+          .record(Code.REQUEST_REFUSED, caller.name(), route.method() + " " + route.path());
+    }
+    throw refusal;
+  }
+}

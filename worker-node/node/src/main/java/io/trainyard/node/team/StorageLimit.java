@@ -1,0 +1,84 @@
+package io.trainyard.node.team;
+
+import io.trainyard.contract.cluster.ClusterEvent;
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.team.Denial;
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.Role;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunRegistry;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Measures and limits what each member stores. Blocking; thread-safe. */
+public record StorageLimit(
+    People people,
+    Supplier<List<DatasetView>> datasets,
+    Supplier<RunRegistry> registry,
+    Actions actions) {
+  private static final long MEGABYTE = 1_000_000;
+
+  /** Returns all people with the bytes that they use. */
+  public List<Person> usage() {
+    List<DatasetView> stored = datasets.get();
+    return people.list().stream()
+        .map(
+            person ->
+                new Person(
+                    person.name(),
+                    person.role(),
+                    person.maxBytes(),
+                    usedBytes(person, stored.stream()),
+                    person.tokens()))
+        .toList();
+  }
+
+  /** Throws INSUFFICIENT_STORAGE if its owner has no room for this new dataset or version. */
+  public void checkRoomFor(DatasetView added) {
+    Optional.ofNullable(added.submittedBy())
+        .flatMap(people::find)
+        .ifPresent(owner -> check(owner, Stream.of(added)));
+  }
+
+  /** Throws INSUFFICIENT_STORAGE if a member would be beyond the limit with these datasets. */
+  void check(Person person, Stream<DatasetView> added) {
+    Long limit = person.maxBytes();
+    if (limit == null || person.role() == Role.ADMIN) {
+      return;
+    }
+    long used = usedBytes(person, Stream.concat(datasets.get().stream(), added));
+    if (used > limit) {
+      actions.record(ClusterEvent.Code.STORAGE_REFUSED, person.name(), limit / MEGABYTE + " MB");
+      throw Denial.STORAGE_LIMIT.of(
+          ErrorCode.INSUFFICIENT_STORAGE,
+          person.name(),
+          (used + MEGABYTE - 1) / MEGABYTE,
+          limit / MEGABYTE);
+    }
+  }
+
+  /** The versions of a dataset share most of their chunks, so only the largest one counts. */
+  private long usedBytes(Person person, Stream<DatasetView> all) {
+    Map<String, Long> largest =
+        all.filter(view -> person.owns(view.submittedBy()))
+            .collect(Collectors.toMap(DatasetView::name, DatasetView::storedBytes, Math::max));
+    return largest.values().stream().mapToLong(Long::longValue).sum()
+        + registry.get().runs().values().stream()
+            .filter(run -> person.owns(run.spec().submittedBy()))
+            .mapToLong(StorageLimit::bytesOf)
+            .sum();
+  }
+
+  private static long bytesOf(Run run) {
+    RunResult result = run.result();
+    return (result != null && run.hasModel() ? result.modelBytes() : 0)
+        + run.checkpoints().newest().map(Checkpoint::bytes).orElse(0L);
+  }
+}
