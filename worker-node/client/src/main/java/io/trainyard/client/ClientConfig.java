@@ -3,6 +3,7 @@ package io.trainyard.client;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The addresses and the access token of a cluster.
@@ -12,9 +13,15 @@ import java.util.List;
  * @param token the access token; empty if the cluster requires none
  * @param connectTimeout time limit for connecting to a node
  * @param callTimeout time limit for the answer to an ordinary request; long ones have their own
+ * @param fingerprint of the only certificate to trust, from an invitation; null to trust the
+ *     authorities that Java knows
  */
 public record ClientConfig(
-    List<URI> addresses, String token, Duration connectTimeout, Duration callTimeout) {
+    List<URI> addresses,
+    String token,
+    Duration connectTimeout,
+    Duration callTimeout,
+    @Nullable String fingerprint) {
   private static final Duration CONNECT = Duration.ofSeconds(3);
   private static final Duration CALL = Duration.ofSeconds(15);
 
@@ -24,6 +31,19 @@ public record ClientConfig(
     }
     addresses = List.copyOf(addresses);
     addresses.forEach(ClientConfig::check);
+  }
+
+  public ClientConfig(
+      List<URI> addresses, String token, Duration connectTimeout, Duration callTimeout) {
+    this(addresses, token, connectTimeout, callTimeout, null);
+  }
+
+  /** Creates a configuration for the gateway of a shared cluster, at addresses with https. */
+  public static ClientConfig pinned(List<URI> addresses, String token, String fingerprint) {
+    if (!addresses.stream().allMatch(address -> "https".equals(address.getScheme()))) {
+      throw new IllegalArgumentException("A pinned certificate needs addresses with https.");
+    }
+    return new ClientConfig(addresses, token, CONNECT, CALL, fingerprint);
   }
 
   /** Creates a configuration with the default time limits. */

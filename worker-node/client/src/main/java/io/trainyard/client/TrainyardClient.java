@@ -6,6 +6,7 @@ import io.trainyard.client.http.OwnPortCheck;
 import io.trainyard.client.http.Timer;
 import io.trainyard.client.stream.EventStream;
 import io.trainyard.client.stream.StreamListener;
+import io.trainyard.contract.internal.tls.PinnedCertificate;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
@@ -50,7 +51,9 @@ public final class TrainyardClient {
 
   private static HttpClient http(ClientConfig config) {
     HttpClient.Builder builder = HttpClient.newBuilder();
-    if (config.addresses().stream().allMatch(node -> "http".equals(node.getScheme()))) {
+    if (config.fingerprint() != null) {
+      builder.sslContext(PinnedCertificate.contextFor(config.fingerprint()));
+    } else if (config.addresses().stream().allMatch(node -> "http".equals(node.getScheme()))) {
       // The context is never used. Without it, the client would load TLS and all certificates.
       builder.sslContext(new SSLContext(null, null, "none") {}).sslParameters(new SSLParameters());
     }
@@ -80,7 +83,11 @@ public final class TrainyardClient {
   public TrainyardClient forNode(URI node) {
     ClientConfig one =
         new ClientConfig(
-            List.of(node), config.token(), config.connectTimeout(), config.callTimeout());
+            List.of(node),
+            config.token(),
+            config.connectTimeout(),
+            config.callTimeout(),
+            config.fingerprint());
     return new TrainyardClient(one, timer, check);
   }
 

@@ -3,6 +3,7 @@ package io.trainyard.localcluster.certificate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.contract.internal.tls.Fingerprint;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.PrivateFolder;

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.sharing;
 
+import io.trainyard.contract.internal.tls.PinnedCertificate;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;

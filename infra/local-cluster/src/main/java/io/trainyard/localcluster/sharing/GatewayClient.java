@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.sharing;
 
+import io.trainyard.contract.internal.tls.PinnedCertificate;
 import io.trainyard.localcluster.sharing.GatewayRequest.Action;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package io.trainyard.localcluster.sharing;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.tls.PinnedCertificate;
 import io.trainyard.localcluster.home.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;

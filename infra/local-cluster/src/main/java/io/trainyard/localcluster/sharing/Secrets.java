@@ -2,7 +2,7 @@ package io.trainyard.localcluster.sharing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.trainyard.localcluster.certificate.Fingerprint;
+import io.trainyard.contract.internal.tls.Fingerprint;
 import java.security.SecureRandom;
 import java.util.Base64;
 

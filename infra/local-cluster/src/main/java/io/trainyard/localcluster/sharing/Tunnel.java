@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.sharing;
 
+import io.trainyard.contract.internal.tls.PinnedCertificate;
 import io.trainyard.localcluster.port.PortGuard;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.RecordCodec;
+import io.trainyard.contract.internal.tls.PinnedCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -6,6 +6,7 @@ import io.trainyard.client.ClientConfig;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.team.Denial;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -15,8 +16,10 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.security.cert.CertificateException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,7 +143,11 @@ public final class Calls {
       } catch (ConnectException | HttpConnectTimeoutException e) {
         failure = e;
       } catch (IOException e) {
-        if (!call.repeatable()) {
+        if (config.fingerprint() != null
+            && ConnectionFailures.hasCause(e, CertificateException.class)) {
+          refused = Denial.OTHER_CERTIFICATE.of(ErrorCode.UNAUTHORIZED, node.getAuthority());
+        } else if (!call.repeatable()
+            && !ConnectionFailures.hasCause(e, SSLHandshakeException.class)) {
           throw ConnectionFailures.unanswered(call, node, e);
         }
         failure = e;
@@ -149,7 +156,7 @@ public final class Calls {
     if (refused != null) {
       throw refused;
     }
-    throw ConnectionFailures.unreachable(call, config.addresses(), failure);
+    throw ConnectionFailures.unreachable(call, config, failure);
   }
 
   private <T> HttpResponse<T> send(Call call, URI node, BodyHandler<T> handler) throws IOException {

@@ -1,17 +1,21 @@
 package io.trainyard.client.http;
 
+import io.trainyard.client.ClientConfig;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.team.Denial;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpTimeoutException;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the exceptions for requests that were not answered. */
@@ -19,7 +23,12 @@ final class ConnectionFailures {
   private ConnectionFailures() {}
 
   /** No node could be reached. */
-  static TrainyardException unreachable(Call call, List<URI> nodes, @Nullable IOException failure) {
+  static TrainyardException unreachable(
+      Call call, ClientConfig config, @Nullable IOException failure) {
+    List<URI> nodes = config.addresses();
+    if (config.fingerprint() != null) {
+      return Denial.HOST_AWAY.of(ErrorCode.MASTER_UNAVAILABLE, nodes.get(0).getAuthority());
+    }
     String where = nodes.stream().map(URI::toString).collect(Collectors.joining(" or "));
     if (failure == null || failure instanceof ConnectException) {
       CodedReason reason = CodedReason.of(ReasonCode.NO_MASTER, where);
@@ -53,14 +62,17 @@ final class ConnectionFailures {
         failure);
   }
 
+  static boolean hasCause(Throwable failure, Class<? extends Throwable> type) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .anyMatch(type::isInstance);
+  }
+
   private static String describe(IOException failure) {
     if (failure instanceof HttpTimeoutException) {
       return "the time limit passed";
     }
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof EOFException) {
-        return "it closed the connection";
-      }
+    if (hasCause(failure, EOFException.class)) {
+      return "it closed the connection";
     }
     String message = failure.getMessage();
     return message == null || message.isBlank() ? "the connection broke" : message;

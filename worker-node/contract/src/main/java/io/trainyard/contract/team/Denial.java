@@ -21,6 +21,10 @@ public enum Denial {
   STORAGE_LIMIT,
   /** The token of a person is unknown or revoked. */
   NOT_INVITED,
+  /** The gateway has another certificate than the invitation names (address). */
+  OTHER_CERTIFICATE,
+  /** The gateway of a shared cluster does not answer (address). */
+  HOST_AWAY,
   PERSON_NAME;
 
   public TrainyardException of(ErrorCode code, Object... values) {

@@ -1,4 +1,4 @@
-package io.trainyard.localcluster.certificate;
+package io.trainyard.contract.internal.tls;
 
 import io.trainyard.contract.internal.file.Digests;
 import java.security.cert.Certificate;

@@ -1,6 +1,5 @@
-package io.trainyard.localcluster.sharing;
+package io.trainyard.contract.internal.tls;
 
-import io.trainyard.localcluster.certificate.Fingerprint;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -15,7 +14,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * Trusts one certificate, which it knows by its fingerprint. Its names and dates do not matter, so
  * the cluster can have any address, and a computer a wrong clock.
  */
-final class PinnedCertificate extends X509ExtendedTrustManager {
+public final class PinnedCertificate extends X509ExtendedTrustManager {
   /** Few are kept, because only the latest sessions are resumed, and each ping makes a new one. */
   private static final int MAX_SESSIONS = 32;
 
@@ -25,12 +24,16 @@ final class PinnedCertificate extends X509ExtendedTrustManager {
     this.fingerprint = fingerprint;
   }
 
-  static SSLSocketFactory socketsFor(String fingerprint) {
+  public static SSLSocketFactory socketsFor(String fingerprint) {
+    return contextFor(fingerprint).getSocketFactory();
+  }
+
+  public static SSLContext contextFor(String fingerprint) {
     try {
       SSLContext context = SSLContext.getInstance("TLSv1.3");
       context.init(null, new TrustManager[] {new PinnedCertificate(fingerprint)}, null);
       context.getClientSessionContext().setSessionCacheSize(MAX_SESSIONS);
-      return context.getSocketFactory();
+      return context;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java has TLS 1.3", e);
     }
