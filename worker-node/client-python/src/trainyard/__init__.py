@@ -5,15 +5,17 @@
 """
 
 from .cluster import Cluster, connect
-from .errors import DataWarning, RunFailedError, TrainyardError
+from .errors import AccessError, DataWarning, RunFailedError, TrainyardError
 from .estimate import Estimate
 from .explanation import Explanation
 from .model import Model
 from .network import Network
+from .person import Person
 from .run import Run
 from .search import Conclusion, Search
 
 __all__ = [
+    "AccessError",
     "Cluster",
     "Conclusion",
     "DataWarning",
@@ -21,6 +23,7 @@ __all__ = [
     "Explanation",
     "Model",
     "Network",
+    "Person",
     "Run",
     "RunFailedError",
     "Search",

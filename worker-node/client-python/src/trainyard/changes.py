@@ -51,7 +51,8 @@ class Changes:
     def __init__(self, rest: Rest, dataset: str, rename: Mapping[Any, Any]) -> None:
         self._rest = rest
         self._base = rest.get(path("datasets", dataset))
-        self._means_newest = dataset == self._base["name"] and "version" in self._base
+        names = (dataset, f"{self._base.get('submittedBy')}:{dataset}")
+        self._means_newest = self._base["name"] in names and "version" in self._base
         self._rename = {str(old): str(new) for old, new in rename.items()}
         self._classes = [self._rename.get(old, old) for old in self._base["labels"]]
         self._corrections: list[Json] = []

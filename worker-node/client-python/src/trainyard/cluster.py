@@ -6,7 +6,7 @@ from typing import Any
 
 import pandas as pd
 
-from . import arrays, changes, frames, local, uploads
+from . import arrays, changes, frames, local, person, uploads
 from .errors import RunFailedError, TrainyardError
 from .model import Model
 from .rest import Json, Rest, camel_case, path
@@ -159,23 +159,40 @@ class Cluster:
         self._rest.get(path("models", name, "inputs"))
         return Model(self._rest, name)
 
-    def runs(self, **filters: Any) -> pd.DataFrame:
+    @property
+    def me(self) -> person.Person:
+        """Who you are in this cluster."""
+        return person.caller(self._rest)
+
+    def runs(self, *, mine: bool = False, **filters: Any) -> pd.DataFrame:
         """All runs, newest first. The filters are those of REST, such as `state` and `tag`."""
-        return self._all("runs", filters)
+        return self._frame(self._all("runs", filters), mine)
 
-    def models(self) -> pd.DataFrame:
-        return self._all("models", {})
+    def models(self, *, mine: bool = False) -> pd.DataFrame:
+        return self._frame(self._all("models", {}), mine)
 
-    def searches(self) -> pd.DataFrame:
-        return frames.of_records(self._rest.get(path("searches"))["searches"])
+    def searches(self, *, mine: bool = False) -> pd.DataFrame:
+        return self._frame(self._rest.get(path("searches"))["searches"], mine)
 
-    def _all(self, kind: str, filters: Json) -> pd.DataFrame:
+    def datasets(self, *, mine: bool = False) -> pd.DataFrame:
+        return self._frame(self._rest.get(path("datasets"))["datasets"], mine)
+
+    def _frame(self, records: list[Json], mine: bool) -> pd.DataFrame:
+        """Has the column `submitted_by` unless everything is the host's."""
+        if mine:
+            caller = person.submitter(self._rest)
+            records = [record for record in records if record.get("submittedBy") == caller]
+        if any("submittedBy" in record for record in records):
+            records = [r | {"submittedBy": r.get("submittedBy", "host")} for r in records]
+        return frames.of_records(records)
+
+    def _all(self, kind: str, filters: Json) -> list[Json]:
         records: list[Json] = []
         while True:
             page = self._rest.get(path(kind), limit=_PAGE, offset=len(records), **filters)[kind]
             records += page
             if len(page) < _PAGE:
-                return frames.of_records(records)
+                return records
 
     def _request(self, data: arrays.Trainable | None, settings: Json) -> tuple[str, Json]:
         given = {name: value for name, value in settings.items() if value is not None}

@@ -14,6 +14,10 @@ class TrainyardError(Exception):
         return f"{self.detail} ({self.code})"
 
 
+class AccessError(TrainyardError):
+    """Your role forbids it (`FORBIDDEN`), or your token does not work (`UNAUTHORIZED`)."""
+
+
 class RunFailedError(TrainyardError):
     """A run or a search has ended without a model."""
 

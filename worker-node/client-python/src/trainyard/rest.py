@@ -9,7 +9,7 @@ from urllib.parse import quote
 
 import httpx
 
-from .errors import TrainyardError
+from .errors import AccessError, TrainyardError
 
 Json = dict[str, Any]
 
@@ -46,6 +46,9 @@ class Rest:
         self._locate = locate
         self._patience = patience
         self._client: httpx.Client | None = None
+
+    def token(self) -> str:
+        return self._locate()[1]
 
     def close(self) -> None:
         if self._client:
@@ -113,7 +116,8 @@ def _open(address: str) -> httpx.Client:
 def _refusal(answer: httpx.Response) -> TrainyardError:
     if answer.headers.get("Content-Type", "").startswith("application/problem+json"):
         problem = answer.json()
-        return TrainyardError(problem["code"], problem["detail"], problem.get("field"))
+        kind = AccessError if problem["code"] in ("FORBIDDEN", "UNAUTHORIZED") else TrainyardError
+        return kind(problem["code"], problem["detail"], problem.get("field"))
     code = "MASTER_UNAVAILABLE" if answer.is_server_error else "INVALID_REQUEST"
     status = answer.status_code
     if status in _PROXY_REASONS:

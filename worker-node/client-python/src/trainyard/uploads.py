@@ -15,7 +15,7 @@ from typing import Any
 
 import pandas as pd
 
-from . import frames
+from . import frames, person
 from .errors import DataWarning, TrainyardError
 from .rest import Json, Rest, camel_case, path
 
@@ -212,5 +212,7 @@ def _versions(rest: Rest, stem: str) -> tuple[str, str]:
     """The last of `photos`, `photos-2` and so on that is in use, and the name after it."""
     datasets = rest.get(path("datasets"))["datasets"]
     taken = {name for view in datasets for name in (view["name"], *view.get("otherNames", ()))}
-    free = next(number for number in count(2) if f"{stem}-{number}" not in taken)
+    owner = person.submitter(rest)
+    stored = f"{owner}:{stem}" if owner else stem
+    free = next(number for number in count(2) if f"{stored}-{number}" not in taken)
     return (stem if free == 2 else f"{stem}-{free - 1}"), f"{stem}-{free}"

@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.DatasetList;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.team.Person;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -69,6 +70,17 @@ public record DatasetNames(Map<String, String> byId, Set<String> all) {
   /** Returns whether a text looks like the id of a dataset or run, or the beginning of one. */
   public static boolean isId(String text) {
     return ID.matcher(text).matches();
+  }
+
+  /** Returns {@code alice:photos} if {@code photos} has found that dataset, else the reference. */
+  public static String inFull(String reference, DatasetView found) {
+    String full = ofPerson(found.submittedBy(), reference);
+    return found.hasName(full) || full.equals(found.versionName()) ? full : reference;
+  }
+
+  /** The name under which the cluster stores what this person calls so; null is the host. */
+  public static String ofPerson(@Nullable String person, String name) {
+    return person == null ? name : person + Person.SEPARATOR + name;
   }
 
   public String of(RunView run) {

@@ -11,6 +11,8 @@ import io.trainyard.contract.team.PersonRequest;
 import io.trainyard.contract.team.PersonToken;
 import io.trainyard.contract.team.Role;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The people who share a cluster. Blocking; failures are TrainyardExceptions. Thread-safe. */
@@ -31,6 +33,17 @@ public final class PeopleClient {
       }
       return new Person(Person.HOST, Role.ADMIN, null, null, List.of());
     }
+  }
+
+  /** What the caller's things have as {@code submittedBy}. The host needs no request for that. */
+  public @Nullable String submitter() {
+    return calls.hasTokenOfPerson() ? me().submitter() : null;
+  }
+
+  /** Returns the caller's own things, in their order. */
+  public <T> List<T> own(List<T> things, Function<T, @Nullable String> submittedBy) {
+    String caller = submitter();
+    return things.stream().filter(one -> Objects.equals(caller, submittedBy.apply(one))).toList();
   }
 
   /** Needs no store, and is cheap enough to be called every second. */

@@ -15,6 +15,7 @@ import io.trainyard.contract.dataset.UploadChange;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file or folder that a command adds as a dataset before it trains. Data that the cluster has
@@ -32,7 +33,7 @@ public record DataFile(NewDataset dataset, boolean named, boolean leaveOutFaults
   public StoreAnswer add(CommandContext context, boolean json, boolean trees)
       throws InterruptedException {
     DatasetsClient datasets = context.client().datasets();
-    int version = named ? 1 : newestVersion(datasets);
+    int version = named ? 1 : newestVersion(datasets, context.client().people().submitter());
     DatasetUploader uploader = new DatasetUploader(context, json);
     StagedUpload staged =
         uploader.stage(
@@ -74,10 +75,10 @@ public record DataFile(NewDataset dataset, boolean named, boolean leaveOutFaults
         .orElse(staged);
   }
 
-  private int newestVersion(DatasetsClient datasets) {
+  private int newestVersion(DatasetsClient datasets, @Nullable String person) {
     Set<String> taken = DatasetNames.of(datasets.list().datasets()).all();
     int version = 1;
-    while (taken.contains(name(version + 1))) {
+    while (taken.contains(DatasetNames.ofPerson(person, name(version + 1)))) {
       version++;
     }
     return version;

@@ -4,6 +4,7 @@ import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.terminal.TransferProgressLine;
+import io.trainyard.client.DatasetNames;
 import io.trainyard.client.DatasetsClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;
@@ -81,7 +82,7 @@ public final class DatasetChangeCommand extends ClusterCommand {
   /** A table that was made for an earlier version would silently change other items. */
   private void checkPlaces(DatasetView base, VersionRequest request) {
     if (base.version() != null
-        && base.name().equals(dataset)
+        && base.name().equals(DatasetNames.inFull(dataset, base))
         && request.corrections().stream().anyMatch(correction -> correction.index() != null)) {
       throw new UsageException(
           "An index belongs to one version. Name the version that the table was made for, such as %s."

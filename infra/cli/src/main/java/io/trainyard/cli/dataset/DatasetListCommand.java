@@ -1,7 +1,7 @@
 package io.trainyard.cli.dataset;
 
-import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.ListCommand;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.contract.dataset.DatasetList;
@@ -10,15 +10,18 @@ import io.trainyard.contract.internal.label.LabelType;
 import picocli.CommandLine.Command;
 
 @Command(name = "list", mixinStandardHelpOptions = true)
-public final class DatasetListCommand extends ClusterCommand {
+public final class DatasetListCommand extends ListCommand {
   public DatasetListCommand(CommandContext context) {
     super(context);
   }
 
   @Override
   public Integer call() {
-    DatasetList datasets = context.client().datasets().list();
-    String empty = "There are no datasets yet. `trainyard dataset mnist` stores MNIST.";
+    DatasetList all = context.client().datasets().list();
+    DatasetList datasets =
+        new DatasetList(
+            wanted(all.datasets(), DatasetView::submittedBy), all.storing(), all.earlierVersions());
+    String empty = none("datasets", mine ? "" : "`trainyard dataset mnist` stores MNIST.");
     return answer(datasets, table(datasets), empty);
   }
 
@@ -36,6 +39,6 @@ public final class DatasetListCommand extends ClusterCommand {
           Integer.toString(dataset.copies()),
           context.times().ago(dataset.storedAt()));
     }
-    return table;
+    return table.withPeople(datasets.datasets(), DatasetView::submittedBy);
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.cli.dataset;
 
 import io.trainyard.cli.command.CommandContext;
+import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;
 import java.util.concurrent.Callable;
@@ -13,7 +14,7 @@ public final class DatasetRemoveCommand implements Callable<Integer> {
   private final CommandContext context;
 
   @Parameters(paramLabel = "DATASET", descriptionKey = "reference.dataset")
-  private String dataset = "";
+  private String reference = "";
 
   public DatasetRemoveCommand(CommandContext context) {
     this.context = context;
@@ -22,7 +23,8 @@ public final class DatasetRemoveCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     var datasets = context.client().datasets();
-    DatasetView view = datasets.find(dataset);
+    DatasetView view = datasets.find(reference);
+    String dataset = DatasetNames.inFull(reference, view);
     boolean onlyTheName = view.hasName(dataset) && !view.otherNames().isEmpty();
     // An id means one version, and a name all of them.
     boolean all = view.hasName(dataset) && view.version() != null;

@@ -37,6 +37,9 @@ public final class DatasetShowCommand extends ClusterCommand {
     if (view.version() != null) {
       line("version", view.versionNumber() + ": " + DatasetText.changes(view));
     }
+    if (view.submittedBy() != null) {
+      line("person", view.submittedBy());
+    }
     line("source", view.source() + (view.synthetic() ? " (synthetic, not MNIST)" : ""));
     line("stored", context.times().full(view.storedAt()));
     DatasetText.examples(view.kind(), view.items())

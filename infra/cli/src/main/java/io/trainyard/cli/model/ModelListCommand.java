@@ -1,7 +1,7 @@
 package io.trainyard.cli.model;
 
-import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.ListCommand;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
@@ -16,16 +16,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
 @Command(name = "list", mixinStandardHelpOptions = true)
-public final class ModelListCommand extends ClusterCommand {
+public final class ModelListCommand extends ListCommand {
   public ModelListCommand(CommandContext context) {
     super(context);
   }
 
   @Override
   public Integer call() {
-    ModelList models = context.client().models().list();
+    ModelList all = context.client().models().list();
+    ModelList models = mine ? new ModelList(wanted(all.models(), ModelView::submittedBy)) : all;
     DatasetNames datasets = datasetNames(models.models().stream().map(ModelView::dataset));
-    String empty = "There are no models yet. `trainyard train cnn` trains one.";
+    String empty = none("models", "`trainyard train cnn` trains one.");
     context.terminal().printList(json, models, table(models, datasets), empty);
     if (!json) {
       ScoreText.caveat(SharedItems.of(models.models(), ModelView::datasetId, ModelView::estimate))
@@ -53,6 +54,6 @@ public final class ModelListCommand extends ClusterCommand {
           String.join(" ", model.labels()),
           context.times().ago(model.createdAt()));
     }
-    return table;
+    return table.withPeople(models.models(), ModelView::submittedBy);
   }
 }

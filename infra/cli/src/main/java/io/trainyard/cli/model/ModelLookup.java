@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the model that a user names by {@code last} for the newest, a label, the first characters
+ * Finds the model that a user names by {@code last} for their newest, a label, the first characters
  * of its id, or the id or name of its run.
  */
 public final class ModelLookup {
@@ -20,7 +20,7 @@ public final class ModelLookup {
 
   static ModelView find(TrainyardClient client, String reference) {
     List<ModelView> models = client.models().list().models();
-    return findAmong(models, reference).orElseGet(() -> ofRun(client, models, reference));
+    return findAmong(client, models, reference).orElseGet(() -> ofRun(client, models, reference));
   }
 
   /** Replaces {@code last}, which the REST API does not know, by the id of the newest model. */
@@ -30,7 +30,7 @@ public final class ModelLookup {
 
   /** The id of the run that has trained the model or is still training it. */
   public static String runId(TrainyardClient client, String reference) {
-    return findAmong(client.models().list().models(), reference)
+    return findAmong(client, client.models().list().models(), reference)
         .map(ModelView::runId)
         .orElseGet(() -> RunLookup.find(client, reference).runId());
   }
@@ -45,9 +45,14 @@ public final class ModelLookup {
                     "No model has the label \"" + Words.printable(label) + "\"."));
   }
 
-  private static Optional<ModelView> findAmong(List<ModelView> models, String reference) {
-    if (reference.equals(RunLookup.LAST) && !models.isEmpty()) {
-      return Optional.of(models.get(0));
+  private static Optional<ModelView> findAmong(
+      TrainyardClient client, List<ModelView> models, String reference) {
+    if (reference.equals(RunLookup.LAST)) {
+      return client.people().own(models, ModelView::submittedBy).stream().findFirst();
+    }
+    if (models.stream().anyMatch(model -> model.submittedBy() != null)
+        || client.people().submitter() != null) {
+      return askMaster(client, reference);
     }
     Optional<ModelView> labelled = withLabel(models, reference);
     if (labelled.isPresent()) {
@@ -64,6 +69,18 @@ public final class ModelLookup {
           "\"" + Words.printable(reference) + "\" matches several models; give more of the id.");
     }
     return fitting.stream().findFirst();
+  }
+
+  /** Only the master has the rule for names that several people use. */
+  private static Optional<ModelView> askMaster(TrainyardClient client, String reference) {
+    try {
+      return Optional.of(client.models().find(reference));
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.MODEL_NOT_FOUND) {
+        throw e;
+      }
+      return Optional.empty();
+    }
   }
 
   private static Optional<ModelView> withLabel(List<ModelView> models, String label) {

@@ -1,6 +1,7 @@
 package io.trainyard.cli.model;
 
 import io.trainyard.cli.command.CommandContext;
+import io.trainyard.contract.model.ModelView;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -21,9 +22,10 @@ public final class ModelRemoveCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     var client = context.client();
-    String id = ModelLookup.find(client, model).id();
-    client.models().remove(id);
-    context.terminal().printSentence("Model " + id + " was removed.");
+    ModelView found = ModelLookup.find(client, model);
+    // The model's id could also mean an identical model of another person.
+    client.models().remove(found.runId());
+    context.terminal().printSentence("Model " + found.id() + " was removed.");
     return ExitCode.OK;
   }
 }

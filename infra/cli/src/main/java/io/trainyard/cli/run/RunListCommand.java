@@ -1,8 +1,8 @@
 package io.trainyard.cli.run;
 
-import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.EnumNames;
+import io.trainyard.cli.command.ListCommand;
 import io.trainyard.cli.command.ModelTypeNames;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
@@ -29,7 +29,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 @Command(name = "runs", mixinStandardHelpOptions = true)
-public final class RunListCommand extends ClusterCommand {
+public final class RunListCommand extends ListCommand {
   private static final int WIDE_TERMINAL = 110;
 
   @Option(names = "--state", paramLabel = "STATE", completionCandidates = StateNames.class)
@@ -80,8 +80,9 @@ public final class RunListCommand extends ClusterCommand {
   public Integer call() {
     ListLimit.check(limit);
     TrainyardClient client = context.client();
-    RunList runs = client.runs().list(query());
-    List<SearchView> folded = trials || json ? List.of() : searches(client);
+    RunList runs = mine ? RunLookup.listOwn(client, query()) : client.runs().list(query());
+    List<SearchView> folded =
+        trials || json ? List.of() : wanted(searches(client), SearchView::submittedBy);
     boolean byTime = sort == Sort.NEWEST || sort == Sort.OLDEST;
     List<SearchView> listed = byTime && !isFiltered() ? folded : List.of();
     DatasetNames datasets =
@@ -92,7 +93,7 @@ public final class RunListCommand extends ClusterCommand {
     RunTable table = RunTable.of(runs.runs(), datasets).with(listed, sort, limit);
     TerminalOutput output = context.terminal();
     boolean narrow = output.interactive() && output.width().getAsInt() < WIDE_TERMINAL;
-    String empty = isFiltered() ? "No runs match the filter." : "There are no runs yet.";
+    String empty = isFiltered() ? "No runs match the filter." : none("runs", "");
     output.printList(json, runs, table.table(context.times(), narrow), empty);
     if (!json) {
       ScoreText.caveat(SharedItems.of(runs.runs())).ifPresent(output::printSentence);

@@ -5,9 +5,11 @@ import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunList;
 import io.trainyard.contract.run.RunQuery;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.team.Person;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds the run that a user names by its id, {@code last}, its name or the first characters of its
- * id, in this order. A UsageException lists the runs if several match.
+ * id, in this order. A UsageException lists the runs if several match. Where people share the
+ * cluster, {@code last} is the caller's own, and the master resolves the rest.
  */
 public final class RunLookup {
   public static final String LAST = "last";
@@ -29,9 +32,29 @@ public final class RunLookup {
   public static RunView find(TrainyardClient client, String reference) {
     RunQuery all = RunQuery.all(SEARCH_LIMIT);
     // A search submits trials at any time, but `last` is the newest run that a user has submitted.
-    RunQuery query =
-        reference.equals(LAST) ? all.withTrials(RunQuery.NO_TRIALS) : all.with(reference);
-    return pick(reference, client.runs().list(query).runs());
+    if (reference.equals(LAST)) {
+      List<RunView> own = listOwn(client, all.withTrials(RunQuery.NO_TRIALS)).runs();
+      if (own.isEmpty() && client.runs().list(RunQuery.all(1)).total() > 0) {
+        throw missing("`last` is your own last run, and you have none. See `trainyard runs`.");
+      }
+      return pick(reference, own);
+    }
+    List<RunView> runs = client.runs().list(all.with(reference)).runs();
+    return runs.stream().anyMatch(run -> run.submittedBy() != null)
+        ? client.runs().find(reference)
+        : pick(reference, runs);
+  }
+
+  static RunList listOwn(TrainyardClient client, RunQuery query) {
+    try {
+      return client.runs().list(query.by(Person.ME));
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.INVALID_REQUEST) {
+        throw e;
+      }
+      // A master up to 0.5.0 knows no people, so all its runs are the caller's.
+      return client.runs().list(query);
+    }
   }
 
   /** The ids of the runs that these references name, without duplicates. */

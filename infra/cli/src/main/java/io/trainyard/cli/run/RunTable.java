@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A table of runs, in which a search can stand for its trials. */
 final class RunTable {
@@ -30,7 +31,8 @@ final class RunTable {
   private final List<Row> rows;
   private final DatasetNames datasets;
 
-  private record Row(Instant submittedAt, int priority, List<String> cells) {}
+  private record Row(
+      Instant submittedAt, int priority, @Nullable String submittedBy, List<String> cells) {}
 
   private RunTable(List<Row> rows, DatasetNames datasets) {
     this.rows = rows;
@@ -81,7 +83,7 @@ final class RunTable {
       }
       table.row(cells.toArray(String[]::new));
     }
-    return table;
+    return table.withPeople(rows, Row::submittedBy);
   }
 
   private Row row(SearchView search) {
@@ -91,6 +93,7 @@ final class RunTable {
     return new Row(
         search.submittedAt(),
         0,
+        search.submittedBy(),
         List.of(
             search.searchId(),
             name == null ? "-" : name,
@@ -109,6 +112,7 @@ final class RunTable {
     return new Row(
         run.submittedAt(),
         run.priority(),
+        run.submittedBy(),
         List.of(
             run.runId(),
             name == null ? "-" : name,

@@ -26,7 +26,8 @@ final class SearchControlCommand extends ClusterCommand {
   @Override
   public Integer call() {
     SearchesClient searches = context.client().searches();
-    SearchView now = request.apply(searches, SearchLookup.find(searches, search).searchId());
+    SearchView now =
+        request.apply(searches, SearchLookup.find(context.client(), search).searchId());
     String text =
         "Search %s is %s: %s"
             .formatted(

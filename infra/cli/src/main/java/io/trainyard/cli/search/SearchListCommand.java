@@ -1,7 +1,7 @@
 package io.trainyard.cli.search;
 
-import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.ListCommand;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.client.DatasetNames;
@@ -11,16 +11,18 @@ import io.trainyard.contract.search.SearchView;
 import picocli.CommandLine.Command;
 
 @Command(name = "list", mixinStandardHelpOptions = true)
-public final class SearchListCommand extends ClusterCommand {
+public final class SearchListCommand extends ListCommand {
   public SearchListCommand(CommandContext context) {
     super(context);
   }
 
   @Override
   public Integer call() {
-    SearchList searches = context.client().searches().list();
+    SearchList searches =
+        new SearchList(
+            wanted(context.client().searches().list().searches(), SearchView::submittedBy));
     DatasetNames datasets = datasetNames(searches.searches().stream().map(SearchView::dataset));
-    String empty = "There are no searches yet. See `trainyard search --help`.";
+    String empty = none("searches", "See `trainyard search --help`.");
     return answer(searches, table(searches, datasets), empty);
   }
 
@@ -40,6 +42,6 @@ public final class SearchListCommand extends ClusterCommand {
           ScoreText.value(search.bestScore()),
           context.times().age(search.submittedAt()));
     }
-    return table;
+    return table.withPeople(searches.searches(), SearchView::submittedBy);
   }
 }

@@ -21,7 +21,7 @@ public final class SearchRemoveCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     SearchesClient searches = context.client().searches();
-    String id = SearchLookup.find(searches, search).searchId();
+    String id = SearchLookup.find(context.client(), search).searchId();
     searches.remove(id);
     context.terminal().print("Search " + id + " was removed.");
     return ExitCode.OK;

@@ -28,7 +28,7 @@ public final class SearchShowCommand extends ClusterCommand {
 
   @Override
   public Integer call() {
-    SearchView view = SearchLookup.find(context.client().searches(), search);
+    SearchView view = SearchLookup.find(context.client(), search);
     if (json) {
       context.terminal().printJson(view);
     } else {
@@ -42,6 +42,7 @@ public final class SearchShowCommand extends ClusterCommand {
     TimeFormat timeFormat = context.times();
     line("search", view.searchId());
     line("name", view.name());
+    line("person", view.submittedBy());
     String state = output.style().state(view.state()) + ": " + Words.safe(view.reason());
     output.printField("state", LABEL_WIDTH, state);
     line("model", ModelNames.PLAIN.of(view));

@@ -1,10 +1,14 @@
 package io.trainyard.cli.text;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.team.Person;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A table with aligned columns. It replaces control characters in cells. For one thread. */
 public final class Table {
@@ -28,6 +32,22 @@ public final class Table {
     }
     rows.add(List.of(cells).stream().map(Words::safe).toList());
     return this;
+  }
+
+  /** Adds the column of people unless everything is the host's. There is one thing for each row. */
+  public <T> Table withPeople(List<T> things, Function<T, @Nullable String> submittedBy) {
+    if (things.stream().allMatch(thing -> submittedBy.apply(thing) == null)) {
+      return this;
+    }
+    Table wider = new Table(append(header, "~PERSON"));
+    for (int i = 0; i < rows.size(); i++) {
+      wider.row(append(rows.get(i), Person.nameOf(submittedBy.apply(things.get(i)))));
+    }
+    return wider;
+  }
+
+  private static String[] append(List<String> cells, String last) {
+    return Stream.concat(cells.stream(), Stream.of(last)).toArray(String[]::new);
   }
 
   public boolean isEmpty() {

@@ -1,6 +1,7 @@
 package io.trainyard.cli.train;
 
 import io.trainyard.cli.dataset.DatasetStoreCall;
+import io.trainyard.client.DatasetNames;
 import io.trainyard.client.DatasetsClient;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.StoreAnswer;
@@ -18,7 +19,8 @@ public record DatasetPreparation(DatasetsClient datasets, PreparationView view) 
   public String prepare(String wanted) throws InterruptedException {
     if (!wanted.equals(TaskRequest.DEFAULT_DATASET)) {
       DatasetView found = datasets.find(wanted);
-      return found.hasName(wanted) ? wanted : found.id();
+      String name = DatasetNames.inFull(wanted, found);
+      return found.hasName(name) ? name : found.id();
     }
     boolean present =
         datasets.list().datasets().stream().anyMatch(dataset -> dataset.hasName(wanted));

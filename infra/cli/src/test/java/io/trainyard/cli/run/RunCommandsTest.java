@@ -223,7 +223,7 @@ class RunCommandsTest {
 
     assertThat(cluster.run("show", "last")).isZero();
 
-    assertThat(asked.get(0)).endsWith("&trials=none");
+    assertThat(asked.get(0)).endsWith("&trials=none&submittedBy=me");
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.team.Denial;
+import io.trainyard.contract.team.Person;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -48,6 +49,10 @@ public final class Calls {
     this.http = http;
     this.config = config;
     this.check = check;
+  }
+
+  public boolean hasTokenOfPerson() {
+    return config.token().startsWith(Person.TOKEN_PREFIX);
   }
 
   /** The same calls with this value in the header User-Agent. */

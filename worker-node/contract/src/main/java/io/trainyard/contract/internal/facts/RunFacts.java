@@ -81,6 +81,7 @@ public record RunFacts(
     return present(
         fact("run", run.runId()),
         fact("name", run.name()),
+        fact("person", run.submittedBy()),
         fact("tags", String.join(", ", run.tags())),
         fact("notes", run.notes()),
         fact("parent", run.parent(), parent -> parent(parent, sentences)),

@@ -54,7 +54,7 @@ final class RunsCsv {
     HyperparameterCatalog.all().stream()
         .sorted(Comparator.comparingInt(APPENDED::indexOf))
         .forEachOrdered(setting -> columns.add(setting.key(), run -> value(setting, run)));
-    return columns;
+    return columns.add("submittedBy", RunView::submittedBy);
   }
 
   private static void addResult(CsvColumns<RunView> columns) {

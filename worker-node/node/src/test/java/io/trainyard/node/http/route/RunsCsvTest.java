@@ -48,6 +48,6 @@ class RunsCsvTest {
                 + "baseline,modelId,trainedEpochs,epochs,batchSize,learningRate,seed,encoder,recipe,"
                 + "trees,units,filters,dropout,optimizer,weightDecay,schedule,warmupEpochs,"
                 + "classWeights,folds,shift,rotation,zoom,mirror,brightness,patience,keep,"
-                + "fineTune,answer,gradient,layers,labelSmoothing,clipNorm");
+                + "fineTune,answer,gradient,layers,labelSmoothing,clipNorm,submittedBy");
   }
 }

@@ -1,0 +1,30 @@
+"""A person who uses a shared cluster."""
+
+from dataclasses import dataclass
+
+from .rest import Rest, path
+
+_TOKEN_PREFIX = "tyu_"
+
+
+@dataclass(frozen=True)
+class Person:
+    """`role` is "viewer", "member" or "admin". The cluster's own token has the name "host"."""
+
+    name: str
+    role: str
+    max_bytes: int | None = None
+
+
+def caller(rest: Rest) -> Person:
+    """The host asks nothing, since a master up to 0.5.0 knows no people."""
+    if not rest.token().startswith(_TOKEN_PREFIX):
+        return Person("host", "admin")
+    found = rest.get(path("me"))
+    return Person(found["name"], found["role"].lower(), found.get("maxBytes"))
+
+
+def submitter(rest: Rest) -> str | None:
+    """What the things of the caller have as `submittedBy`."""
+    name = caller(rest).name
+    return None if name == "host" else name
