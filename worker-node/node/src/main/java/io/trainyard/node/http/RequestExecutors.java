@@ -48,7 +48,8 @@ public record RequestExecutors(
         new RequestExecutor("calls", 16, 256, registry),
         new RequestExecutor("histories", 4, 64, registry),
         new RequestExecutor("probes", 6, 64, registry),
-        new RequestExecutor("transfers", 4, 8, registry),
+        // A whole class may upload its datasets in the same minute.
+        new RequestExecutor("transfers", 4, 64, registry),
         new RequestExecutor("predictions", 1, 16, registry),
         new RequestExecutor("rows", 8, 256, registry),
         new RequestExecutor("batches", 4, 8, registry),

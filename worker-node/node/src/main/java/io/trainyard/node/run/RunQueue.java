@@ -34,6 +34,10 @@ public record RunQueue(
     return run.spec().submittedBy() == null && run.priority() > 0;
   }
 
+  public int size() {
+    return lanes.values().stream().mapToInt(Map::size).sum();
+  }
+
   /** Returns -1 for a person who has had no turn. */
   public long lastTurn(String person) {
     return turns.getOrDefault(person, -1L);

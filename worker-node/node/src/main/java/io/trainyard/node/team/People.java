@@ -66,6 +66,7 @@ public record People(TokenRows rows) {
   /** Returns empty if the token is unknown or revoked. */
   public Optional<Caller> withSecret(String secret) {
     return rows.withSecret(secret)
+        .filter(row -> row.grant() != null)
         .flatMap(
             row ->
                 find(row.name())

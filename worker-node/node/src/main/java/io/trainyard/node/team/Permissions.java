@@ -67,7 +67,9 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
           Route.WARM_CACHE,
           List.of("dataset"),
           Route.DATASET_ITEMS,
-          List.of("model"));
+          List.of("model"),
+          Route.MODEL_IMPROVEMENT,
+          List.of("since"));
 
   public People people() {
     return storage.people();

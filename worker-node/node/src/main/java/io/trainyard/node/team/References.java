@@ -38,7 +38,7 @@ record References(Person person, RunRegistry registry, Datasets datasets, Upload
   Optional<Thing> find(String kind, String reference) {
     return switch (kind) {
       case "run" -> run(scope -> new RunResolver(registry, scope).find(reference));
-      case "model" -> run(scope -> new ModelResolver(registry, scope).find(reference));
+      case "model", "since" -> run(scope -> new ModelResolver(registry, scope).find(reference));
       case "search" -> search(reference);
       case "dataset" -> dataset(reference);
       case "upload" -> upload(reference);

@@ -73,7 +73,7 @@ public final class DemandSignal {
 
   /** A search submits its trials only when a worker is free. */
   private static boolean hasWork(RunRegistry registry) {
-    return !registry.queued().isEmpty()
+    return !registry.queued().lanes().isEmpty()
         || !registry.dispatched().isEmpty()
         || registry.searches().active().stream()
             .anyMatch(search -> search.phase() != Search.Phase.PAUSED);

@@ -2,6 +2,7 @@ package io.trainyard.node.master.dispatch;
 
 import io.trainyard.node.run.Attempt;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.time.MonotonicTimer;
 import java.time.Duration;
@@ -55,10 +56,7 @@ final class RetryBackoff {
   }
 
   private static boolean isQueued(RunRegistry registry, String runId) {
-    return registry
-        .find(runId)
-        .map(run -> registry.queued().containsKey(run.queuePosition()))
-        .orElse(false);
+    return registry.find(runId).map(run -> run.phase() instanceof RunPhase.Queued).orElse(false);
   }
 
   private long delayNanos(int failures) {
