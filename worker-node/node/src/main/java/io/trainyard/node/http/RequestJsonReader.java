@@ -10,6 +10,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.VersionRequest;
@@ -20,6 +21,7 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchRequest;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
@@ -57,6 +59,15 @@ public final class RequestJsonReader {
       throw invalidRequest("The body must be a JSON object.", null, null);
     }
     return value;
+  }
+
+  /** Returns the fields of a body that {@link #read} has accepted. */
+  static ObjectNode fields(byte[] json) {
+    try {
+      return (ObjectNode) Json.tree(json);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Whether a request or an object in it accepts fields that are not components of its record. */

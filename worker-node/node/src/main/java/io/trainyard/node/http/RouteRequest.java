@@ -152,7 +152,7 @@ public record RouteRequest(
     if (admission.submitter() == null) {
       return body;
     }
-    ObjectNode fields = RequestJsonReader.read(bytes, ObjectNode.class);
+    ObjectNode fields = RequestJsonReader.fields(bytes);
     // A search has the field in its "run".
     ObjectNode holder = fields.get("run") instanceof ObjectNode run ? run : fields;
     String dataset = holder.path("dataset").textValue();
