@@ -70,9 +70,10 @@ public record ServiceEndpoints(
     return isEmbedded() ? 1 : Math.min(2, servicesOf(ServiceKind.CASSANDRA).size());
   }
 
-  /** Returns whether there are only nodes, which keep their state in a folder. */
+  /** Returns whether the nodes keep their state in a folder, and not in services. */
   public boolean isEmbedded() {
-    return clientPorts.keySet().stream().allMatch(service -> service.kind().isNode());
+    return clientPorts.keySet().stream()
+        .allMatch(service -> service.kind().isNode() || service.kind() == ServiceKind.GATEWAY);
   }
 
   /** Returns empty in the embedded mode. */

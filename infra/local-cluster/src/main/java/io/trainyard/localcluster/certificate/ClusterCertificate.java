@@ -35,6 +35,22 @@ public record ClusterCertificate(Path keyStore, Path trustStore) {
     return in(folder.root().resolve(FOLDER), folder.passwordFile());
   }
 
+  /** Lets invitations stay valid when the data moves. The password opens the certificate. */
+  public static void copySharing(LocalClusterFolder from, LocalClusterFolder to)
+      throws IOException {
+    if (Files.exists(from.sharedClusterFile())) {
+      ClusterCertificate own = of(from);
+      PrivateFolder.create(to.root().resolve(FOLDER));
+      for (Path file :
+          List.of(from.passwordFile(), own.keyStore, own.trustStore, from.sharedClusterFile())) {
+        Files.copy(
+            file,
+            to.root().resolve(from.root().relativize(file)),
+            StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
+  }
+
   public static void delete(LocalClusterFolder folder) throws IOException {
     PatientFiles.deleteTree(folder.root().resolve(FOLDER));
   }
@@ -44,7 +60,7 @@ public record ClusterCertificate(Path keyStore, Path trustStore) {
    *
    * @param passwordFile the file with the password of both stores
    */
-  static ClusterCertificate in(Path folder, Path passwordFile) throws IOException {
+  public static ClusterCertificate in(Path folder, Path passwordFile) throws IOException {
     ClusterCertificate certificate =
         new ClusterCertificate(folder.resolve("key.p12"), folder.resolve("trusted.p12"));
     if (!Files.exists(certificate.keyStore)) {
@@ -62,6 +78,11 @@ public record ClusterCertificate(Path keyStore, Path trustStore) {
     } catch (GeneralSecurityException e) {
       throw new IOException("The certificate " + keyStore + " cannot be read", e);
     }
+  }
+
+  /** Returns a secret that only those have who can read the key, and no other computer. */
+  public static String proofOfKey(Path keyStore) throws IOException {
+    return Fingerprint.of(Files.readAllBytes(keyStore));
   }
 
   private void create(Path passwordFile) throws IOException {

@@ -3,22 +3,26 @@ package io.trainyard.localcluster.certificate;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.process.HomeLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.stream.Stream;
 
-/** The secrets of the default and the full local cluster, which have the same access token. */
+/** The secrets of the embedded mode and the local clusters, which have the same access token. */
 public record LocalSecrets(TrainyardHome home) {
   /** Returns whether other computers may have got them since the sharing began. */
   public boolean areShared() {
     return folders().stream().anyMatch(folder -> Files.exists(folder.sharedClusterFile()));
   }
 
-  /** Forgets the invitations and the computers that have joined. */
+  /**
+   * Forgets the invitations and the computers that have joined. The tokens of people are revoked
+   * before the next sharing begins, because no master may run now.
+   */
   public void endSharing() throws IOException {
+    PrivateFile.write(home.sharingEndedFile(), "");
     for (LocalClusterFolder folder : folders()) {
       PatientFiles.delete(folder.sharedClusterFile());
     }
@@ -51,7 +55,7 @@ public record LocalSecrets(TrainyardHome home) {
   }
 
   private List<LocalClusterFolder> folders() {
-    return Stream.of(Topology.standard(), Topology.full())
+    return Topology.withOwnData().stream()
         .map(topology -> new LocalClusterFolder(home.localClusterFolder(topology.name())))
         .toList();
   }

@@ -73,6 +73,16 @@ public record TrainyardHome(Path folder) {
     return folder.resolve("joined");
   }
 
+  /** Exists while this computer uses the cluster of another one without lending its cores. */
+  public Path remoteClusterFile() {
+    return folder.resolve("remote.json");
+  }
+
+  /** Exists from the end of a sharing until the tokens that people had then are revoked. */
+  public Path sharingEndedFile() {
+    return folder.resolve("sharing-ended");
+  }
+
   /** The bearer token. Created at first use. */
   public LocalAccessToken token() throws IOException {
     return LocalAccessToken.in(folder);

@@ -1,5 +1,7 @@
 package io.trainyard.localcluster.join;
 
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
@@ -7,9 +9,11 @@ import io.trainyard.localcluster.control.LocalClusterShutdown;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.data.LocalClusterFolder;
+import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.sharing.ClusterMembers;
 import io.trainyard.localcluster.sharing.GatewayAddress;
+import io.trainyard.localcluster.sharing.GatewayClient;
 import io.trainyard.localcluster.sharing.GatewayRefusal;
 import io.trainyard.localcluster.sharing.Invitation;
 import io.trainyard.localcluster.sharing.JoinException;
@@ -33,15 +37,55 @@ public record Guest(TrainyardHome own) {
     UNKNOWN_THERE
   }
 
-  /** Returns the name that this computer has got. */
+  /** Returns the name that this computer has got, or that of the person if it does not lend. */
   public String join(Invitation invitation, String name) throws IOException, InterruptedException {
     JoinedHome joined = new JoinedHome(own);
+    if (joined.exists()) {
+      throw new JoinException(
+          Obstacle.IN_USE,
+          "This computer has already joined a cluster; type `trainyard leave` first.");
+    }
+    if (!invitation.token().lends()) {
+      RemoteCluster remote =
+          invitation
+              .gateway()
+              .call(invitation.token().fingerprint(), client -> remote(invitation, client));
+      PrivateFile.writeJson(own.remoteClusterFile(), remote);
+      return remote.person();
+    }
     refuseIfInUse();
     joined.checkSpace();
     JoinedCluster cluster = ask(invitation, name);
     new LocalClusterShutdown(new SupervisorClient(own)).shutDown();
     joined.create(cluster);
+    leaveRemote();
     return cluster.membership().computer();
+  }
+
+  private static RemoteCluster remote(Invitation invitation, GatewayClient client)
+      throws IOException {
+    JoinToken token = invitation.token();
+    GatewayAddress gateway = invitation.gateway();
+    try {
+      String person = client.me(token.secret()).name();
+      return new RemoteCluster(
+          gateway.hosts(),
+          gateway.port(),
+          token.fingerprint(),
+          client.publicKeyPin(),
+          person,
+          token.secret());
+    } catch (TrainyardException e) {
+      throw new JoinException(
+          e.code() == ErrorCode.UNAUTHORIZED ? Obstacle.EXPIRED : Obstacle.NOT_SHARED,
+          e.problem().detail(),
+          e);
+    }
+  }
+
+  /** Forgets the {@link RemoteCluster}, if there is one. Its invitation stays valid. */
+  public void leaveRemote() throws IOException {
+    PatientFiles.delete(own.remoteClusterFile());
   }
 
   /** Recognises a refusal by the start of its sentence, which is the same in all versions. */
@@ -85,7 +129,7 @@ public record Guest(TrainyardHome own) {
     }
   }
 
-  /** Returns empty unless it has joined one. */
+  /** Returns empty unless it lends its cores to one. */
   public Optional<JoinedCluster> cluster() throws IOException {
     JoinedHome joined = new JoinedHome(own);
     return joined.exists()

@@ -1,42 +1,76 @@
 package io.trainyard.localcluster.join;
 
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.PersonRequest;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.certificate.ClusterCertificate;
 import io.trainyard.localcluster.control.StatusWatch;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.ClusterFile;
 import io.trainyard.localcluster.home.TrainyardHome;
-import io.trainyard.localcluster.sharing.ComputerAddresses;
-import io.trainyard.localcluster.sharing.GatewayAddress;
-import io.trainyard.localcluster.sharing.GatewayClient;
 import io.trainyard.localcluster.sharing.Invitation;
-import io.trainyard.localcluster.sharing.JoinToken;
+import io.trainyard.localcluster.sharing.JoinedComputer;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Opens the running cluster to other computers, and invites one. Blocking. */
+/** Opens the running cluster to other computers, and invites and removes them. Blocking. */
 public record Inviter(TrainyardHome home) {
   private static final Duration LONGEST = Duration.ofMinutes(2);
 
+  /** Invites one computer that lends its cores and gets the rights of the host. */
   public Invitation invite() throws IOException {
-    LocalClusterFolder folder =
-        new LocalClusterFolder(
-            home.localClusterFolder(ClusterFile.read(home.clusterFile()).topology()));
-    String password = folder.login().password();
-    String fingerprint = ClusterCertificate.of(folder).fingerprint(password);
-    new SupervisorClient(home).share();
-    int port = awaitGateway();
-    String secret = new GatewayClient("127.0.0.1", port, fingerprint).invite(password);
-    List<String> addresses = ComputerAddresses.ofThisComputer();
-    if (addresses.isEmpty()) {
-      throw new LocalClusterException("This computer is in no network, so no other one can join.");
+    return open(true).invite();
+  }
+
+  /** Adds or changes a person, and invites them. Only a cluster takes a computer that lends. */
+  public Invitation invite(String person, PersonRequest request, boolean lends) throws IOException {
+    String name = Person.checkName(person);
+    return open(lends).invite(name, request, lends);
+  }
+
+  /** Returns the computers that lend their cores; none unless Trainyard runs and is shared. */
+  public List<JoinedComputer> computers() throws IOException {
+    return isShared() ? gateway().computers() : List.of();
+  }
+
+  /** Disconnects a lending computer at once, and revokes its token. */
+  public void removeComputer(String name) throws IOException {
+    if (!isShared()) {
+      throw new LocalClusterException("No shared cluster runs on this computer.");
     }
-    return new Invitation(new GatewayAddress(addresses, port), new JoinToken(secret, fingerprint));
+    gateway().removeComputer(name);
+  }
+
+  private boolean isShared() throws IOException {
+    return Files.exists(home.clusterFile()) && Files.exists(folder().sharedClusterFile());
+  }
+
+  private HostedGateway open(boolean lends) throws IOException {
+    if (lends && folder().equals(LocalClusterFolder.of(home, Topology.embedded()))) {
+      throw new LocalClusterException(
+          "Only a cluster takes computers that lend their cores; `trainyard up` moves the data into one.");
+    }
+    // This creates the certificate, for which the supervisor's answer would take too long.
+    var unused = ClusterCertificate.of(folder());
+    new SupervisorClient(home).share();
+    return gateway();
+  }
+
+  private HostedGateway gateway() throws IOException {
+    return HostedGateway.at(
+        awaitGateway(), ClusterCertificate.of(folder()), folder().login().password());
+  }
+
+  private LocalClusterFolder folder() throws IOException {
+    return new LocalClusterFolder(
+        home.localClusterFolder(ClusterFile.read(home.clusterFile()).topology()));
   }
 
   /** Returns the port of the gateway when it is ready. */

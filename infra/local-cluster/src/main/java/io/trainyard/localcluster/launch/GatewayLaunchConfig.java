@@ -29,9 +29,11 @@ record GatewayLaunchConfig(LocalClusterConfig config) {
             config.folder().kafkaClusterId(),
             config.folder().login().password(),
             config.home().token().secret(),
-            services(),
+            config.endpoints().hostPort(new Service(ServiceKind.MASTER, 1)),
+            config.topology().isEmbedded() ? Map.of() : services(),
             config.folder().sharedClusterFile().toString(),
-            ClusterCertificate.of(config.folder()).keyStore().toString());
+            ClusterCertificate.of(config.folder()).keyStore().toString(),
+            config.home().sharingEndedFile().toString());
     return command(gateway, GatewayMain.class, settings);
   }
 

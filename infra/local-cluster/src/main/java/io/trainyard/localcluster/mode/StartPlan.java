@@ -62,9 +62,9 @@ public record StartPlan(
 
   private void checkMove(Topology from, long freeBytes) throws IOException {
     LocalClusterFolder folder = LocalClusterFolder.of(mode.home(), from);
-    if (Files.exists(folder.sharedClusterFile())) {
+    if (from.isCluster() && Files.exists(folder.sharedClusterFile())) {
       throw new LocalClusterException(
-          "The cluster is shared, and other computers cannot join the embedded mode. Type"
+          "The cluster is shared, and no computer can lend its cores to the embedded mode. Type"
               + " `trainyard unshare` first.");
     }
     // The factor is 2, because Cassandra first writes a log, and the target may compress less.

@@ -7,6 +7,7 @@ import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.Topology;
+import io.trainyard.localcluster.certificate.ClusterCertificate;
 import io.trainyard.localcluster.data.DataLayoutFingerprint;
 import io.trainyard.localcluster.data.FileTree;
 import io.trainyard.localcluster.data.LocalClusterFolder;
@@ -120,6 +121,7 @@ public final class DataMove {
   private void build(Installation installation) throws IOException, InterruptedException {
     var unused = copy.prepare(DataLayoutFingerprint.of(to), Clock.systemUTC());
     copy.takeClusterIdOf(source);
+    ClusterCertificate.copySharing(source, copy);
     boolean toCluster = to.isCluster();
     LocalCluster services =
         LocalCluster.startForMove(

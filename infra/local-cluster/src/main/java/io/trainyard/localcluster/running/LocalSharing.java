@@ -28,10 +28,6 @@ public final class LocalSharing {
   /** Starts the gateway unless it runs. Returns before it is ready. */
   public synchronized void open() throws IOException {
     checkOwnCluster();
-    if (services.config().topology().isEmbedded()) {
-      throw new LocalClusterException(
-          "Only a cluster can be shared; `trainyard up --share` moves the data into one.");
-    }
     if (services.config().endpoints().servicesOf(ServiceKind.GATEWAY).isEmpty()) {
       Path file = services.config().folder().sharedClusterFile();
       if (!Files.exists(file)) {

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.sharing;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.localcluster.home.PrivateFile;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The invitations to a cluster and the computers that have joined it, in a file that exists while
@@ -25,14 +27,22 @@ public final class ClusterMembers {
 
   private final Path file;
   private final Clock clock;
-  private Content content;
+  private volatile Content content;
 
   /** Secrets are stored as hashes. */
-  private record Content(List<Invitation> invitations, List<Computer> computers) {}
+  record Content(List<Invited> invitations, List<Computer> computers) {}
 
-  private record Invitation(String secretHash, Instant until) {}
+  /** Without a person, the computer gets the rights of the host. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Invited(String secretHash, Instant until, @Nullable String person) {}
 
-  private record Computer(String name, String secretHash, Instant joined) {}
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Computer(
+      String name,
+      String secretHash,
+      Instant joined,
+      @Nullable String person,
+      @Nullable String tokenId) {}
 
   /**
    * @param file which is empty if nobody has been invited yet
@@ -46,12 +56,17 @@ public final class ClusterMembers {
             : new Content(List.of(), List.of());
   }
 
+  Content content() {
+    return content;
+  }
+
   /** Returns the secret of a new invitation, which admits one computer. */
-  synchronized String invite() throws IOException {
+  synchronized String invite(@Nullable String person) throws IOException {
     String secret = Secrets.random();
-    List<Invitation> invitations = new ArrayList<>(content.invitations());
+    List<Invited> invitations = new ArrayList<>(content.invitations());
     invitations.removeIf(old -> old.until().isBefore(clock.instant()));
-    invitations.add(new Invitation(Secrets.hash(secret), clock.instant().plus(INVITATION_VALID)));
+    invitations.add(
+        new Invited(Secrets.hash(secret), clock.instant().plus(INVITATION_VALID), person));
     save(new Content(invitations, content.computers()));
     return secret;
   }
@@ -59,24 +74,23 @@ public final class ClusterMembers {
   /**
    * Uses up an invitation.
    *
-   * @param wanted gets a number if another computer has this name
-   * @param host the name of the sharing computer
+   * @param name a {@link #freeName}
    * @return the secret of the computer
    * @throws GatewayRefusal if there is no such invitation
    */
-  synchronized String join(String invitation, String wanted, String host) throws IOException {
-    Invitation found = valid(invitation);
-    String name = freeName(wanted, host);
+  synchronized String join(String invitation, String name, @Nullable String tokenId)
+      throws IOException {
+    Invited found = valid(invitation);
     String secret = Secrets.random();
-    List<Invitation> invitations = new ArrayList<>(content.invitations());
-    invitations.remove(found);
     List<Computer> computers = new ArrayList<>(content.computers());
-    computers.add(new Computer(name, Secrets.hash(secret), clock.instant()));
-    save(new Content(invitations, computers));
+    computers.add(
+        new Computer(name, Secrets.hash(secret), clock.instant(), found.person(), tokenId));
+    save(new Content(without(content.invitations(), List.of(found)), computers));
     return secret;
   }
 
-  private String freeName(String wanted, String host) {
+  /** Adds a number if the sharing computer or another one has the wanted name. */
+  synchronized String freeName(String wanted, String host) {
     return Stream.concat(
             Stream.of(wanted),
             IntStream.rangeClosed(2, content.computers().size() + 2)
@@ -91,11 +105,11 @@ public final class ClusterMembers {
   }
 
   /** Throws a {@link GatewayRefusal} if there is no such invitation. */
-  synchronized void checkInvitation(String invitation) {
-    var unused = valid(invitation);
+  @Nullable String invitedPerson(String invitation) {
+    return valid(invitation).person();
   }
 
-  private Invitation valid(String invitation) {
+  private Invited valid(String invitation) {
     String hash = Secrets.hash(invitation);
     return content.invitations().stream()
         .filter(
@@ -109,7 +123,7 @@ public final class ClusterMembers {
                         + " --share` on the other computer to get a new one."));
   }
 
-  synchronized Optional<String> computer(String secret) {
+  Optional<String> computer(String secret) {
     String hash = Secrets.hash(secret);
     return content.computers().stream()
         .filter(computer -> computer.secretHash().equals(hash))
@@ -117,13 +131,20 @@ public final class ClusterMembers {
         .findFirst();
   }
 
-  synchronized void remove(String name) throws IOException {
+  List<JoinedComputer> computers() {
+    return content.computers().stream()
+        .map(computer -> new JoinedComputer(computer.name(), computer.person(), computer.joined()))
+        .toList();
+  }
+
+  synchronized void remove(List<Invited> invitations, List<Computer> computers) throws IOException {
     save(
         new Content(
-            content.invitations(),
-            content.computers().stream()
-                .filter(computer -> !computer.name().equals(name))
-                .toList()));
+            without(content.invitations(), invitations), without(content.computers(), computers)));
+  }
+
+  private static <T> List<T> without(List<T> all, List<T> removed) {
+    return all.stream().filter(one -> !removed.contains(one)).toList();
   }
 
   /** Without the file, the cluster is no longer shared, and this process is about to end. */

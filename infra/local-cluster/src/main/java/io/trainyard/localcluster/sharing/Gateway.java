@@ -1,28 +1,38 @@
 package io.trainyard.localcluster.sharing;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.trainyard.contract.port.PortOwners;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.Problem;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.team.Person;
+import io.trainyard.localcluster.certificate.ClusterCertificate;
 import io.trainyard.localcluster.sharing.GatewayRequest.Action;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the requests of other computers, and connects those that have joined with the services of
- * the cluster. Thread-safe.
+ * Answers the requests of other computers. Connects those that have joined with the services of the
+ * cluster, and the HTTP clients of people with the master. Thread-safe.
  */
 final class Gateway implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
@@ -30,17 +40,23 @@ final class Gateway implements AutoCloseable {
   /** How long a client that has not logged in may take to send its request. */
   static final int REQUEST_MILLIS = 5_000;
 
-  private static final int MAX_STRANGERS = 64;
-  private static final int CONNECT_MILLIS = 5_000;
+  static final int MAX_STRANGERS = 64;
+
+  /** Twice the open requests that the master allows a person, since clients keep idle ones. */
+  static final int MAX_CONNECTIONS_OF_A_PERSON = 128;
+
+  private static final Pattern HTTP_REQUEST = Pattern.compile("[A-Z]+ \\S+ HTTP/1\\.[01]\r?");
 
   private final GatewayConfig config;
+  private final Admissions admissions;
   private final ClusterMembers members;
   private final ServerSocket server;
   private final ComputerConnections connections;
   private final ExecutorService threads;
   private final ScheduledExecutorService timer;
+  private final String proofOfKey;
   private final Semaphore strangers = new Semaphore(MAX_STRANGERS);
-  private final PortOwners owners = PortOwners.ofThisComputer();
+  private final Map<String, Semaphore> people = new ConcurrentHashMap<>();
 
   /**
    * @param server with the certificate of the cluster
@@ -48,35 +64,31 @@ final class Gateway implements AutoCloseable {
    * @param timer ends requests that take too long
    */
   Gateway(
-      GatewayConfig config,
-      ClusterMembers members,
+      Admissions admissions,
       ServerSocket server,
-      ComputerConnections connections,
       ExecutorService threads,
-      ScheduledExecutorService timer) {
-    this.config = config;
-    this.members = members;
+      ScheduledExecutorService timer)
+      throws IOException {
+    this.config = admissions.master().config();
+    this.admissions = admissions;
+    this.members = admissions.members();
     this.server = server;
-    this.connections = connections;
+    this.connections = admissions.connections();
     this.threads = threads;
     this.timer = timer;
+    this.proofOfKey = ClusterCertificate.proofOfKey(Path.of(config.keyStore()));
   }
 
   void run() throws IOException {
     while (!server.isClosed()) {
-      Socket socket;
+      // A crowd waits in the backlog, where it costs no thread and its time limits have not begun.
+      strangers.acquireUninterruptibly();
       try {
-        socket = server.accept();
+        start(server.accept());
       } catch (IOException e) {
-        if (server.isClosed()) {
-          return;
+        if (!server.isClosed()) {
+          throw e;
         }
-        throw e;
-      }
-      if (strangers.tryAcquire()) {
-        start(socket);
-      } else {
-        Relay.close(socket);
       }
     }
   }
@@ -91,16 +103,19 @@ final class Gateway implements AutoCloseable {
   }
 
   private void serve(Socket socket) {
-    @Nullable Forwarding forwarding = null;
+    @Nullable Runnable relay = null;
     // A timeout of the socket would start again with each byte.
-    Future<?> limit =
-        timer.schedule(() -> Relay.abort(socket), REQUEST_MILLIS, TimeUnit.MILLISECONDS);
+    Future<?> limit = abortSoon(socket);
     try {
       socket.setTcpNoDelay(true);
-      GatewayRequest request = MessageLine.read(socket, GatewayRequest.class);
-      limit.cancel(false);
-      socket.setSoTimeout(REQUEST_MILLIS);
-      forwarding = answer(socket, request);
+      byte[] line = MessageLine.line(socket);
+      if (HTTP_REQUEST.matcher(new String(line, ISO_8859_1)).matches()) {
+        relay = admit(socket, HttpHead.read(line, socket));
+      } else {
+        GatewayRequest request = MessageLine.parse(line, GatewayRequest.class);
+        limit.cancel(false);
+        relay = answer(socket, request);
+      }
     } catch (IOException e) {
       LOG.atDebug()
           .setCause(e)
@@ -109,26 +124,78 @@ final class Gateway implements AutoCloseable {
     } finally {
       limit.cancel(false);
       strangers.release();
-      if (forwarding == null) {
+      if (relay == null) {
         Relay.close(socket);
       }
     }
-    if (forwarding != null) {
-      forward(socket, forwarding);
+    if (relay != null) {
+      relay.run();
     }
   }
 
-  /** A connection of a computer to a service. */
-  private record Forwarding(String computer, String link, Socket service) {}
+  private Future<?> abortSoon(Socket socket) {
+    return timer.schedule(() -> Relay.abort(socket), REQUEST_MILLIS, TimeUnit.MILLISECONDS);
+  }
 
-  /** Sends the answer. Returns the connection to forward to, if there is one. */
-  private @Nullable Forwarding answer(Socket socket, GatewayRequest request) throws IOException {
+  /** Returns the relay to the master if the request has the token of a person, else refuses it. */
+  private @Nullable Runnable admit(Socket socket, HttpHead head) throws IOException {
+    @Nullable Socket master = null;
+    Problem problem;
+    try {
+      master = GatewayMaster.connect(config.master());
+      return relayOf(
+          GatewayMaster.me(master, head.header("Authorization").orElse("")), socket, master, head);
+    } catch (TrainyardException e) {
+      problem = e.problem();
+    } catch (IOException e) {
+      LOG.atDebug().setCause(e).log("the master cannot check a token");
+      problem =
+          Problem.of(
+              ErrorCode.MASTER_UNAVAILABLE, "The master does not answer; try again in a moment.");
+    }
+    if (master != null) {
+      Relay.close(master);
+    }
+    HttpAnswer.refuse(socket, problem);
+    // Closing with an unread body would reset the connection before the client has the answer.
+    socket.shutdownOutput();
+    socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+    return null;
+  }
+
+  private Runnable relayOf(Person person, Socket socket, Socket master, HttpHead head) {
+    Semaphore places =
+        people.computeIfAbsent(person.name(), name -> new Semaphore(MAX_CONNECTIONS_OF_A_PERSON));
+    if (!places.tryAcquire()) {
+      throw new TrainyardException(
+          ErrorCode.TOO_MANY_STREAMS,
+          "A person can have " + MAX_CONNECTIONS_OF_A_PERSON + " connections; close one.");
+    }
+    return () -> {
+      try {
+        // A client that has vanished would keep its place after the master has closed.
+        relay(
+            socket,
+            master,
+            head.text(),
+            () -> {},
+            () -> {
+              var unused = abortSoon(socket);
+            });
+      } finally {
+        places.release();
+      }
+    };
+  }
+
+  /** Sends the answer. Returns the relay to a service, if the request was for one. */
+  private @Nullable Runnable answer(Socket socket, GatewayRequest request) throws IOException {
     try {
       if (request.action() == Action.CONNECT) {
-        return accept(socket, connect(request));
+        return connect(socket, request);
       }
       MessageLine.write(socket, answerTo(request, socket));
-    } catch (GatewayRefusal e) {
+    } catch (GatewayRefusal | TrainyardException e) {
       LOG.atInfo()
           .addKeyValue("from", socket.getRemoteSocketAddress())
           .addKeyValue("request", request)
@@ -138,47 +205,44 @@ final class Gateway implements AutoCloseable {
     return null;
   }
 
-  private static Forwarding accept(Socket socket, Forwarding forwarding) throws IOException {
-    try {
-      MessageLine.write(socket, GatewayAnswer.OK);
-      return forwarding;
-    } catch (IOException e) {
-      Relay.close(forwarding.service());
-      throw e;
-    }
-  }
-
   private GatewayAnswer answerTo(GatewayRequest request, Socket socket) throws IOException {
     return switch (request.action()) {
-      case INVITE -> {
-        // Only this computer may ask, because joined computers know the password, too.
-        if (!isOwner(request) || !socket.getInetAddress().isLoopbackAddress()) {
-          throw new GatewayRefusal("Only the sharing computer can invite others.");
-        }
-        yield GatewayAnswer.invited(members.invite());
+      case INVITE -> GatewayAnswer.invited(asHost(request).invite(request.invitee()));
+      case LIST -> GatewayAnswer.listed(asHost(request).members().computers());
+      case REMOVE -> {
+        asHost(request).remove(String.valueOf(request.name()));
+        yield GatewayAnswer.OK;
       }
       case JOIN -> GatewayAnswer.joined(join(request, socket));
       case PING -> {
-        if (!isOwner(request)) {
+        if (!has(request, config.servicePassword())) {
           connections.pinged(computer(request), request.linkOrUnstated());
         }
         yield GatewayAnswer.reachable(config.services());
       }
       case LEAVE -> {
-        String computer = computer(request);
-        members.remove(computer);
-        connections.closeAll(computer);
-        LOG.atInfo().addKeyValue("computer", computer).log("a computer has left");
+        admissions.remove(computer(request));
         yield GatewayAnswer.OK;
       }
       case CONNECT -> throw new IllegalStateException("answered elsewhere");
     };
   }
 
+  /** The password and the access token prove nothing, because joined computers know them. */
+  private Admissions asHost(GatewayRequest request) {
+    if (!has(request, proofOfKey)) {
+      throw new GatewayRefusal("Only the sharing computer can invite, list and remove others.");
+    }
+    return admissions;
+  }
+
   private Membership join(GatewayRequest request, Socket socket) throws IOException {
     // This is checked first, so that strangers learn nothing and a wrong token is named as such.
-    members.checkInvitation(request.secret());
+    boolean hasRole = members.invitedPerson(request.secret()) != null;
     ProgramProtocol.OWN.admit(request.protocolOrUnstated());
+    if (hasRole && request.knowsRoles() == null) {
+      throw ProgramProtocol.OWN.refusal(request.protocolOrUnstated(), "this computer");
+    }
     String name = request.name();
     if (name == null || !ComputerName.isValid(name)) {
       throw new GatewayRefusal(
@@ -189,51 +253,55 @@ final class Gateway implements AutoCloseable {
       throw new GatewayRefusal(
           "This computer shares the cluster itself; add workers with `trainyard worker add`.");
     }
-    String secret =
-        members.join(request.secret(), name, ComputerName.ofThisComputer(System.getenv()));
-    String given = members.computer(secret).orElseThrow();
-    LOG.atInfo().addKeyValue("computer", given).log("a computer has joined");
-    return new Membership(
-        given,
-        secret,
-        config.clusterId(),
-        config.servicePassword(),
-        config.accessToken(),
-        config.services());
+    return admissions.join(request.secret(), name);
   }
 
-  private Forwarding connect(GatewayRequest request) throws IOException {
+  private Runnable connect(Socket socket, GatewayRequest request) throws IOException {
     String computer = computer(request);
     ProgramProtocol.OWN.admit(request.protocolOrUnstated());
-    String address = config.services().get(String.valueOf(request.name()));
-    if (address == null) {
-      throw new GatewayRefusal("The cluster has no service " + request.name() + ".");
-    }
-    Socket service = new Socket();
+    Socket service = open(String.valueOf(request.name()));
     try {
-      service.setTcpNoDelay(true);
-      if (!owners.connectToOwn(service, HostPort.parse(address), CONNECT_MILLIS)) {
-        throw new IOException("the port belongs to another user");
-      }
+      MessageLine.write(socket, GatewayAnswer.OK);
     } catch (IOException e) {
-      service.close();
-      throw new GatewayRefusal(request.name() + " does not answer.");
+      Relay.close(service);
+      throw e;
     }
-    return new Forwarding(computer, request.linkOrUnstated(), service);
+    return () -> {
+      connections.opened(computer, request.linkOrUnstated(), socket);
+      try {
+        // A removal since the check above has not seen this connection.
+        if (members.computer(request.secret()).isEmpty()) {
+          Relay.abort(socket);
+        }
+        relay(socket, service, "", () -> connections.heard(computer), () -> {});
+      } finally {
+        connections.closed(computer, socket);
+      }
+    };
   }
 
-  private void forward(Socket socket, Forwarding forwarding) {
-    connections.opened(forwarding.computer(), forwarding.link(), socket);
+  private Socket open(String service) {
+    String address = config.services().get(service);
+    if (address == null) {
+      throw new GatewayRefusal("The cluster has no service " + service + ".");
+    }
     try {
-      socket.setSoTimeout(0);
-      Relay.run(
-          socket, forwarding.service(), threads, () -> connections.heard(forwarding.computer()));
+      return GatewayMaster.connect(address);
+    } catch (IOException e) {
+      throw new GatewayRefusal(service + " does not answer.");
+    }
+  }
+
+  /** Sends the service what has been read for it, and then the rest of the connection. */
+  private void relay(Socket socket, Socket service, String read, Runnable heard, Runnable ended) {
+    try {
+      service.setSoTimeout(0);
+      service.getOutputStream().write(read.getBytes(ISO_8859_1));
+      Relay.run(socket, service, threads, heard, ended);
     } catch (IOException | RejectedExecutionException e) {
       LOG.atDebug().setCause(e).log("a connection could not be forwarded");
       Relay.close(socket);
-      Relay.close(forwarding.service());
-    } finally {
-      connections.closed(forwarding.computer(), socket);
+      Relay.close(service);
     }
   }
 
@@ -246,10 +314,9 @@ final class Gateway implements AutoCloseable {
                     + " again."));
   }
 
-  private boolean isOwner(GatewayRequest request) {
+  private static boolean has(GatewayRequest request, String secret) {
     return MessageDigest.isEqual(
-        Secrets.hash(request.secret()).getBytes(UTF_8),
-        Secrets.hash(config.servicePassword()).getBytes(UTF_8));
+        Secrets.hash(request.secret()).getBytes(UTF_8), Secrets.hash(secret).getBytes(UTF_8));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.trainyard.localcluster.sharing;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -17,23 +18,28 @@ record GatewayAnswer(
     @Nullable String problem,
     @Nullable String secret,
     @Nullable Membership membership,
-    @Nullable Map<String, String> services) {
-  static final GatewayAnswer OK = new GatewayAnswer(null, null, null, null);
+    @Nullable Map<String, String> services,
+    @Nullable List<JoinedComputer> computers) {
+  static final GatewayAnswer OK = new GatewayAnswer(null, null, null, null, null);
 
   static GatewayAnswer refused(String problem) {
-    return new GatewayAnswer(problem, null, null, null);
+    return new GatewayAnswer(problem, null, null, null, null);
   }
 
   static GatewayAnswer invited(String secret) {
-    return new GatewayAnswer(null, secret, null, null);
+    return new GatewayAnswer(null, secret, null, null, null);
   }
 
   static GatewayAnswer joined(Membership membership) {
-    return new GatewayAnswer(null, null, membership, null);
+    return new GatewayAnswer(null, null, membership, null, null);
   }
 
   static GatewayAnswer reachable(Map<String, String> services) {
-    return new GatewayAnswer(null, null, null, services);
+    return new GatewayAnswer(null, null, null, services, null);
+  }
+
+  static GatewayAnswer listed(List<JoinedComputer> computers) {
+    return new GatewayAnswer(null, null, null, null, computers);
   }
 
   @Override

@@ -1,6 +1,9 @@
 package io.trainyard.localcluster.sharing;
 
+import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.contract.internal.tls.PinnedCertificate;
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.PersonRequest;
 import io.trainyard.localcluster.sharing.GatewayRequest.Action;
 import java.io.EOFException;
 import java.io.IOException;
@@ -10,7 +13,11 @@ import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.SocketException;
+import java.security.cert.Certificate;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -49,13 +56,44 @@ public final class GatewayClient {
     return exchange(socket -> this);
   }
 
-  /** Returns the secret of a token for one more computer. */
-  public String invite(String servicePassword) throws IOException {
-    String secret = send(Action.INVITE, servicePassword, null).secret();
+  /** Returns the secret of an invitation for one computer with the rights of the host. */
+  public String invite(String proof) throws IOException {
+    return invite(GatewayRequest.invite(proof, null));
+  }
+
+  /** Adds or changes the person, and returns the secret of an invitation for them. */
+  public String invite(String proof, String person, PersonRequest request, boolean lends)
+      throws IOException {
+    return invite(GatewayRequest.invite(proof, new GatewayRequest.Invitee(person, request, lends)));
+  }
+
+  private String invite(GatewayRequest request) throws IOException {
+    String secret = send(request).secret();
     if (secret == null) {
       throw new IOException("the gateway sent no token");
     }
     return secret;
+  }
+
+  public List<JoinedComputer> computers(String proof) throws IOException {
+    return Objects.requireNonNullElse(send(Action.LIST, proof, null).computers(), List.of());
+  }
+
+  public void remove(String proof, String computer) throws IOException {
+    var unused = send(Action.REMOVE, proof, computer);
+  }
+
+  /** Returns whose token this is; throws the master's refusal as a {@code TrainyardException}. */
+  public Person me(String token) throws IOException {
+    return exchange(socket -> GatewayMaster.me(socket, "Bearer " + token));
+  }
+
+  /** Returns the hash of the gateway's public key, as curl's {@code --pinnedpubkey} takes it. */
+  public String publicKeyPin() throws IOException {
+    Certificate own =
+        exchange(socket -> ((SSLSocket) socket).getSession().getPeerCertificates()[0]);
+    byte[] hash = Digests.sha256().digest(own.getPublicKey().getEncoded());
+    return "sha256//" + Base64.getEncoder().encodeToString(hash);
   }
 
   public Membership join(String secret, String computer) throws IOException {
@@ -101,8 +139,12 @@ public final class GatewayClient {
 
   private GatewayAnswer send(Action action, String secret, @Nullable String name)
       throws IOException {
+    return send(new GatewayRequest(action, secret, name, null));
+  }
+
+  private GatewayAnswer send(GatewayRequest message) throws IOException {
     // The request is built before the gateway's time limit starts, because that loads many classes.
-    byte[] request = MessageLine.of(new GatewayRequest(action, secret, name, null));
+    byte[] request = MessageLine.of(message);
     return exchange(socket -> send(socket, request));
   }
 

@@ -3,22 +3,30 @@ package io.trainyard.localcluster.sharing;
 import java.util.Map;
 
 /**
- * What the gateway process needs, in a file that the supervisor writes before each start.
+ * What the gateway process needs, in a file that the supervisor writes before each start. The
+ * gateway needs nothing else of a home, so it also runs in a container beside the master.
  *
  * @param port on which it listens for other computers
- * @param clusterId Kafka's id of the cluster
- * @param services {@code host:port} by name, such as {@code kafka-1}
- * @param sharedCluster the file with invitations and computers
+ * @param clusterId Kafka's id of the cluster; only lending computers get it
+ * @param master {@code host:port} of the master's REST API
+ * @param services {@code host:port} of the services for lending computers by name, such as {@code
+ *     kafka-1}; empty if no computer can lend its cores
+ * @param sharedCluster the file with invitations and computers; it must exist, may be empty, and is
+ *     replaced by renaming
  * @param keyStore the key of the cluster's certificate; its password is that of the services
+ * @param sharingEnded if this file exists at the start, the gateway revokes the tokens of people
+ *     that are older than it, and deletes it
  */
 public record GatewayConfig(
     int port,
     String clusterId,
     String servicePassword,
     String accessToken,
+    String master,
     Map<String, String> services,
     String sharedCluster,
-    String keyStore) {
+    String keyStore,
+    String sharingEnded) {
   public GatewayConfig {
     services = Map.copyOf(services);
   }

@@ -1,6 +1,7 @@
 package io.trainyard.localcluster.sharing;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.localcluster.windows.WideArguments;
 import java.io.File;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -22,12 +23,13 @@ import org.slf4j.LoggerFactory;
 public final class GatewayMain {
   private static final Logger LOG = LoggerFactory.getLogger(GatewayMain.class);
   private static final int CHECK_SECONDS = 5;
+  private static final int BACKLOG = 1024;
 
   private GatewayMain() {}
 
   public static void main(String[] args) {
     try {
-      run(args);
+      run(WideArguments.of(GatewayMain.class, args));
     } catch (IOException | GeneralSecurityException | RuntimeException e) {
       LOG.atError().setCause(e).log("the gateway ends");
       // Other threads would keep the process alive. The supervisor starts it again.
@@ -37,15 +39,21 @@ public final class GatewayMain {
 
   private static void run(String[] args) throws IOException, GeneralSecurityException {
     GatewayConfig config = Json.read(Files.readAllBytes(Path.of(args[0])), GatewayConfig.class);
-    ComputerConnections connections = new ComputerConnections(System::nanoTime);
-    ScheduledExecutorService checks = Executors.newSingleThreadScheduledExecutor();
+    Admissions admissions =
+        new Admissions(
+            new GatewayMaster(config),
+            new ClusterMembers(Path.of(config.sharedCluster()), Clock.systemUTC()),
+            new ComputerConnections(System::nanoTime));
+    admissions.master().revokeTokensOfEndedSharing();
+    // There are two threads, because a master that hangs must not delay the time limits.
+    ScheduledExecutorService checks = Executors.newScheduledThreadPool(2);
     var unused =
         checks.scheduleWithFixedDelay(
-            connections::closeSilent, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
+            admissions.connections()::closeSilent, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
+    var unusedWatch =
+        checks.scheduleWithFixedDelay(admissions::followMaster, 0, 1, TimeUnit.SECONDS);
     ExecutorService threads = Executors.newCachedThreadPool();
-    ClusterMembers cluster = new ClusterMembers(Path.of(config.sharedCluster()), Clock.systemUTC());
-    try (Gateway gateway =
-        new Gateway(config, cluster, listen(config), connections, threads, checks)) {
+    try (Gateway gateway = new Gateway(admissions, listen(config), threads, checks)) {
       gateway.run();
     }
   }
@@ -59,6 +67,6 @@ public final class GatewayMain {
     managers.init(keys, password);
     SSLContext context = SSLContext.getInstance("TLSv1.3");
     context.init(managers.getKeyManagers(), null, null);
-    return context.getServerSocketFactory().createServerSocket(config.port(), 128);
+    return context.getServerSocketFactory().createServerSocket(config.port(), BACKLOG);
   }
 }

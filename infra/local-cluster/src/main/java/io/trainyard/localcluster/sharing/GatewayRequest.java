@@ -1,18 +1,21 @@
 package io.trainyard.localcluster.sharing;
 
+import io.trainyard.contract.team.PersonRequest;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The first line of a connection to the gateway, in JSON.
  *
- * @param secret that of the token for {@link Action#JOIN}, the service password for {@link
- *     Action#INVITE}, else that of the joined computer
+ * @param secret that of the token for {@link Action#JOIN}, the proof of the certificate's key for
+ *     the actions of the host, else that of the joined computer
  * @param version always {@link #RELEASED_VERSION}
- * @param name of the computer for {@link Action#JOIN}, of the service for {@link Action#CONNECT}
+ * @param name of the service for {@link Action#CONNECT}, else of a computer
  * @param protocol of the program that asks; null from releases up to 0.3.0
  * @param link the id of the {@link TunnelLink} that asks; null from other programs, and from
  *     releases up to 0.5.0
+ * @param invitee for whom {@link Action#INVITE} is; null for a computer with the rights of the host
+ * @param knowsRoles null from releases up to 0.5.0, which cannot read the refusals of roles
  */
 record GatewayRequest(
     Action action,
@@ -20,13 +23,19 @@ record GatewayRequest(
     String version,
     @Nullable String name,
     @Nullable ProgramProtocol protocol,
-    @Nullable String link) {
+    @Nullable String link,
+    @Nullable Invitee invitee,
+    @Nullable Boolean knowsRoles) {
   /** The gateways of all releases up to 0.3.0 refuse a request with any other text. */
   static final String RELEASED_VERSION = "0.1.0-SNAPSHOT";
 
   enum Action {
-    /** Create a token for one more computer. */
+    /** The host creates an invitation. */
     INVITE,
+    /** The host lists the joined computers. */
+    LIST,
+    /** The host removes a computer. */
+    REMOVE,
     JOIN,
     /** Show that both sides can reach each other. */
     PING,
@@ -34,6 +43,8 @@ record GatewayRequest(
     CONNECT,
     LEAVE
   }
+
+  record Invitee(String person, PersonRequest request, boolean lends) {}
 
   GatewayRequest {
     // Strangers can send JSON without these fields.
@@ -43,7 +54,12 @@ record GatewayRequest(
   }
 
   GatewayRequest(Action action, String secret, @Nullable String name, @Nullable String link) {
-    this(action, secret, RELEASED_VERSION, name, ProgramProtocol.OWN, link);
+    this(action, secret, RELEASED_VERSION, name, ProgramProtocol.OWN, link, null, true);
+  }
+
+  static GatewayRequest invite(String secret, @Nullable Invitee invitee) {
+    return new GatewayRequest(
+        Action.INVITE, secret, RELEASED_VERSION, null, ProgramProtocol.OWN, null, invitee, true);
   }
 
   String linkOrUnstated() {

@@ -26,6 +26,10 @@ final class MessageLine {
    * @throws IOException if the connection ends, or the line is too long or no such message
    */
   static <T> T read(Socket socket, Class<T> type) throws IOException {
+    return parse(line(socket), type);
+  }
+
+  static byte[] line(Socket socket) throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     int next = socket.getInputStream().read();
     while (next != '\n') {
@@ -38,7 +42,11 @@ final class MessageLine {
       line.write(next);
       next = socket.getInputStream().read();
     }
-    @Nullable T message = Json.read(line.toByteArray(), type);
+    return line.toByteArray();
+  }
+
+  static <T> T parse(byte[] line, Class<T> type) throws IOException {
+    @Nullable T message = Json.read(line, type);
     if (message == null) {
       throw new IOException("the message is null");
     }

@@ -38,7 +38,7 @@ public record ProgramProtocol(String version, int newest, int oldestCluster) {
     }
   }
 
-  private GatewayRefusal refusal(ProgramProtocol computer, String older) {
+  GatewayRefusal refusal(ProgramProtocol computer, String older) {
     return new GatewayRefusal(
         OTHER_VERSION
             + "%s, which cannot work with the cluster's %s; upgrade %s."

@@ -20,10 +20,12 @@ final class Relay {
    * Returns when both connections are closed. Uses one thread of the executor.
    *
    * @param heard called whenever bytes arrive from the other computer
+   * @param ended called when the local side has sent everything
    */
-  static void run(Socket remote, Socket local, Executor threads, Runnable heard) {
+  static void run(Socket remote, Socket local, Executor threads, Runnable heard, Runnable ended) {
     CompletableFuture<Void> back =
-        CompletableFuture.runAsync(() -> copyOrClose(local, remote, () -> {}), threads);
+        CompletableFuture.runAsync(() -> copyOrClose(local, remote, () -> {}), threads)
+            .thenRun(ended);
     copyOrClose(remote, local, heard);
     back.join();
     close(remote);

@@ -3,6 +3,7 @@ package io.trainyard.localcluster.sharing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.trainyard.contract.internal.tls.Fingerprint;
+import io.trainyard.contract.team.Person;
 import java.security.SecureRandom;
 import java.util.Base64;
 
@@ -18,7 +19,7 @@ final class Secrets {
     byte[] bytes = new byte[BYTES];
     RANDOM.nextBytes(bytes);
     String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-    return secret.startsWith("-") ? random() : secret;
+    return secret.startsWith("-") || secret.startsWith(Person.TOKEN_PREFIX) ? random() : secret;
   }
 
   static String hash(String secret) {

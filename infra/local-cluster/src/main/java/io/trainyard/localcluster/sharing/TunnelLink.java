@@ -80,7 +80,7 @@ final class TunnelLink {
       if (closed) {
         both.forEach(Relay::abort);
       } else {
-        Relay.run(remote, client, threads, this::heard);
+        Relay.run(remote, client, threads, this::heard, () -> {});
       }
     } finally {
       both.forEach(open::remove);

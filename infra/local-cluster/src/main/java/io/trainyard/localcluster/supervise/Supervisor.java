@@ -224,7 +224,8 @@ final class Supervisor {
 
   /** A cluster also works without other computers, and the embedded mode without a worker. */
   private boolean isNeeded(SupervisedService service) {
-    return service.service().kind() != (embedded ? ServiceKind.WORKER : ServiceKind.GATEWAY);
+    ServiceKind kind = service.service().kind();
+    return kind != ServiceKind.GATEWAY && !(embedded && kind == ServiceKind.WORKER);
   }
 
   private static boolean isNode(SupervisedService service) {

@@ -31,7 +31,12 @@ final class Cable implements AutoCloseable {
 
   private boolean pass(Socket socket, int gatewayPort, ExecutorService threads) throws Exception {
     var unused = passage.get();
-    Relay.run(socket, new Socket(InetAddress.getLoopbackAddress(), gatewayPort), threads, () -> {});
+    Relay.run(
+        socket,
+        new Socket(InetAddress.getLoopbackAddress(), gatewayPort),
+        threads,
+        () -> {},
+        () -> {});
     return true;
   }
 

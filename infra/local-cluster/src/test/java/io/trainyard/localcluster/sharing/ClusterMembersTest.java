@@ -32,10 +32,10 @@ class ClusterMembersTest {
 
   @Test
   void admitsNobodyWhenTheClusterIsNoLongerShared() throws IOException {
-    String invitation = cluster.invite();
+    String invitation = cluster.invite(null);
     Files.delete(folder.resolve("shared.json"));
 
-    assertThatThrownBy(() -> cluster.join(invitation, "laptop", "host"))
+    assertThatThrownBy(() -> cluster.join(invitation, "laptop", null))
         .isInstanceOf(GatewayRefusal.class)
         .hasMessageContaining("no longer shared");
     assertThat(folder.resolve("shared.json")).doesNotExist();
@@ -43,21 +43,21 @@ class ClusterMembersTest {
 
   @Test
   void anInvitationAdmitsOneComputer() throws IOException {
-    String invitation = cluster.invite();
+    String invitation = cluster.invite(null);
 
-    String secret = cluster.join(invitation, "laptop", "host");
+    String secret = cluster.join(invitation, "laptop", null);
 
     assertThat(cluster.computer(secret)).contains("laptop");
-    assertThatThrownBy(() -> cluster.join(invitation, "other", "host"))
+    assertThatThrownBy(() -> cluster.join(invitation, "other", null))
         .isInstanceOf(GatewayRefusal.class);
   }
 
   @Test
   void anInvitationExpires() throws IOException {
-    String invitation = cluster.invite();
+    String invitation = cluster.invite(null);
     clock.now = clock.now.plus(ClusterMembers.INVITATION_VALID);
 
-    assertThatThrownBy(() -> cluster.join(invitation, "laptop", "host"))
+    assertThatThrownBy(() -> cluster.join(invitation, "laptop", null))
         .isInstanceOf(GatewayRefusal.class)
         .hasMessageContaining("24 hours");
   }
@@ -69,7 +69,10 @@ class ClusterMembersTest {
     String longest = "a".repeat(40);
 
     for (String wanted : List.of("laptop", "laptop", "laptop", "host", longest, longest)) {
-      names.add(cluster.computer(cluster.join(cluster.invite(), wanted, "host")).orElseThrow());
+      names.add(
+          cluster
+              .computer(cluster.join(cluster.invite(null), cluster.freeName(wanted, "host"), null))
+              .orElseThrow());
     }
 
     assertThat(names)
@@ -79,25 +82,24 @@ class ClusterMembersTest {
 
   @Test
   void remembersComputersAndInvitationsButNoSecrets() throws IOException {
-    String secret = cluster.join(cluster.invite(), "laptop", "host");
-    String invitation = cluster.invite();
+    String secret = cluster.join(cluster.invite(null), "laptop", null);
+    String invitation = cluster.invite(null);
 
     ClusterMembers again = new ClusterMembers(folder.resolve("shared.json"), clock);
 
     assertThat(again.computer(secret)).contains("laptop");
-    assertThat(again.computer(again.join(invitation, "second", "host"))).contains("second");
+    assertThat(again.computer(again.join(invitation, "second", null))).contains("second");
     assertThat(Files.readString(folder.resolve("shared.json"))).doesNotContain(secret, invitation);
   }
 
   @Test
   void forgetsAComputerThatLeaves() throws IOException {
-    String secret = cluster.join(cluster.invite(), "laptop", "host");
+    String secret = cluster.join(cluster.invite(null), "laptop", null);
 
-    cluster.remove("laptop");
+    cluster.remove(List.of(), cluster.content().computers());
 
     assertThat(cluster.computer(secret)).isEmpty();
-    assertThat(cluster.computer(cluster.join(cluster.invite(), "laptop", "host")))
-        .contains("laptop");
+    assertThat(cluster.freeName("laptop", "host")).isEqualTo("laptop");
   }
 
   private static final class SettableClock extends Clock {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class GatewayTest extends RunningGateway {
   @Test
   void aRequestIsRepeatedIfItsFirstConnectionIsReset() throws Exception {
-    String secret = cluster.join(cluster.invite(), "laptop", "host");
+    String secret = cluster.join(cluster.invite(null), "laptop", null);
     try (ServerSocket front = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       var unused =
           threads.submit(
@@ -30,6 +30,7 @@ class GatewayTest extends RunningGateway {
                     front.accept(),
                     new Socket(InetAddress.getLoopbackAddress(), server.getLocalPort()),
                     threads,
+                    () -> {},
                     () -> {});
                 return true;
               });
@@ -41,7 +42,7 @@ class GatewayTest extends RunningGateway {
 
   @Test
   void refusesWhoeverIsNoMember() throws IOException {
-    for (String secret : new String[] {"", "guess", cluster.invite()}) {
+    for (String secret : new String[] {"", "guess", cluster.invite(null)}) {
       assertThatThrownBy(() -> client().connect(secret, "redis", "link"))
           .isInstanceOf(GatewayRefusal.class)
           .hasMessageContaining("not a member");
@@ -52,7 +53,7 @@ class GatewayTest extends RunningGateway {
 
   @Test
   void offersTheServicesOfTheClusterOnly() throws IOException {
-    String secret = cluster.join(cluster.invite(), "laptop", "host");
+    String secret = cluster.join(cluster.invite(null), "laptop", null);
 
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String address = "127.0.0.1:" + other.getLocalPort();
@@ -67,7 +68,7 @@ class GatewayTest extends RunningGateway {
 
   @Test
   void admitsAComputerOfAReleaseThatStatesNoProtocol() throws IOException {
-    String secret = cluster.join(cluster.invite(), "laptop", "host");
+    String secret = cluster.join(cluster.invite(null), "laptop", null);
     Map<String, String> request =
         Map.of("action", "CONNECT", "secret", secret, "version", "0.1.0-SNAPSHOT", "name", "redis");
 
@@ -96,9 +97,9 @@ class GatewayTest extends RunningGateway {
 
   private @Nullable String connectAs(ProgramProtocol protocol) throws IOException {
     String secret =
-        cluster.join(cluster.invite(), "v" + protocol.version().replace('.', '-'), "host");
+        cluster.join(cluster.invite(null), "v" + protocol.version().replace('.', '-'), null);
     return ask(new GatewayRequest(
-            GatewayRequest.Action.CONNECT, secret, "", "redis", protocol, null))
+            GatewayRequest.Action.CONNECT, secret, "", "redis", protocol, null, null, null))
         .problem();
   }
 
@@ -116,13 +117,13 @@ class GatewayTest extends RunningGateway {
     GatewayClient deceived =
         new GatewayClient("127.0.0.1", server.getLocalPort(), "aIfbwe5reuuYVSssGlPwjQ");
 
-    assertThatThrownBy(() -> deceived.join(cluster.invite(), "laptop"))
+    assertThatThrownBy(() -> deceived.join(cluster.invite(null), "laptop"))
         .isInstanceOf(SSLException.class);
   }
 
   @Test
   void theSharingComputerCannotJoinItself() throws IOException {
-    String invitation = cluster.invite();
+    String invitation = cluster.invite(null);
 
     assertThatThrownBy(() -> client().join(invitation, "laptop"))
         .isInstanceOf(GatewayRefusal.class)
@@ -131,7 +132,7 @@ class GatewayTest extends RunningGateway {
 
   @Test
   void closesTheConnectionsOfASilentComputer() throws IOException {
-    String secret = cluster.join(cluster.invite(), "laptop", "host");
+    String secret = cluster.join(cluster.invite(null), "laptop", null);
     try (Socket socket = client().connect(secret, "redis", "link")) {
       socket.getOutputStream().write("x".getBytes(UTF_8));
       assertThat(socket.getInputStream().read()).isEqualTo('x');
@@ -153,8 +154,8 @@ class GatewayTest extends RunningGateway {
 
   @Test
   void closesTheConnectionsOfAComputersFormerLink() throws IOException {
-    String secret = cluster.join(cluster.invite(), "laptop", "host");
-    String another = cluster.join(cluster.invite(), "desk", "host");
+    String secret = cluster.join(cluster.invite(null), "laptop", null);
+    String another = cluster.join(cluster.invite(null), "desk", null);
     try (Socket former = client().connect(secret, "redis", "former");
         Socket current = client().connect(secret, "redis", "current");
         Socket ofAnother = client().connect(another, "redis", "former")) {

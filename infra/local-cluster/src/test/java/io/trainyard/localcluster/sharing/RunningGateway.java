@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A gateway in front of a service that sends everything back. */
+/** A gateway in front of a {@link FakeMaster} and of a service that sends everything back. */
 abstract class RunningGateway {
   /** Shared, because making a certificate takes a second. */
   @TempDir static Path clusterFolder;
@@ -42,6 +42,14 @@ abstract class RunningGateway {
   @SuppressWarnings("NullAway.Init")
   String fingerprint;
 
+  @SuppressWarnings("NullAway.Init")
+  String proof;
+
+  @SuppressWarnings("NullAway.Init")
+  Admissions admissions;
+
+  final FakeMaster master = new FakeMaster();
+
   @BeforeEach
   void start() throws Exception {
     service = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -57,12 +65,16 @@ abstract class RunningGateway {
             "id",
             password,
             "token",
+            master.address(),
             Map.of("redis", "127.0.0.1:" + service.getLocalPort(), "kafka-1", "127.0.0.1:1"),
             shared.toString(),
-            certificate.keyStore().toString());
+            certificate.keyStore().toString(),
+            folder.resolve("sharing-ended").toString());
+    proof = ClusterCertificate.proofOfKey(certificate.keyStore());
     server = GatewayMain.listen(config);
     cluster = new ClusterMembers(shared, Clock.systemUTC());
-    Gateway gateway = new Gateway(config, cluster, server, connections, threads, timer);
+    admissions = new Admissions(new GatewayMaster(config), cluster, connections);
+    Gateway gateway = new Gateway(admissions, server, threads, timer);
     threads.execute(
         () -> {
           try {
@@ -77,6 +89,7 @@ abstract class RunningGateway {
   void stop() throws IOException {
     server.close();
     service.close();
+    master.close();
     threads.shutdownNow();
     timer.shutdownNow();
   }

@@ -212,7 +212,7 @@ class TunnelTest extends RunningGateway {
   }
 
   private Tunnel tunnelTo(int port, String... hosts) throws IOException {
-    String secret = cluster.join(cluster.invite(), "laptop", "host");
+    String secret = cluster.join(cluster.invite(null), "laptop", null);
     Membership member = new Membership("laptop", secret, "id", "", "", Map.of());
     Path joined = folder.resolve("joined.json");
     new JoinedCluster(hosts[0], port, fingerprint, member, List.of(hosts)).write(joined);

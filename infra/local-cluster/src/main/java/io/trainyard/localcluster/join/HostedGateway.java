@@ -1,0 +1,64 @@
+package io.trainyard.localcluster.join;
+
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.PersonRequest;
+import io.trainyard.localcluster.LocalClusterException;
+import io.trainyard.localcluster.certificate.ClusterCertificate;
+import io.trainyard.localcluster.sharing.ComputerAddresses;
+import io.trainyard.localcluster.sharing.GatewayAddress;
+import io.trainyard.localcluster.sharing.GatewayClient;
+import io.trainyard.localcluster.sharing.Invitation;
+import io.trainyard.localcluster.sharing.JoinToken;
+import io.trainyard.localcluster.sharing.JoinedComputer;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * The running gateway of a cluster on this computer, for its host. Blocking.
+ *
+ * @param proof shows the gateway that the host is asking
+ */
+public record HostedGateway(GatewayClient client, int port, String fingerprint, String proof) {
+  /** The port is the same on loopback and for other computers. */
+  public static HostedGateway at(int port, ClusterCertificate certificate, String password)
+      throws IOException {
+    String fingerprint = certificate.fingerprint(password);
+    String proof = ClusterCertificate.proofOfKey(certificate.keyStore());
+    return new HostedGateway(
+        new GatewayClient("127.0.0.1", port, fingerprint), port, fingerprint, proof);
+  }
+
+  /** Invites one computer that lends its cores and gets the rights of the host. */
+  public Invitation invite() throws IOException {
+    return new Invitation(address(), new JoinToken(client.invite(proof), fingerprint));
+  }
+
+  /** Adds or changes a person, and invites them. */
+  public Invitation invite(String person, PersonRequest request, boolean lends) throws IOException {
+    GatewayAddress address = address();
+    String secret = client.invite(proof, Person.checkName(person), request, lends);
+    return new Invitation(address, new JoinToken(secret, fingerprint), client.publicKeyPin());
+  }
+
+  public List<JoinedComputer> computers() throws IOException {
+    return client.computers(proof);
+  }
+
+  /** Disconnects a lending computer at once, and revokes its token. */
+  public void removeComputer(String name) throws IOException {
+    client.remove(proof, name);
+  }
+
+  private GatewayAddress address() throws IOException {
+    List<String> addresses = ComputerAddresses.ofThisComputer();
+    if (addresses.isEmpty()) {
+      throw new LocalClusterException("This computer is in no network, so no other one can join.");
+    }
+    return new GatewayAddress(addresses, port);
+  }
+
+  @Override
+  public String toString() {
+    return "HostedGateway[" + port + "]";
+  }
+}

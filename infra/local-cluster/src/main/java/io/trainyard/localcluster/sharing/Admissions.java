@@ -1,0 +1,99 @@
+package io.trainyard.localcluster.sharing;
+
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.PersonToken;
+import io.trainyard.localcluster.sharing.ClusterMembers.Computer;
+import io.trainyard.localcluster.sharing.ClusterMembers.Content;
+import io.trainyard.localcluster.sharing.ClusterMembers.Invited;
+import io.trainyard.localcluster.sharing.GatewayRequest.Invitee;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Invites, admits and removes people's computers, and keeps the {@link ClusterMembers} in step with
+ * the tokens of the master. Blocking and thread-safe.
+ */
+record Admissions(GatewayMaster master, ClusterMembers members, ComputerConnections connections) {
+  private static final Logger LOG = LoggerFactory.getLogger(Admissions.class);
+
+  /** Returns the secret of an invitation; without lending, that is a token of the person. */
+  String invite(@Nullable Invitee invitee) throws IOException {
+    if ((invitee == null || invitee.lends()) && master.config().services().isEmpty()) {
+      throw new GatewayRefusal("This cluster can only be used without lending a computer.");
+    }
+    if (invitee == null) {
+      return members.invite(null);
+    }
+    String person = master.set(invitee.person(), invitee.request()).name();
+    return invitee.lends()
+        ? members.invite(person)
+        : Objects.requireNonNull(master.createToken(person, null).secret());
+  }
+
+  /** One at a time, so that the name is still free when the master has created the token. */
+  synchronized Membership join(String invitation, String wanted) throws IOException {
+    String person = members.invitedPerson(invitation);
+    String name = members.freeName(wanted, ComputerName.ofThisComputer(System.getenv()));
+    PersonToken token = person == null ? null : master.createToken(person, name);
+    String secret = members.join(invitation, name, token == null ? null : token.id());
+    LOG.atInfo().addKeyValue("computer", name).log("a computer has joined");
+    GatewayConfig config = master.config();
+    return new Membership(
+        name,
+        secret,
+        config.clusterId(),
+        config.servicePassword(),
+        token == null ? config.accessToken() : Objects.requireNonNull(token.secret()),
+        config.services());
+  }
+
+  /** The token goes first, so that a failure leaves the computer in the list for another try. */
+  void remove(String name) throws IOException {
+    Computer computer =
+        members.content().computers().stream()
+            .filter(candidate -> candidate.name().equals(name))
+            .findFirst()
+            .orElseThrow(() -> new GatewayRefusal("No computer named " + name + " has joined."));
+    if (computer.tokenId() != null) {
+      master.revoke(computer.tokenId());
+    }
+    forget(List.of(), List.of(computer));
+  }
+
+  /** Forgets the invitations of removed people, and the computers whose tokens are revoked. */
+  void followMaster() {
+    // Whatever is added after this line may be missing in the master's answer.
+    Content known = members.content();
+    var invitations = new ArrayList<>(known.invitations());
+    var computers = new ArrayList<>(known.computers());
+    invitations.removeIf(invitation -> invitation.person() == null);
+    computers.removeIf(computer -> computer.tokenId() == null);
+    try {
+      if (invitations.size() + computers.size() > 0) {
+        for (Person person : master.people()) {
+          invitations.removeIf(invitation -> person.name().equals(invitation.person()));
+          person.tokens().forEach(token -> computers.removeIf(c -> token.id().equals(c.tokenId())));
+        }
+      }
+      if (invitations.size() + computers.size() > 0) {
+        forget(invitations, computers);
+      }
+    } catch (IOException | TrainyardException | GatewayRefusal e) {
+      LOG.atDebug().setCause(e).log("the people are unknown for now, so all computers stay");
+    }
+  }
+
+  private void forget(List<Invited> invitations, List<Computer> computers) throws IOException {
+    members.remove(invitations, computers);
+    for (Computer computer : computers) {
+      connections.closeAll(computer.name());
+      LOG.atInfo().addKeyValue("computer", computer.name()).log("a computer has left");
+    }
+  }
+}

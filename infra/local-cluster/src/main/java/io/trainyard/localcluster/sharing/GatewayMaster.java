@@ -1,0 +1,98 @@
+package io.trainyard.localcluster.sharing;
+
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.contract.port.PortOwners;
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.PersonList;
+import io.trainyard.contract.team.PersonRequest;
+import io.trainyard.contract.team.PersonToken;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the gateway asks of the master. Refusals are {@link TrainyardException}s. Blocking and
+ * thread-safe.
+ */
+record GatewayMaster(GatewayConfig config) {
+  private static final PortOwners OWNERS = PortOwners.ofThisComputer();
+  private static final int TIMEOUT_MILLIS = 4_000;
+
+  /** Connects to the master or another service, unless another user has taken its port. */
+  static Socket connect(String hostPort) throws IOException {
+    InetSocketAddress address = HostPort.parse(hostPort);
+    Socket socket = new Socket();
+    try {
+      socket.setTcpNoDelay(true);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
+      if (address.isUnresolved() || !address.getAddress().isLoopbackAddress()) {
+        socket.connect(address, TIMEOUT_MILLIS);
+      } else if (!OWNERS.connectToOwn(socket, address, TIMEOUT_MILLIS)) {
+        throw new IOException("the port belongs to another user");
+      }
+      return socket;
+    } catch (IOException e) {
+      socket.close();
+      throw e;
+    }
+  }
+
+  /** Returns whose token this is. From then on, the master accepts only people on the socket. */
+  static Person me(Socket socket, String authorization) throws IOException {
+    String headers = Route.GATEWAY_HEADER + ": 1\r\nAuthorization: " + authorization + "\r\n";
+    return HttpAnswer.to(socket, "GET", Route.ME.path(), headers, "").as(Person.class);
+  }
+
+  List<Person> people() throws IOException {
+    return call(Route.PEOPLE, Route.PEOPLE.path(), "").as(PersonList.class).people();
+  }
+
+  Person set(String person, PersonRequest request) throws IOException {
+    return call(Route.PERSON_SET, Route.PERSON_SET.with(person), Json.text(request))
+        .as(Person.class);
+  }
+
+  /** The computer is null unless it will lend its cores with the token. */
+  PersonToken createToken(String person, @Nullable String computer) throws IOException {
+    Route route = Route.PERSON_TOKEN_CREATE;
+    String query = computer == null ? "" : "?computer=" + computer;
+    return call(route, route.with(person) + query, "").as(PersonToken.class);
+  }
+
+  /** Succeeds also if the token is already gone. */
+  void revoke(String id) throws IOException {
+    HttpAnswer answer = call(Route.TOKEN_REVOKE, Route.TOKEN_REVOKE.with(id), "");
+    if (answer.status() >= 300 && answer.status() != ErrorCode.TOKEN_NOT_FOUND.status()) {
+      throw new IOException("the master has not revoked a token: " + answer.body());
+    }
+  }
+
+  /** A new certificate alone would not end their access, since a client need not check it. */
+  void revokeTokensOfEndedSharing() throws IOException {
+    Path mark = Path.of(config.sharingEnded());
+    if (Files.exists(mark)) {
+      Instant end = Files.getLastModifiedTime(mark).toInstant();
+      for (PersonToken token : people().stream().flatMap(one -> one.tokens().stream()).toList()) {
+        if (!token.createdAt().isAfter(end)) {
+          revoke(token.id());
+        }
+      }
+      PatientFiles.delete(mark);
+    }
+  }
+
+  private HttpAnswer call(Route route, String path, String json) throws IOException {
+    try (Socket socket = connect(config.master())) {
+      String header = "Authorization: Bearer " + config.accessToken() + "\r\n";
+      return HttpAnswer.to(socket, route.method(), path, header, json);
+    }
+  }
+}
