@@ -45,7 +45,11 @@ public record StagingDirectories(FreeDiskCheck disk, Path folder) {
 
     DatasetUpload takeFilesOf(DatasetUpload upload) {
       return new DatasetUpload(
-          upload.name(), moveHere(upload.content()), upload.options(), upload.ask());
+          upload.name(),
+          moveHere(upload.content()),
+          upload.options(),
+          upload.ask(),
+          upload.submittedBy());
     }
 
     private Content moveHere(Content content) {

@@ -33,6 +33,8 @@ final class QueueAssignment {
    * Assigns the queued runs, in the order of the queue, to free slots.
    *
    * @param workers live workers whose heartbeats show their current free slots
+   * @param lookedUp whether a run waits only for a look-up. It keeps a slot meanwhile, or it would
+   *     lose its turn
    * @param ready the dataset of a run that may start now; empty if the run must wait
    * @param canTrain whether the worker knows the format of the run and its dataset
    * @param pending the event for a run that is still on its way to the journal
@@ -40,6 +42,7 @@ final class QueueAssignment {
   static List<PlannedAttempt> plan(
       RunRegistry registry,
       List<Heartbeat.OfWorker> workers,
+      Predicate<Run> lookedUp,
       Function<Run, Optional<String>> ready,
       Predicate<PlannedAttempt> canTrain,
       Function<String, Optional<JournalEvent>> pending) {
@@ -57,12 +60,17 @@ final class QueueAssignment {
       }
     }
     List<PlannedAttempt> attempts = new ArrayList<>();
+    int kept = 0;
     for (String runId : undecided) {
       Run run = registry.find(runId).orElseThrow();
       List<Heartbeat.OfWorker> idle =
           workers.stream().filter(w -> free.getOrDefault(w.owner().workerId(), 0) > 0).toList();
-      if (idle.isEmpty()) {
+      if (free.values().stream().mapToInt(slots -> Math.max(0, slots)).sum() <= kept) {
         break;
+      }
+      if (lookedUp.test(run)) {
+        kept++;
+        continue;
       }
       String dataset = ready.apply(run).orElse(null);
       if (dataset != null) {

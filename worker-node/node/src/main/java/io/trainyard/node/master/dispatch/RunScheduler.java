@@ -59,6 +59,7 @@ final class RunScheduler {
     QueueAssignment.plan(
             registry,
             availableWorkers(),
+            waitReasons::isBeingLookedUp,
             waitReasons::readyDataset,
             attempt -> waitReasons.canRead(attempt.worker(), attempt.run(), attempt.datasetId()),
             decisions::pending)

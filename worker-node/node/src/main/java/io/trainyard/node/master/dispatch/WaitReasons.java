@@ -28,6 +28,24 @@ public record WaitReasons(
   /** The format that is assumed for a worker of 0.3.0 or older, which states none. */
   private static final int UNSTATED = 3;
 
+  /**
+   * Returns whether the master is asking a store about the run's dataset or weights, which takes a
+   * moment.
+   */
+  boolean isBeingLookedUp(Run run) {
+    DatasetReadiness.Answer dataset =
+        run.datasetId() == null ? datasets.lookUp(run.spec().dataset()) : null;
+    return dataset instanceof DatasetReadiness.Answer.Confirming
+        || (dataset instanceof DatasetReadiness.Answer.Pending pending
+            && is(pending.reason(), ReasonCode.DATASET_LOOKUP))
+        || (weightsOf(run) instanceof WeightsReadiness.Answer.Pending asked
+            && is(asked.reason(), ReasonCode.WEIGHTS_LOOKUP));
+  }
+
+  private static boolean is(StateExplanation reason, ReasonCode code) {
+    return reason.coded() != null && reason.coded().code().equals(code.name());
+  }
+
   /** Returns the dataset of a run that may start now; empty if it has to wait. */
   Optional<String> readyDataset(Run run) {
     if (!retryBackoff.remaining(run).isZero()

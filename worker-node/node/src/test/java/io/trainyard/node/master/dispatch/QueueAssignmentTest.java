@@ -30,6 +30,17 @@ class QueueAssignmentTest {
   }
 
   @Test
+  void aRunKeepsItsTurnWhileItsDatasetIsLookedUp() {
+    Owner one = scenario.worker("worker-1");
+    Owner two = scenario.worker("worker-2");
+    scenario.submitted("looked up").submitted("b").submitted("c");
+
+    assertThat(plan(List.of(heartbeat(one, 1)), QueueAssignmentTest::ready)).isEmpty();
+    assertThat(plan(List.of(heartbeat(one, 1), heartbeat(two, 1)), QueueAssignmentTest::ready))
+        .containsExactly("b on worker-1");
+  }
+
+  @Test
   void slotOfAnOpenedAttemptIsNotFree() {
     Owner one = scenario.worker("worker-1");
     scenario.submitted("a").submitted("b").then(new AttemptOpened("a", 1, "worker-1", "d"));
@@ -136,6 +147,7 @@ class QueueAssignmentTest {
     return QueueAssignment.plan(
             scenario.registry(),
             workers,
+            run -> run.id().equals("looked up"),
             ready,
             attempt ->
                 !attempt.datasetId().equals("newer")
