@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** A person of a cluster, or its host, with a client. */
 record TeamMember(TestCluster cluster, String name, String token, TrainyardClient client) {
@@ -43,7 +44,8 @@ record TeamMember(TestCluster cluster, String name, String token, TrainyardClien
 
   TeamMember invite(String guest, Role role) {
     client.people().set(guest, new PersonRequest(role, null));
-    return of(cluster, guest, client.people().createToken(guest, null).secret());
+    return of(
+        cluster, guest, Objects.requireNonNull(client.people().createToken(guest, null).secret()));
   }
 
   /** The same run of two people gives the same model. */

@@ -12,6 +12,7 @@ import io.trainyard.contract.token.TokenView;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +110,6 @@ class PeopleTest {
 
   private String invite(String name) {
     people.set(name, new PersonRequest(null, null));
-    return people.createToken(name, null).secret();
+    return Objects.requireNonNull(people.createToken(name, null).secret());
   }
 }
