@@ -218,7 +218,8 @@ public final class Network implements TrainableNetwork {
   }
 
   /**
-   * Begins a measurement, which {@link #finish} ends after the next step. It changes nothing.
+   * Begins a measurement, which {@link #finish} ends after the next step. It changes nothing, even
+   * if it fails.
    *
    * @param items those that pass through the layers, see {@link ProbeSize}
    */
@@ -233,8 +234,11 @@ public final class Network implements TrainableNetwork {
             parameters.slice((int) tensor.offset(), (int) tensor.size()).toArray());
       }
     }
-    computation.measure(items, classWeights, probe);
-    runningStatistics.forEach((offset, values) -> parameters.put(offset, values, values.length));
+    try {
+      computation.measure(items, classWeights, probe);
+    } finally {
+      runningStatistics.forEach((offset, values) -> parameters.put(offset, values, values.length));
+    }
     return probe;
   }
 

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The fast path: it computes with a {@link SimdNetwork} on the parameters of a DL4J network. */
 final class SimdComputation implements Computation {
+  private static final long HEAP_RESERVE = 16 << 20;
+
   private final Dl4jModel network;
   private final NetworkLayout layout;
   private final Target target;
@@ -119,21 +121,28 @@ final class SimdComputation implements Computation {
     return loss.result();
   }
 
-  /**
-   * The layers of the training are only softly reachable meanwhile, so a full heap needs no room
-   * for both.
-   */
+  /** A lack of heap would end the process, so it is ruled out first. */
   @Override
   public void measure(Batch items, float @Nullable [] classWeights, LayerProbe probe) {
     FloatBuffer sum = trainingBuffers().gradient();
-    SimdLayers.observed(layout.description(), parameterStore().parameters().buffer(), probe)
-        .gradient(
-            items.features(),
-            items.items(),
-            ProbeSize.of(layout.description(), items.items()).itemsAtOnce(),
-            new BatchLoss(target, items, classWeights)::backward,
-            sum);
+    SimdNetwork observed =
+        SimdLayers.observed(layout.description(), parameterStore().parameters().buffer(), probe);
+    int atOnce = ProbeSize.of(layout.description(), items.items()).itemsAtOnce();
+    if (!hasHeapFor(observed.heapBytes(atOnce))) {
+      layers.clear();
+      System.gc();
+      if (!hasHeapFor(observed.heapBytes(atOnce))) {
+        throw new IllegalStateException("the heap has no room for measuring the layers");
+      }
+    }
+    BatchLoss loss = new BatchLoss(target, items, classWeights);
+    observed.gradient(items.features(), items.items(), atOnce, loss::backward, sum);
     probe.addGradient(sum, items.items());
+  }
+
+  private static boolean hasHeapFor(long bytes) {
+    Runtime jvm = Runtime.getRuntime();
+    return jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory() > bytes + HEAP_RESERVE;
   }
 
   long heapBytes() {

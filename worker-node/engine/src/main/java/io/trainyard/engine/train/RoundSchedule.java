@@ -3,7 +3,8 @@ package io.trainyard.engine.train;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.model.TrainableNetwork;
+import io.trainyard.engine.model.Network;
+import io.trainyard.engine.probe.ProbeSchedule;
 import io.trainyard.engine.train.parallel.AdaptiveHelperWorkers;
 import io.trainyard.engine.train.parallel.AdaptiveHelperWorkers.Sharding;
 import io.trainyard.engine.train.parallel.HelperWorkers;
@@ -27,13 +28,14 @@ final class RoundSchedule {
   private final TrainingJob job;
   private final ProgressTracker tracker;
   private final HelperWorkers helpers;
-  private final TrainableNetwork network;
+  private final Network network;
   private final LearningRateSchedule learningRateSchedule;
   private final WorkerCountHistory workers;
+  private final ProbeSchedule probes;
   private @Nullable Sharding plannedAhead;
 
-  RoundSchedule(
-      TrainingJob job, ProgressTracker tracker, HelperWorkers helpers, TrainableNetwork network) {
+  RoundSchedule(TrainingJob job, ProgressTracker tracker, HelperWorkers helpers, Network network) {
+    TrainingProgress from = job.startProgress();
     this.job = job;
     this.tracker = tracker;
     this.helpers = helpers;
@@ -41,13 +43,24 @@ final class RoundSchedule {
     this.learningRateSchedule =
         LearningRateSchedule.of(
             job.hyperparameters(), job.layout().model(), job.iterationsPerEpoch());
-    this.workers = new WorkerCountHistory(helpers, job.startProgress().workers());
+    this.workers = new WorkerCountHistory(helpers, from.workers());
+    this.probes =
+        new ProbeSchedule(
+            network.rows(),
+            job.hyperparameters().batchSize(),
+            from.iteration(),
+            from.continuesAnotherTraining());
   }
 
   Round next() {
     Sharding sharding = plannedAhead == null ? divide(0) : plannedAhead;
     plannedAhead = null;
     return round(sharding);
+  }
+
+  /** Returns whether the layers are measured in the next round. Ask once for each round. */
+  boolean isMeasured(Round next) {
+    return probes.advanceTo(tracker.iteration() + next.iterations()) && tracker.hasRoomForSample();
   }
 
   /**

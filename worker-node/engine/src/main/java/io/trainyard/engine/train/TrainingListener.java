@@ -69,6 +69,11 @@ public interface TrainingListener {
    */
   default void beforeBestEpochRestored(RunningTraining training) {}
 
-  /** Signals at the start that the network computes with DL4J's layers, not on the fast path. */
-  default void slowLayersUsed() {}
+  /** Receives each warning at most once. The training goes on. */
+  default void warn(Warning warning) {}
+
+  enum Warning {
+    SLOW_LAYERS,
+    NO_LAYER_STATISTICS
+  }
 }

@@ -4,9 +4,9 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkState;
-import io.trainyard.engine.probe.ProbeSchedule;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.HeldOutPrediction;
+import io.trainyard.engine.train.TrainingListener.Warning;
 import io.trainyard.engine.train.parallel.BatchMetrics;
 import io.trainyard.engine.train.parallel.BatchTrainer;
 import io.trainyard.engine.train.parallel.HelperWorkers;
@@ -53,7 +53,6 @@ public final class TrainingLoop implements RunningTraining {
   private final double previousSeconds;
   private final EarlyStoppingMonitor earlyStopping;
   private final DivergenceMonitor divergence;
-  private final ProbeSchedule probes;
 
   public TrainingLoop(
       TrainingJob job,
@@ -72,7 +71,7 @@ public final class TrainingLoop implements RunningTraining {
         job.networks().create(job.layout(), from.effectiveHyperparameters(job.hyperparameters()));
     job.resumeFrom().map(TrainingSnapshot::network).ifPresent(this::restore);
     if (!network.isFast()) {
-      listener.slowLayersUsed();
+      listener.warn(Warning.SLOW_LAYERS);
     }
     this.batchTrainer = new BatchTrainer(network, job.training(), job.hyperparameters(), timer);
     this.roundTrainer = new RoundTrainer(network, batchTrainer, helpers, timer, ticker);
@@ -83,12 +82,6 @@ public final class TrainingLoop implements RunningTraining {
     this.tracker = new ProgressTracker(job, earlyStopping, curve, listener, steering);
     this.schedule = new RoundSchedule(job, tracker, helpers, network);
     this.divergence = new DivergenceMonitor(job, network, tracker, earlyStopping);
-    this.probes =
-        new ProbeSchedule(
-            network.rows(),
-            job.hyperparameters().batchSize(),
-            from.iteration(),
-            from.continuesAnotherTraining());
   }
 
   private void restore(NetworkState state) {
@@ -217,9 +210,8 @@ public final class TrainingLoop implements RunningTraining {
 
   private Optional<TrainingOutcome> trainRound() throws IOException {
     Round round = schedule.next();
-    boolean due = probes.advanceTo(tracker.iteration() + round.iterations());
-    if (due && listener.wantsLayerStatistics() && tracker.hasRoomForSample()) {
-      batchTrainer.measureNextStep();
+    if (schedule.isMeasured(round) && listener.wantsLayerStatistics()) {
+      batchTrainer.measureNextStep(() -> listener.warn(Warning.NO_LAYER_STATISTICS));
     }
     Optional<List<BatchMetrics>> trained =
         roundTrainer.train(round, schedule.following(round), this::isStoppedWithinRound);

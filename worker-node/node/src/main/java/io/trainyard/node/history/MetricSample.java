@@ -22,15 +22,19 @@ import org.jspecify.annotations.Nullable;
  * CurveSegment}s. Not thread-safe.
  */
 final class MetricSample {
+  /** A worker's reports of a run take far less. Those of an imported run are cut off here. */
+  private static final int MAX_REPORT_BYTES = 8 << 20;
+
   private final int maxPoints;
   private final List<CurveSegment> segments = new ArrayList<>();
   private final List<Metric.Epoch> epochs = new ArrayList<>();
 
-  /** The points with statistics or findings. A worker limits their number, so all are kept. */
+  /** The points with statistics or findings. */
   private final List<Metric.Iteration> reports = new ArrayList<>();
 
   private long segmentSize = 1;
   private int points;
+  private long reportBytes;
   private MetricPosition end = MetricPosition.START;
 
   MetricSample(int maxPoints) {
@@ -54,6 +58,7 @@ final class MetricSample {
       state.groups().forEach(sample::append);
       sample.epochs.addAll(state.epochs());
       sample.reports.addAll(Objects.requireNonNullElse(state.reports(), List.of()));
+      sample.reportBytes = Json.bytes(sample.reports).length;
       return sample;
     }
   }
@@ -87,7 +92,10 @@ final class MetricSample {
     if (point.network() == null && point.findings() == null) {
       return point;
     }
-    reports.add(point);
+    if (reportBytes < MAX_REPORT_BYTES) {
+      reports.add(point);
+      reportBytes += Json.bytes(point).length;
+    }
     return new Metric.Iteration(
         point.runId(),
         point.attempt(),
@@ -150,6 +158,7 @@ final class MetricSample {
       end = new MetricPosition(first.attempt(), first.sequence() - 1);
       epochs.removeIf(end::isBefore);
       reports.removeIf(end::isBefore);
+      reportBytes = Json.bytes(reports).length;
       List<CurveSegment> removed = segments.subList(counted, segments.size());
       points -= removed.stream().mapToInt(segment -> segment.points().size()).sum();
       removed.clear();

@@ -104,7 +104,7 @@ class WireFormatTest {
     String report =
         "{'job':'j','worker':'w','steps':[{'items':10,'loss':0.3,'accuracy':0.9}],'validations':["
             + VALIDATION_JSON
-            + "],'divergedLoss':'NaN'}";
+            + "],'divergedLoss':'NaN','warnings':['SLOW_LAYERS']}";
     FoldResult result = new FoldResult(Json.read(json(report), FoldResult.Report.class), state());
 
     store.putResult(FOLD_JOB, result);

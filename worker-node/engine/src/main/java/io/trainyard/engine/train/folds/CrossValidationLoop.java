@@ -21,6 +21,7 @@ import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.WorkerCountHistory;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -57,6 +58,7 @@ public final class CrossValidationLoop implements RunningTraining {
   private final FallbackFolds fallback;
   private final Stopwatch stopwatch;
   private final PhaseTimer timer;
+  private final Set<TrainingListener.Warning> warned = new HashSet<>();
   private List<FoldState> folds = List.of();
   private Set<String> lastWorkers = Set.of();
   private double epochSeconds;
@@ -139,15 +141,11 @@ public final class CrossValidationLoop implements RunningTraining {
     }
     var unused = tracker.applySteering();
     FoldJob.Segment segment = segmentFrom(tracker.position(), tracker.iterationsUntilSteering());
-    boolean wasSlow = trainer.hasUsedSlowLayers();
     stopwatch.reset();
     stopwatch.start();
     Optional<List<FoldResult>> results =
         queue.finish(folds, segment, likelyAfter(segment), this::isStopped);
     stopwatch.stop();
-    if (!wasSlow && trainer.hasUsedSlowLayers()) {
-      listener.slowLayersUsed();
-    }
     return results.isEmpty()
         ? Optional.of(new TrainingOutcome.Stopped(this))
         : accept(segment, results.get());
@@ -182,6 +180,8 @@ public final class CrossValidationLoop implements RunningTraining {
 
   private Optional<TrainingOutcome> accept(FoldJob.Segment segment, List<FoldResult> results) {
     List<FoldResult.Report> reports = results.stream().map(FoldResult::report).toList();
+    reports.forEach(
+        report -> report.warnings().stream().filter(warned::add).forEach(listener::warn));
     Optional<FoldResult.Report> diverged =
         reports.stream()
             .filter(report -> report.divergedLoss() != null)

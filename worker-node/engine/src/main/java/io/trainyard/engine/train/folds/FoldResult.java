@@ -3,7 +3,9 @@ package io.trainyard.engine.train.folds;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.network.LayerStatistics;
 import io.trainyard.engine.targets.EvaluationResult;
+import io.trainyard.engine.train.TrainingListener;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,10 +27,12 @@ public record FoldResult(Report report, @Nullable FoldState end) {
       String worker,
       List<Step> steps,
       List<EvaluationResult> validations,
-      @Nullable String divergedLoss) {
+      @Nullable String divergedLoss,
+      Set<TrainingListener.Warning> warnings) {
     public Report {
       steps = List.copyOf(steps);
       validations = List.copyOf(validations);
+      warnings = Set.copyOf(warnings);
     }
 
     public long items() {

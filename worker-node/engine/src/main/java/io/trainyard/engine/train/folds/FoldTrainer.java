@@ -17,6 +17,7 @@ import io.trainyard.engine.train.EpochReport;
 import io.trainyard.engine.train.SteeringSource;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
+import io.trainyard.engine.train.TrainingListener.Warning;
 import io.trainyard.engine.train.TrainingLoop;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.train.parallel.BatchMetrics;
@@ -25,6 +26,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -53,7 +56,7 @@ public final class FoldTrainer {
   private final FoldPlan plan;
   private final String worker;
   private final LongSupplier ticker;
-  private volatile boolean slowLayersUsed;
+  private final Set<Warning> warnings = ConcurrentHashMap.newKeySet();
 
   /** Only one job runs until the first has shown how much memory a job needs. */
   private volatile long maxJobsInHeap = 1;
@@ -106,10 +109,6 @@ public final class FoldTrainer {
 
   FoldPlan plan() {
     return plan;
-  }
-
-  boolean hasUsedSlowLayers() {
-    return slowLayersUsed;
   }
 
   /** Returns whether the whole training ends before a helper could be of use. */
@@ -214,7 +213,7 @@ public final class FoldTrainer {
     }
 
     private FoldResult.Report report(@Nullable String divergedLoss) {
-      return new FoldResult.Report(name, worker, steps, validations, divergedLoss);
+      return new FoldResult.Report(name, worker, steps, validations, divergedLoss, warnings);
     }
 
     @Override
@@ -227,7 +226,7 @@ public final class FoldTrainer {
 
     @Override
     public boolean wantsLayerStatistics() {
-      return measures;
+      return measures && !warnings.contains(Warning.NO_LAYER_STATISTICS);
     }
 
     @Override
@@ -253,8 +252,8 @@ public final class FoldTrainer {
     }
 
     @Override
-    public void slowLayersUsed() {
-      slowLayersUsed = true;
+    public void warn(Warning warning) {
+      warnings.add(warning);
     }
   }
 }

@@ -22,13 +22,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Loads the batches of a shard in the epoch's shuffled order, augments them, and calls {@link
  * Network#trainStep} for each. On one computer, the shard is one whole batch. Not thread-safe.
  */
 public final class BatchTrainer implements ShardTrainer, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(BatchTrainer.class);
   private static final int MAX_SAMPLE_ITEMS = 4096;
 
   /** The sample for {@link Network#initFromData} takes at most 16 MB. */
@@ -48,6 +52,8 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   private int epoch;
   private long position;
   private boolean measuresNextStep;
+  private boolean measurementFailed;
+  private Runnable onFailedMeasurement = () -> {};
   private Optional<List<LayerStatistics>> statistics = Optional.empty();
 
   /**
@@ -143,11 +149,24 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   }
 
   private double measuredStep(Batch shard, ShardStep step) {
-    LayerProbe probe = network.measure(Objects.requireNonNull(measuredItems));
+    Optional<LayerProbe> probe =
+        measure(() -> network.measure(Objects.requireNonNull(measuredItems)));
     double loss = network.trainStep(shard, step.shardsPerBatch());
-    statistics = Optional.of(network.finish(probe));
+    statistics = probe.flatMap(started -> measure(() -> network.finish(started)));
     measuresNextStep = false;
     return loss;
+  }
+
+  /** Statistics must never cost the training. ND4J throws an error if native memory is lacking. */
+  private <T> Optional<T> measure(Supplier<T> part) {
+    try {
+      return Optional.of(part.get());
+    } catch (RuntimeException | OutOfMemoryError e) {
+      LOG.warn("The layers could not be measured", e);
+      measurementFailed = true;
+      onFailedMeasurement.run();
+      return Optional.empty();
+    }
   }
 
   /**
@@ -173,8 +192,10 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
     return measuredItems != null;
   }
 
-  public void measureNextStep() {
-    measuresNextStep = true;
+  /** Does nothing after a measurement has failed. */
+  public void measureNextStep(Runnable onFailure) {
+    measuresNextStep = !measurementFailed;
+    onFailedMeasurement = onFailure;
   }
 
   /** Returns the statistics of the step that was measured since the last call. */

@@ -126,9 +126,11 @@ record EngineTrainingListener(
   }
 
   @Override
-  public void slowLayersUsed() {
+  public void warn(Warning warning) {
     reporter.warn(
-        "this network trains with DL4J's slower layers: it is too large for the fast ones, or this JVM has no fast vectors");
+        warning == Warning.SLOW_LAYERS
+            ? "this network trains with DL4J's slower layers: it is too large for the fast ones, or this JVM has no fast vectors"
+            : "the layers could not be measured, so the training goes on without their statistics; the worker's log has the cause");
   }
 
   @Override
