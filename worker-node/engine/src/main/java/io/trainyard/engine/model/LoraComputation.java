@@ -5,6 +5,7 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.SeedMixer;
+import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.dl4j.Dl4jModel;
 import io.trainyard.engine.graph.Parameter;
 import io.trainyard.engine.probe.LayerProbe;
@@ -87,10 +88,16 @@ final class LoraComputation implements Computation {
               }
             },
             probe == null ? outputs -> {} : headObserver(probe));
-    if (probe != null) {
+    double norm = FloatArray.of(gradient).norm();
+    // Importance sampling may have dropped all items. Then the step says nothing about the
+    // gradient.
+    if (probe != null && norm > 0) {
       probe.addGradient(FloatBuffer.wrap(gradient), batch.items());
     }
-    clipNorm(gradient, MAX_GRADIENT_NORM * batch.items());
+    float factor = (float) Math.min(1, MAX_GRADIENT_NORM * batch.items() / norm);
+    for (int i = 0; i < gradient.length; i++) {
+      gradient[i] *= factor;
+    }
     OptimizerStep step =
         optimizer.step(
             settings,
@@ -125,17 +132,6 @@ final class LoraComputation implements Computation {
     return outputs ->
         IntStream.range(0, outputs.size())
             .forEach(i -> observers.get(i).accept(outputs.get(i), 1, 1));
-  }
-
-  private static void clipNorm(float[] gradient, double maxNorm) {
-    double sumOfSquares = 0;
-    for (float value : gradient) {
-      sumOfSquares += (double) value * value;
-    }
-    float factor = (float) Math.min(1, maxNorm / Math.sqrt(sumOfSquares));
-    for (int i = 0; i < gradient.length; i++) {
-      gradient[i] *= factor;
-    }
   }
 
   private static int[] positions(Batch batch) {

@@ -218,8 +218,7 @@ public final class Network implements TrainableNetwork {
   }
 
   /**
-   * Begins a measurement, which {@link #finish} ends after the next step. It changes nothing, even
-   * if it fails.
+   * Begins a measurement, which {@link #finish} ends after the next step. It changes nothing.
    *
    * @param items those that pass through the layers, see {@link ProbeSize}
    */

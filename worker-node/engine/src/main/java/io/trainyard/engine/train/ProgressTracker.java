@@ -114,6 +114,10 @@ public final class ProgressTracker {
     return epochsDone * curve.iterationsPerEpoch() + epoch.iterations();
   }
 
+  double learningRateAt(long position) {
+    return rates.rate(hyperparameters().learningRate(), position, hyperparameters().epochs());
+  }
+
   boolean isInLastPlannedEpoch() {
     return epochsDone + 1 >= hyperparameters().epochs();
   }
@@ -194,8 +198,7 @@ public final class ProgressTracker {
             point.itemsPerSecond(),
             point.score(),
             point.age(),
-            rates.rate(
-                hyperparameters().learningRate(), position() - 1, hyperparameters().epochs()),
+            learningRateAt(position() - 1),
             unreportedSample));
     unreportedSample = null;
   }

@@ -1,6 +1,5 @@
 package io.trainyard.engine.train;
 
-import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.Network;
@@ -29,7 +28,6 @@ final class RoundSchedule {
   private final ProgressTracker tracker;
   private final HelperWorkers helpers;
   private final Network network;
-  private final LearningRateSchedule learningRateSchedule;
   private final WorkerCountHistory workers;
   private final ProbeSchedule probes;
   private @Nullable Sharding plannedAhead;
@@ -40,9 +38,6 @@ final class RoundSchedule {
     this.tracker = tracker;
     this.helpers = helpers;
     this.network = network;
-    this.learningRateSchedule =
-        LearningRateSchedule.of(
-            job.hyperparameters(), job.layout().model(), job.iterationsPerEpoch());
     this.workers = new WorkerCountHistory(helpers, from.workers());
     this.probes =
         new ProbeSchedule(
@@ -55,7 +50,7 @@ final class RoundSchedule {
   Round next() {
     Sharding sharding = plannedAhead == null ? divide(0) : plannedAhead;
     plannedAhead = null;
-    return round(sharding);
+    return round(sharding, tracker.position());
   }
 
   /** Returns whether the layers are measured in the next round. Ask once for each round. */
@@ -73,7 +68,8 @@ final class RoundSchedule {
       return Optional.empty();
     }
     plannedAhead = divide(expectedNanos);
-    return Optional.of(round(plannedAhead)).filter(round -> round.shardCount() > 1);
+    return Optional.of(round(plannedAhead, tracker.position()))
+        .filter(round -> round.shardCount() > 1);
   }
 
   /**
@@ -105,7 +101,7 @@ final class RoundSchedule {
       Sharding sharding =
           adaptive.planRound(
               new AdaptiveHelperWorkers.NextRound(
-                  round(Sharding.ALONE),
+                  round(Sharding.ALONE, tracker.position()),
                   tracker.iteration(),
                   maxRoundIterations(),
                   busyNanos,
@@ -129,21 +125,14 @@ final class RoundSchedule {
     return Math.min(perEpoch - tracker.position() % perEpoch, tracker.iterationsUntilSteering());
   }
 
-  private Round round(Sharding sharding) {
-    return round(sharding, tracker.position());
-  }
-
   private Round round(Sharding sharding, long position) {
     long perEpoch = job.iterationsPerEpoch();
-    Hyperparameters hyperparameters = tracker.hyperparameters();
     List<Double> learningRates = new ArrayList<>();
     for (long iteration = position,
             end = iteration + Math.min(maxRoundIterations(), sharding.iterations());
         iteration < end;
         iteration++) {
-      learningRates.add(
-          learningRateSchedule.rate(
-              hyperparameters.learningRate(), iteration, hyperparameters.epochs()));
+      learningRates.add(tracker.learningRateAt(iteration));
     }
     return new Round(
         Math.toIntExact(position / perEpoch + 1),

@@ -50,7 +50,6 @@ public final class TrainingLoop implements RunningTraining {
   private final HeldOutEvaluator evaluator;
   private final LossCurve curve;
   private final Stopwatch epochWatch;
-  private final double previousSeconds;
   private final EarlyStoppingMonitor earlyStopping;
   private final DivergenceMonitor divergence;
 
@@ -77,7 +76,6 @@ public final class TrainingLoop implements RunningTraining {
     this.roundTrainer = new RoundTrainer(network, batchTrainer, helpers, timer, ticker);
     this.evaluator = new HeldOutEvaluator(job, network, listener, stopSignal, timer);
     this.epochWatch = new Stopwatch(ticker, from.epoch().seconds());
-    this.previousSeconds = from.seconds();
     this.earlyStopping = new EarlyStoppingMonitor(job, network);
     this.tracker = new ProgressTracker(job, earlyStopping, curve, listener, steering);
     this.schedule = new RoundSchedule(job, tracker, helpers, network);
@@ -91,7 +89,8 @@ public final class TrainingLoop implements RunningTraining {
 
   @Override
   public TrainingProgress progress() {
-    return tracker.progress(epochWatch.seconds(), trainingSeconds(), schedule.workerChanges());
+    double seconds = job.startProgress().seconds() + batchTrainer.busySeconds();
+    return tracker.progress(epochWatch.seconds(), seconds, schedule.workerChanges());
   }
 
   @Override
@@ -378,10 +377,6 @@ public final class TrainingLoop implements RunningTraining {
     boolean stopRequested = stopSignal.isStopRequested();
     epochWatch.exclude(stopSignal.blockedNanos());
     return stopRequested;
-  }
-
-  private double trainingSeconds() {
-    return previousSeconds + timer.seconds(TrainingPhase.TRAIN) + timer.seconds(TrainingPhase.LOAD);
   }
 
   private TrainingOutcome stopped() {

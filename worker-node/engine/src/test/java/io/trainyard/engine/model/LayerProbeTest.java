@@ -1,6 +1,7 @@
 package io.trainyard.engine.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.model.LayerView;
@@ -235,6 +236,20 @@ class LayerProbeTest {
     }
 
     assertThat(measured.copyState()).isEqualTo(plain.copyState());
+  }
+
+  @Test
+  void aMeasurementThatFailsAfterBatchNormChangesNoBit() {
+    Hyperparameters settings = settings("conv 4, batchnorm, relu", Map.of());
+    Network network =
+        Network.initialise(NetworkLayout.of(ModelType.CNN, PICTURE, 3, settings), settings);
+    NetworkState before = network.copyState();
+    Batch faulty = RandomBatches.batch(network, 32, 1);
+    faulty.labels()[0] = 1_000_000;
+
+    assertThatThrownBy(() -> network.measure(faulty)).isInstanceOf(IndexOutOfBoundsException.class);
+
+    assertThat(network.copyState()).isEqualTo(before);
   }
 
   /** Mostly zeros make a first dense layer reorder its weights. */

@@ -22,10 +22,13 @@ import java.util.Map;
  * the layers.
  */
 final class ProbeCostBenchmark implements TrainingListener {
+  private static final int WARM_UP_STEPS = 100;
+
   private final List<Double> costs = new ArrayList<>();
   private double stepStart;
   private double measuredStep;
   private boolean measured;
+  private int measuredSteps;
   private long bytes;
 
   public static void main(String[] args) throws IOException {
@@ -49,10 +52,10 @@ final class ProbeCostBenchmark implements TrainingListener {
 
   private void run(TrainingJob job) throws IOException {
     // The first steps of a process load classes and run interpreted, with or without statistics.
-    double start = millis();
-    new Trainer(System::nanoTime)
-        .train(job, new TrainingListener() {}, () -> millis() > start + 2000, SteeringSource.none())
-        .release();
+    trainPlainly(job, WARM_UP_STEPS);
+    // The first step of any training also shuffles the items and allocates the layers.
+    List<Double> plain = trainPlainly(job, 2);
+    measuredStep = plain.get(1) - plain.get(0);
     double warm = millis();
     new Trainer(System::nanoTime).train(job, this, () -> false, SteeringSource.none()).release();
     double total = millis() - warm;
@@ -68,6 +71,30 @@ final class ProbeCostBenchmark implements TrainingListener {
         costs.stream().map(Math::round).toList());
   }
 
+  /** Returns the time of each step of a training without statistics. */
+  private static List<Double> trainPlainly(TrainingJob job, int steps) throws IOException {
+    List<Double> times = new ArrayList<>();
+    TrainingListener listener =
+        new TrainingListener() {
+          private double start;
+
+          @Override
+          public void phaseStarted(TrainingPhase phase) {
+            start = millis();
+          }
+
+          @Override
+          public void batchDone(BatchMetrics batch) {
+            times.add(millis() - start);
+            start = millis();
+          }
+        };
+    new Trainer(System::nanoTime)
+        .train(job, listener, () -> times.size() >= steps, SteeringSource.none())
+        .release();
+    return times;
+  }
+
   @Override
   public boolean wantsLayerStatistics() {
     return true;
@@ -81,15 +108,17 @@ final class ProbeCostBenchmark implements TrainingListener {
   @Override
   public void layersMeasured(NetworkSample sample) {
     measured = true;
+    measuredSteps++;
     measuredStep += millis() - stepStart;
     bytes += Json.bytes(sample).length;
   }
 
   @Override
   public void batchDone(BatchMetrics batch) {
-    if (!measured && measuredStep > 0) {
-      costs.add(measuredStep - (millis() - stepStart));
+    if (!measured && measuredSteps > 0) {
+      costs.add(measuredStep - measuredSteps * (millis() - stepStart));
       measuredStep = 0;
+      measuredSteps = 0;
     }
     measured = false;
     stepStart = millis();

@@ -36,6 +36,7 @@ import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.model.PredictingModel;
 import io.trainyard.engine.model.TestModels;
 import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.probe.LayerProbe;
 import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.train.RunningTraining;
 import io.trainyard.engine.train.Trainer;
@@ -79,6 +80,7 @@ class TunedTrainingIT {
           SampleItems.table(1));
   private final WeightsSource weights = new PublishedWeights();
   private final List<NetworkSample> samples = new ArrayList<>();
+  private final List<Optional<Double>> gradients = new ArrayList<>();
   @TempDir Path folder;
 
   @Test
@@ -120,6 +122,10 @@ class TunedTrainingIT {
     assertThat(trainOneBatch("exact", 1))
         .isEqualTo(trainOneBatch("exact", 2))
         .isNotEqualTo(trainOneBatch("auto", 1));
+    assertThat(gradients)
+        .as("a step without items has no gradient")
+        .contains(Optional.empty())
+        .doesNotContain(Optional.of(0.0));
   }
 
   /** Trains on the same batch from the same start, until its gradients are small. */
@@ -134,7 +140,9 @@ class TunedTrainingIT {
       Batch batch = network.newBatch(1);
       batch.add(new byte[1]);
       for (int step = 0; step < 20; step++) {
+        LayerProbe probe = network.measure(batch);
         network.trainStep(batch);
+        gradients.add(Optional.ofNullable(network.finish(probe).get(0).gradient()));
       }
       return network.copyParameters();
     }

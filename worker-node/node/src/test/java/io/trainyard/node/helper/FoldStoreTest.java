@@ -3,6 +3,7 @@ package io.trainyard.node.helper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ChunkCodec;
@@ -23,10 +24,12 @@ import io.trainyard.engine.train.folds.FoldTrainer;
 import io.trainyard.engine.train.folds.FoldWorkers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -86,18 +89,24 @@ class FoldStoreTest {
     return new FoldTrainer(training, "helper", System::nanoTime);
   }
 
+  /** Returns the hashes of the networks, and the statistics of the layers. */
   private static List<String> train(TrainingJob training, FoldTrainer trainer, FoldWorkers workers)
       throws IOException {
+    List<NetworkSample> samples = new ArrayList<>();
+    TrainingListener listener =
+        new TrainingListener() {
+          @Override
+          public void layersMeasured(NetworkSample sample) {
+            samples.add(sample);
+          }
+        };
     TrainingOutcome outcome =
         new Trainer(System::nanoTime)
-            .trainFolds(
-                training,
-                new TrainingListener() {},
-                () -> false,
-                SteeringSource.none(),
-                trainer,
-                workers);
-    return ((TrainingOutcome.Finished) outcome).networks().stream().map(ParameterHash::of).toList();
+            .trainFolds(training, listener, () -> false, SteeringSource.none(), trainer, workers);
+    assertThat(samples).isNotEmpty();
+    Stream<String> hashes =
+        ((TrainingOutcome.Finished) outcome).networks().stream().map(ParameterHash::of);
+    return Stream.concat(hashes, samples.stream().map(NetworkSample::toString)).toList();
   }
 
   private static TrainingJob training(int units) {

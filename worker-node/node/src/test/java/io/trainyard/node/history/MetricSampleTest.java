@@ -2,11 +2,13 @@ package io.trainyard.node.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.network.LayerStatistics;
 import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.store.table.MetricPosition;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -83,6 +85,22 @@ class MetricSampleTest {
           .contains(
               points.stream().min(curve).orElseThrow(), points.stream().max(curve).orElseThrow());
     }
+  }
+
+  @Test
+  void cutsOffTheReportsOfAnImportedRunButKeepsItsCurve() throws IOException {
+    LayerStatistics layer =
+        new LayerStatistics("x".repeat(100_000), 1.0, null, null, null, null, null);
+    MetricSample sample = new MetricSample(STORED);
+    for (int i = 1; i <= 200; i++) {
+      sample.add(report(1, i, i, new NetworkSample(i, List.of(layer)), null));
+      if (i % 50 == 0) {
+        sample = MetricSample.read(sample.toBytes(), STORED);
+      }
+    }
+
+    assertThat(sample.reports()).hasSizeBetween(80, 85);
+    assertThat(sample.metrics(STORED)).hasSize(200);
   }
 
   @Test

@@ -180,8 +180,7 @@ public final class CrossValidationLoop implements RunningTraining {
 
   private Optional<TrainingOutcome> accept(FoldJob.Segment segment, List<FoldResult> results) {
     List<FoldResult.Report> reports = results.stream().map(FoldResult::report).toList();
-    reports.forEach(
-        report -> report.warnings().stream().filter(warned::add).forEach(listener::warn));
+    reports.forEach(it -> it.warnings().stream().filter(warned::add).forEach(listener::warn));
     Optional<FoldResult.Report> diverged =
         reports.stream()
             .filter(report -> report.divergedLoss() != null)

@@ -252,7 +252,7 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
     return Arrays.copyOf(outputs.array(), outputs.position());
   }
 
-  private double busySeconds() {
+  public double busySeconds() {
     return timer.seconds(TrainingPhase.LOAD) + timer.seconds(TrainingPhase.TRAIN);
   }
 
