@@ -7,12 +7,12 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * The iterations at which a run measures its layers: often at first, then as often as 0.7 % of the
+ * The iterations at which a run measures its layers: often at first, then as often as 0.5 % of the
  * training's work allows, and in a long run ever more rarely, so that all samples fit into 1 MB.
  * They depend only on the network and the batch size, so steering and resuming add none.
  */
 public final class ProbeSchedule {
-  private static final double SHARE_OF_WORK = 0.007;
+  private static final double SHARE_OF_WORK = 0.005;
   private static final int MAX_BYTES = 1_000_000;
 
   // The longest JSON of a row without weights, and what weights add to it.
