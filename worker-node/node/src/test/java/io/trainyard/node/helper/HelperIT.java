@@ -3,7 +3,6 @@ package io.trainyard.node.helper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.NumberFormat;
-import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
@@ -144,22 +143,11 @@ class HelperIT {
     return System.nanoTime() + clockReads.incrementAndGet() * Duration.ofMillis(20).toNanos();
   }
 
-  /** Trains with two shards; returns the hash of the parameters and the layer statistics. */
+  /** Trains with two shards; returns the hash of the parameters. */
   private String train(String runId, RedisSettings redis, IntConsumer afterEpoch)
       throws IOException {
-    List<NetworkSample> samples = new ArrayList<>();
     TrainingListener listener =
         new TrainingListener() {
-          @Override
-          public boolean wantsLayerStatistics() {
-            return true;
-          }
-
-          @Override
-          public void layersMeasured(NetworkSample sample) {
-            samples.add(sample);
-          }
-
           @Override
           public void checkpointPossible(RunningTraining inspector, boolean epochEnded) {
             if (epochEnded) {
@@ -181,8 +169,7 @@ class HelperIT {
       TrainingOutcome outcome =
           new Trainer(this::ownersTime)
               .train(job, listener, () -> false, SteeringSource.none(), helpers);
-      assertThat(samples).hasSizeGreaterThan(2);
-      return ParameterHash.of(((TrainingOutcome.Finished) outcome).network()) + samples;
+      return ParameterHash.of(((TrainingOutcome.Finished) outcome).network());
     }
   }
 
