@@ -41,13 +41,11 @@ public record ClusterCertificate(Path keyStore, Path trustStore) {
     if (Files.exists(from.sharedClusterFile())) {
       ClusterCertificate own = of(from);
       PrivateFolder.create(to.root().resolve(FOLDER));
-      for (Path file :
-          List.of(from.passwordFile(), own.keyStore, own.trustStore, from.sharedClusterFile())) {
-        Files.copy(
-            file,
-            to.root().resolve(from.root().relativize(file)),
-            StandardCopyOption.COPY_ATTRIBUTES);
+
+      for (Path file : List.of(from.passwordFile(), own.keyStore, own.trustStore)) {
+        Files.copy(file, to.root().resolve(from.root().relativize(file)));
       }
+      Files.copy(from.sharedClusterFile(), to.sharedClusterFile());
     }
   }
 

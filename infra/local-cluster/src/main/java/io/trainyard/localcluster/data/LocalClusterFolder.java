@@ -9,17 +9,15 @@ import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.home.NativeFolder;
 import io.trainyard.localcluster.home.PrivateFile;
 import io.trainyard.localcluster.home.PrivateFolder;
+import io.trainyard.localcluster.home.Secrets;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Base64;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * The data folder of one topology: the configuration, data, logs and temporary files of its
@@ -150,7 +148,7 @@ public record LocalClusterFolder(Path root) {
   private String readOrCreate(String name) throws IOException {
     Path file = root.resolve(name);
     if (!Files.exists(file)) {
-      PrivateFile.write(file, randomId());
+      PrivateFile.write(file, Secrets.random());
     }
     return Files.readString(file, UTF_8).strip();
   }
@@ -182,16 +180,5 @@ public record LocalClusterFolder(Path root) {
 
   public Path startedProcessesFile() {
     return root.resolve("processes.json");
-  }
-
-  /** Returns 22 characters without a leading dash, which Kafka would read as an option. */
-  private static String randomId() {
-    UUID uuid = UUID.randomUUID();
-    byte[] bytes =
-        ByteBuffer.allocate(16)
-            .putLong(uuid.getMostSignificantBits() & Long.MAX_VALUE)
-            .putLong(uuid.getLeastSignificantBits())
-            .array();
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }
 }

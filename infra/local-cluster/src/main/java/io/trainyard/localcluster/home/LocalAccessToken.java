@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
-import java.util.Base64;
 
 /**
  * The secret that clients need for every route except the public ones: 256 random bits. It never
@@ -39,9 +37,7 @@ public record LocalAccessToken(String secret) {
   }
 
   static LocalAccessToken random() {
-    byte[] bytes = new byte[BYTES];
-    new SecureRandom().nextBytes(bytes);
-    return new LocalAccessToken(Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));
+    return new LocalAccessToken(Secrets.random(BYTES));
   }
 
   /** The value of the {@code Authorization} header. */

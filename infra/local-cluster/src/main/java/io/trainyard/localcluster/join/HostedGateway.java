@@ -1,6 +1,5 @@
 package io.trainyard.localcluster.join;
 
-import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.PersonRequest;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.certificate.ClusterCertificate;
@@ -30,13 +29,13 @@ public record HostedGateway(GatewayClient client, int port, String fingerprint, 
 
   /** Invites one computer that lends its cores and gets the rights of the host. */
   public Invitation invite() throws IOException {
-    return new Invitation(address(), new JoinToken(client.invite(proof), fingerprint));
+    return new Invitation(address(), new JoinToken(client.invite(proof, null), fingerprint));
   }
 
   /** Adds or changes a person, and invites them. */
   public Invitation invite(String person, PersonRequest request, boolean lends) throws IOException {
     GatewayAddress address = address();
-    String secret = client.invite(proof, Person.checkName(person), request, lends);
+    String secret = client.invite(proof, new GatewayClient.Invitee(person, request, lends));
     return new Invitation(address, new JoinToken(secret, fingerprint), client.publicKeyPin());
   }
 

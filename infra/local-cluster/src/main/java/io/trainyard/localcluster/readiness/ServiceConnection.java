@@ -1,6 +1,7 @@
 package io.trainyard.localcluster.readiness;
 
 import io.trainyard.contract.port.PortOwners;
+import io.trainyard.localcluster.sharing.Relay;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -8,15 +9,13 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The connection over which a service is checked. It stays open while the checks succeed, because
  * finding the owner of a port costs far more than a check. Thread-safe.
  */
 final class ServiceConnection {
-  private static final Logger LOG = LoggerFactory.getLogger(ServiceConnection.class);
+
   private static final int LIMIT_MILLIS = 2000;
 
   private final InetSocketAddress address;
@@ -47,13 +46,13 @@ final class ServiceConnection {
     } catch (IOException e) {
       right = false;
     }
-    close(right ? kept.getAndSet(socket) : socket);
+    Relay.close(right ? kept.getAndSet(socket) : socket);
     return right;
   }
 
   /** Closes the connection; the next check opens a new one. */
   void close() {
-    close(kept.getAndSet(null));
+    Relay.close(kept.getAndSet(null));
   }
 
   private boolean connect(Socket socket) throws IOException {
@@ -65,15 +64,5 @@ final class ServiceConnection {
     return exchange.run(
         new DataInputStream(socket.getInputStream()),
         new DataOutputStream(socket.getOutputStream()));
-  }
-
-  private static void close(@Nullable Socket socket) {
-    try {
-      if (socket != null) {
-        socket.close();
-      }
-    } catch (IOException e) {
-      LOG.atDebug().setCause(e).log("the connection of a check did not close");
-    }
   }
 }

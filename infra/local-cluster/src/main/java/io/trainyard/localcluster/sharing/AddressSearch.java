@@ -22,13 +22,7 @@ final class AddressSearch {
   /** How long to wait for a better address after the first one has answered. */
   private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  private final CompletionService<GatewayClient> ended;
-  private final List<Future<GatewayClient>> probes;
-
-  private AddressSearch(List<GatewayClient> clients, ExecutorService threads) {
-    ended = new ExecutorCompletionService<>(threads);
-    probes = clients.stream().map(client -> ended.submit(client::probe)).toList();
-  }
+  private AddressSearch() {}
 
   /**
    * Returns a client for the first address that answers, or for the only one without trying it.
@@ -45,7 +39,7 @@ final class AddressSearch {
     }
     ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("address-search"));
     try {
-      return new AddressSearch(clients, threads).best();
+      return best(clients, new ExecutorCompletionService<>(threads));
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
     } catch (InterruptedException e) {
@@ -56,7 +50,10 @@ final class AddressSearch {
     }
   }
 
-  private GatewayClient best() throws InterruptedException, ExecutionException {
+  private static GatewayClient best(
+      List<GatewayClient> clients, CompletionService<GatewayClient> ended)
+      throws InterruptedException, ExecutionException {
+    var probes = clients.stream().map(client -> ended.submit(client::probe)).toList();
     int left = probes.size();
     while (left > 0 && !hasAnswered(ended.take(), 0)) {
       left--;

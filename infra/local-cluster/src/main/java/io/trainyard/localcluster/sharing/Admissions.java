@@ -4,9 +4,8 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.PersonToken;
 import io.trainyard.localcluster.sharing.ClusterMembers.Computer;
-import io.trainyard.localcluster.sharing.ClusterMembers.Content;
 import io.trainyard.localcluster.sharing.ClusterMembers.Invited;
-import io.trainyard.localcluster.sharing.GatewayRequest.Invitee;
+import io.trainyard.localcluster.sharing.GatewayClient.Invitee;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,10 +67,9 @@ record Admissions(GatewayMaster master, ClusterMembers members, ComputerConnecti
 
   /** Forgets the invitations of removed people, and the computers whose tokens are revoked. */
   void followMaster() {
-    // Whatever is added after this line may be missing in the master's answer.
-    Content known = members.content();
-    var invitations = new ArrayList<>(known.invitations());
-    var computers = new ArrayList<>(known.computers());
+    // These are read first, because later ones may be missing in the master's answer.
+    var invitations = new ArrayList<>(members.content().invitations());
+    var computers = new ArrayList<>(members.content().computers());
     invitations.removeIf(invitation -> invitation.person() == null);
     computers.removeIf(computer -> computer.tokenId() == null);
     try {
@@ -80,8 +78,6 @@ record Admissions(GatewayMaster master, ClusterMembers members, ComputerConnecti
           invitations.removeIf(invitation -> person.name().equals(invitation.person()));
           person.tokens().forEach(token -> computers.removeIf(c -> token.id().equals(c.tokenId())));
         }
-      }
-      if (invitations.size() + computers.size() > 0) {
         forget(invitations, computers);
       }
     } catch (IOException | TrainyardException | GatewayRefusal e) {

@@ -1,8 +1,8 @@
 package io.trainyard.localcluster.sharing;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.localcluster.home.PrivateFile;
+import io.trainyard.localcluster.home.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,10 +31,8 @@ public final class ClusterMembers {
   record Content(List<Invited> invitations, List<Computer> computers) {}
 
   /** Without a person, the computer gets the rights of the host. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
   record Invited(String secretHash, Instant until, @Nullable String person) {}
 
-  @JsonInclude(JsonInclude.Include.NON_NULL)
   record Computer(
       String name,
       String secretHash,
@@ -91,20 +87,15 @@ public final class ClusterMembers {
 
   /** Adds a number if the sharing computer or another one has the wanted name. */
   synchronized String freeName(String wanted, String host) {
-    return Stream.concat(
-            Stream.of(wanted),
-            IntStream.rangeClosed(2, content.computers().size() + 2)
-                .mapToObj(number -> ComputerName.numbered(wanted, number)))
-        .filter(
-            name ->
-                !name.equals(host)
-                    && content.computers().stream()
-                        .noneMatch(computer -> computer.name().equals(name)))
-        .findFirst()
-        .orElseThrow();
+    List<String> taken = content.computers().stream().map(Computer::name).toList();
+    String name = wanted;
+    for (int number = 2; name.equals(host) || taken.contains(name); number++) {
+      name = ComputerName.numbered(wanted, number);
+    }
+    return name;
   }
 
-  /** Throws a {@link GatewayRefusal} if there is no such invitation. */
+  /** Returns null for one without a person; throws a {@link GatewayRefusal} if there is none. */
   @Nullable String invitedPerson(String invitation) {
     return valid(invitation).person();
   }
@@ -152,7 +143,9 @@ public final class ClusterMembers {
     if (!Files.exists(file)) {
       throw new GatewayRefusal("The cluster is no longer shared.");
     }
-    PrivateFile.writeJson(file, next);
+    if (!next.equals(content)) {
+      PrivateFile.writeJson(file, next);
+    }
     content = next;
   }
 }

@@ -1,13 +1,13 @@
 package io.trainyard.localcluster.sharing;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.team.Person;
 import io.trainyard.localcluster.certificate.ClusterCertificate;
+import io.trainyard.localcluster.home.Secrets;
 import io.trainyard.localcluster.sharing.GatewayRequest.Action;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,9 +15,7 @@ import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -34,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Answers the requests of other computers. Connects those that have joined with the services of the
  * cluster, and the HTTP clients of people with the master. Thread-safe.
  */
-final class Gateway implements AutoCloseable {
+final class Gateway {
   private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
 
   /** How long a client that has not logged in may take to send its request. */
@@ -45,6 +43,8 @@ final class Gateway implements AutoCloseable {
   /** Twice the open requests that the master allows a person, since clients keep idle ones. */
   static final int MAX_CONNECTIONS_OF_A_PERSON = 128;
 
+  private static final String NO_MEMBER =
+      "This computer is not a member of the cluster; type `trainyard leave`, then join it again.";
   private static final Pattern HTTP_REQUEST = Pattern.compile("[A-Z]+ \\S+ HTTP/1\\.[01]\r?");
 
   private final GatewayConfig config;
@@ -79,12 +79,14 @@ final class Gateway implements AutoCloseable {
     this.proofOfKey = ClusterCertificate.proofOfKey(Path.of(config.keyStore()));
   }
 
+  /** Returns when the server is closed. */
   void run() throws IOException {
     while (!server.isClosed()) {
       // A crowd waits in the backlog, where it costs no thread and its time limits have not begun.
       strangers.acquireUninterruptibly();
       try {
-        start(server.accept());
+        Socket socket = server.accept();
+        threads.execute(() -> serve(socket));
       } catch (IOException e) {
         if (!server.isClosed()) {
           throw e;
@@ -93,24 +95,18 @@ final class Gateway implements AutoCloseable {
     }
   }
 
-  private void start(Socket socket) {
-    try {
-      threads.execute(() -> serve(socket));
-    } catch (RejectedExecutionException e) {
-      strangers.release();
-      Relay.close(socket);
-    }
-  }
-
   private void serve(Socket socket) {
     @Nullable Runnable relay = null;
     // A timeout of the socket would start again with each byte.
-    Future<?> limit = abortSoon(socket);
+    Future<?> limit =
+        timer.schedule(() -> Relay.abort(socket), REQUEST_MILLIS, TimeUnit.MILLISECONDS);
     try {
       socket.setTcpNoDelay(true);
       byte[] line = MessageLine.line(socket);
       if (HTTP_REQUEST.matcher(new String(line, ISO_8859_1)).matches()) {
-        relay = admit(socket, HttpHead.read(line, socket));
+        HttpHead head = HttpHead.read(line, socket);
+        limit.cancel(false);
+        relay = admit(socket, head);
       } else {
         GatewayRequest request = MessageLine.parse(line, GatewayRequest.class);
         limit.cancel(false);
@@ -133,31 +129,24 @@ final class Gateway implements AutoCloseable {
     }
   }
 
-  private Future<?> abortSoon(Socket socket) {
-    return timer.schedule(() -> Relay.abort(socket), REQUEST_MILLIS, TimeUnit.MILLISECONDS);
-  }
-
   /** Returns the relay to the master if the request has the token of a person, else refuses it. */
   private @Nullable Runnable admit(Socket socket, HttpHead head) throws IOException {
     @Nullable Socket master = null;
     Problem problem;
     try {
       master = GatewayMaster.connect(config.master());
-      return relayOf(
-          GatewayMaster.me(master, head.header("Authorization").orElse("")), socket, master, head);
+      Person person = GatewayMaster.me(master, head.header("Authorization").orElse(""));
+      return relayOf(person, socket, master, head);
     } catch (TrainyardException e) {
       problem = e.problem();
     } catch (IOException e) {
       LOG.atDebug().setCause(e).log("the master cannot check a token");
-      problem =
-          Problem.of(
-              ErrorCode.MASTER_UNAVAILABLE, "The master does not answer; try again in a moment.");
+      problem = Problem.of(ErrorCode.MASTER_UNAVAILABLE, "The master does not answer; try again.");
     }
-    if (master != null) {
-      Relay.close(master);
-    }
-    HttpAnswer.refuse(socket, problem);
+    Relay.close(master);
+    HttpHead.refuse(socket, problem);
     // Closing with an unread body would reset the connection before the client has the answer.
+    var unused = timer.schedule(() -> Relay.abort(socket), REQUEST_MILLIS, TimeUnit.MILLISECONDS);
     socket.shutdownOutput();
     socket.getInputStream().transferTo(OutputStream.nullOutputStream());
     return null;
@@ -174,14 +163,7 @@ final class Gateway implements AutoCloseable {
     return () -> {
       try {
         // A client that has vanished would keep its place after the master has closed.
-        relay(
-            socket,
-            master,
-            head.text(),
-            () -> {},
-            () -> {
-              var unused = abortSoon(socket);
-            });
+        relay(socket, master, head.text(), () -> {}, () -> Relay.close(socket));
       } finally {
         places.release();
       }
@@ -306,21 +288,11 @@ final class Gateway implements AutoCloseable {
   }
 
   private String computer(GatewayRequest request) {
-    Optional<String> computer = members.computer(request.secret());
-    return computer.orElseThrow(
-        () ->
-            new GatewayRefusal(
-                "This computer is not a member of the cluster; type `trainyard leave`, then join it"
-                    + " again."));
+    return members.computer(request.secret()).orElseThrow(() -> new GatewayRefusal(NO_MEMBER));
   }
 
+  /** The time that a comparison of hashes takes tells nothing of the secret. */
   private static boolean has(GatewayRequest request, String secret) {
-    return MessageDigest.isEqual(
-        Secrets.hash(request.secret()).getBytes(UTF_8), Secrets.hash(secret).getBytes(UTF_8));
-  }
-
-  @Override
-  public void close() throws IOException {
-    server.close();
+    return Secrets.hash(request.secret()).equals(Secrets.hash(secret));
   }
 }

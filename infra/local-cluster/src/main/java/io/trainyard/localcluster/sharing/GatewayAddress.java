@@ -55,19 +55,14 @@ public record GatewayAddress(List<String> hosts, int port) {
     return String.join("+", hosts) + ":" + port;
   }
 
-  @FunctionalInterface
-  public interface Request<T> {
-    T send(GatewayClient client) throws IOException;
-  }
-
   /**
    * Sends a request to the address that answers.
    *
    * @throws LocalClusterException with the likely reason if the gateway cannot be reached
    */
-  public <T> T call(String fingerprint, Request<T> request) {
+  public <T> T call(String fingerprint, GatewayClient.Call<GatewayClient, T> request) {
     try {
-      return request.send(AddressSearch.find(this, PinnedCertificate.socketsFor(fingerprint)));
+      return request.on(AddressSearch.find(this, PinnedCertificate.socketsFor(fingerprint)));
     } catch (UnknownHostException e) {
       throw new LocalClusterException(
           "There is no computer named " + hosts.get(0) + " in this network.", e);

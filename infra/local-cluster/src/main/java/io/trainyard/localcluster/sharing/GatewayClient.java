@@ -56,19 +56,17 @@ public final class GatewayClient {
     return exchange(socket -> this);
   }
 
-  /** Returns the secret of an invitation for one computer with the rights of the host. */
-  public String invite(String proof) throws IOException {
-    return invite(GatewayRequest.invite(proof, null));
+  @FunctionalInterface
+  public interface Call<C, T> {
+    T on(C connection) throws IOException;
   }
 
-  /** Adds or changes the person, and returns the secret of an invitation for them. */
-  public String invite(String proof, String person, PersonRequest request, boolean lends)
-      throws IOException {
-    return invite(GatewayRequest.invite(proof, new GatewayRequest.Invitee(person, request, lends)));
-  }
+  /** A person whom an invitation adds or changes. */
+  public record Invitee(String person, PersonRequest request, boolean lends) {}
 
-  private String invite(GatewayRequest request) throws IOException {
-    String secret = send(request).secret();
+  /** Returns the secret of an invitation; without a person, it gives the rights of the host. */
+  public String invite(String proof, @Nullable Invitee invitee) throws IOException {
+    String secret = send(GatewayRequest.invite(proof, invitee)).secret();
     if (secret == null) {
       throw new IOException("the gateway sent no token");
     }
@@ -148,12 +146,7 @@ public final class GatewayClient {
     return exchange(socket -> send(socket, request));
   }
 
-  @FunctionalInterface
-  private interface Exchange<T> {
-    T on(Socket socket) throws IOException;
-  }
-
-  private <T> T exchange(Exchange<T> exchange) throws IOException {
+  private <T> T exchange(Call<Socket, T> exchange) throws IOException {
     try {
       return once(exchange);
     } catch (ConnectException | NoRouteToHostException e) {
@@ -170,7 +163,7 @@ public final class GatewayClient {
     }
   }
 
-  private <T> T once(Exchange<T> exchange) throws IOException {
+  private <T> T once(Call<Socket, T> exchange) throws IOException {
     try (Socket socket = open()) {
       return exchange.on(socket);
     }

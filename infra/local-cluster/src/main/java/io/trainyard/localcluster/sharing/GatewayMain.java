@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.time.Clock;
-import java.util.concurrent.ExecutorService;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +22,6 @@ import org.slf4j.LoggerFactory;
 /** Main class of the gateway process: {@code GatewayMain <configuration file>}. */
 public final class GatewayMain {
   private static final Logger LOG = LoggerFactory.getLogger(GatewayMain.class);
-  private static final int CHECK_SECONDS = 5;
   private static final int BACKLOG = 1024;
 
   private GatewayMain() {}
@@ -47,15 +46,11 @@ public final class GatewayMain {
     admissions.master().revokeTokensOfEndedSharing();
     // There are two threads, because a master that hangs must not delay the time limits.
     ScheduledExecutorService checks = Executors.newScheduledThreadPool(2);
-    var unused =
-        checks.scheduleWithFixedDelay(
-            admissions.connections()::closeSilent, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
-    var unusedWatch =
-        checks.scheduleWithFixedDelay(admissions::followMaster, 0, 1, TimeUnit.SECONDS);
-    ExecutorService threads = Executors.newCachedThreadPool();
-    try (Gateway gateway = new Gateway(admissions, listen(config), threads, checks)) {
-      gateway.run();
+    Runnable closeSilent = admissions.connections()::closeSilent;
+    for (Runnable check : List.of(closeSilent, admissions::followMaster)) {
+      var unused = checks.scheduleWithFixedDelay(check, 0, 1, TimeUnit.SECONDS);
     }
+    new Gateway(admissions, listen(config), Executors.newCachedThreadPool(), checks).run();
   }
 
   /** Listens on all addresses of the computer, with the certificate of the cluster. */

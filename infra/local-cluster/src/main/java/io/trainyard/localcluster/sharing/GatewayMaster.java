@@ -3,6 +3,7 @@ package io.trainyard.localcluster.sharing;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.port.PortOwners;
 import io.trainyard.contract.team.Person;
@@ -24,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 record GatewayMaster(GatewayConfig config) {
   private static final PortOwners OWNERS = PortOwners.ofThisComputer();
-  private static final int TIMEOUT_MILLIS = 4_000;
+  private static final int TIMEOUT_MILLIS = 15_000;
 
   /** Connects to the master or another service, unless another user has taken its port. */
   static Socket connect(String hostPort) throws IOException {
-    InetSocketAddress address = HostPort.parse(hostPort);
+    InetSocketAddress address = Relay.address(hostPort);
     Socket socket = new Socket();
     try {
       socket.setTcpNoDelay(true);
@@ -47,31 +48,35 @@ record GatewayMaster(GatewayConfig config) {
 
   /** Returns whose token this is. From then on, the master accepts only people on the socket. */
   static Person me(Socket socket, String authorization) throws IOException {
-    String headers = Route.GATEWAY_HEADER + ": 1\r\nAuthorization: " + authorization + "\r\n";
-    return HttpAnswer.to(socket, "GET", Route.ME.path(), headers, "").as(Person.class);
+    String headers = Route.GATEWAY_HEADER + ": 1\r\nAuthorization: " + authorization;
+    return Json.read(
+        HttpHead.exchange(socket, "GET " + Route.ME.path(), headers, ""), Person.class);
   }
 
   List<Person> people() throws IOException {
-    return call(Route.PEOPLE, Route.PEOPLE.path(), "").as(PersonList.class).people();
+    return Json.read(call("GET " + Route.PEOPLE.path(), ""), PersonList.class).people();
   }
 
   Person set(String person, PersonRequest request) throws IOException {
-    return call(Route.PERSON_SET, Route.PERSON_SET.with(person), Json.text(request))
-        .as(Person.class);
+    return Json.read(
+        call("PUT " + Route.PERSON_SET.with(person), Json.text(request)), Person.class);
   }
 
   /** The computer is null unless it will lend its cores with the token. */
   PersonToken createToken(String person, @Nullable String computer) throws IOException {
-    Route route = Route.PERSON_TOKEN_CREATE;
     String query = computer == null ? "" : "?computer=" + computer;
-    return call(route, route.with(person) + query, "").as(PersonToken.class);
+    String request = "POST " + Route.PERSON_TOKEN_CREATE.with(person) + query;
+    return Json.read(call(request, ""), PersonToken.class);
   }
 
   /** Succeeds also if the token is already gone. */
   void revoke(String id) throws IOException {
-    HttpAnswer answer = call(Route.TOKEN_REVOKE, Route.TOKEN_REVOKE.with(id), "");
-    if (answer.status() >= 300 && answer.status() != ErrorCode.TOKEN_NOT_FOUND.status()) {
-      throw new IOException("the master has not revoked a token: " + answer.body());
+    try {
+      var unused = call("DELETE " + Route.TOKEN_REVOKE.with(id), "");
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.TOKEN_NOT_FOUND) {
+        throw new IOException("the master has not revoked a token", e);
+      }
     }
   }
 
@@ -89,10 +94,10 @@ record GatewayMaster(GatewayConfig config) {
     }
   }
 
-  private HttpAnswer call(Route route, String path, String json) throws IOException {
+  private byte[] call(String request, String json) throws IOException {
     try (Socket socket = connect(config.master())) {
-      String header = "Authorization: Bearer " + config.accessToken() + "\r\n";
-      return HttpAnswer.to(socket, route.method(), path, header, json);
+      return HttpHead.exchange(
+          socket, request, "Authorization: Bearer " + config.accessToken(), json);
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.trainyard.localcluster.sharing;
 
-import io.trainyard.contract.team.PersonRequest;
+import io.trainyard.localcluster.sharing.GatewayClient.Invitee;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +43,6 @@ record GatewayRequest(
     CONNECT,
     LEAVE
   }
-
-  record Invitee(String person, PersonRequest request, boolean lends) {}
 
   GatewayRequest {
     // Strangers can send JSON without these fields.

@@ -1,7 +1,11 @@
 package io.trainyard.localcluster.sharing;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.error.Problem;
+import io.trainyard.contract.error.TrainyardException;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.Optional;
@@ -9,7 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The first line and the headers of an HTTP request or response.
+ * The first line and the headers of an HTTP message. Java's HTTP clients cannot use a given socket,
+ * which the gateway must check before a request and relays after it.
  *
  * @param text one character for each byte, including the empty line at the end
  */
@@ -33,5 +38,37 @@ record HttpHead(String text) {
   Optional<String> header(String name) {
     Matcher header = Pattern.compile("(?i)\n" + name + ":([ -~]*)\r?\n").matcher(text);
     return header.find() ? Optional.of(header.group(1).strip()) : Optional.empty();
+  }
+
+  /**
+   * Sends a request to a master, and returns the body of its answer. The connection stays open.
+   *
+   * @throws TrainyardException if the master refuses
+   */
+  static byte[] exchange(Socket socket, String request, String headers, String json)
+      throws IOException {
+    write(socket, request + " HTTP/1.1\r\nHost: localhost\r\n" + headers, "application/json", json);
+    HttpHead head = read(MessageLine.line(socket), socket);
+    int length = head.header("Content-Length").map(Integer::parseInt).orElse(0);
+    byte[] body = socket.getInputStream().readNBytes(length);
+    if (!head.text.startsWith("HTTP/1.1 2")) {
+      throw new TrainyardException(MessageLine.parse(body, Problem.class), null);
+    }
+    return body;
+  }
+
+  static void refuse(Socket socket, Problem problem) throws IOException {
+    String head = "HTTP/1.1 %s %s\r\nConnection: close\r\nWWW-Authenticate: Bearer";
+    write(
+        socket,
+        head.formatted(problem.status(), problem.title()),
+        Problem.MEDIA_TYPE,
+        Json.text(problem));
+  }
+
+  private static void write(Socket socket, String head, String type, String body)
+      throws IOException {
+    String end = "\r\nContent-Type: " + type + "\r\nContent-Length: " + body.getBytes(UTF_8).length;
+    socket.getOutputStream().write((head + end + "\r\n\r\n" + body).getBytes(UTF_8));
   }
 }

@@ -3,14 +3,16 @@ package io.trainyard.localcluster.sharing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Copies the bytes of two connections to each other, in both directions. */
-final class Relay {
+public final class Relay {
   private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
   private static final int BUFFER = 16 << 10;
 
@@ -30,6 +32,13 @@ final class Relay {
     back.join();
     close(remote);
     close(local);
+  }
+
+  /** Reads {@code host:port}. */
+  static InetSocketAddress address(String text) {
+    int colon = text.lastIndexOf(':');
+    return new InetSocketAddress(
+        text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
   }
 
   /** After a failure, the other direction must end, too. */
@@ -71,9 +80,11 @@ final class Relay {
     close(socket);
   }
 
-  static void close(Socket socket) {
+  public static void close(@Nullable Socket socket) {
     try {
-      socket.close();
+      if (socket != null) {
+        socket.close();
+      }
     } catch (IOException e) {
       LOG.atDebug().setCause(e).log("a connection could not be closed");
     }

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.sharing;
 
+import io.trainyard.localcluster.home.Secrets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -42,7 +42,7 @@ public final class TunnelMain {
             System::nanoTime,
             TunnelMain::end);
     for (Map.Entry<String, String> service : config.services().entrySet()) {
-      tunnel.offer(service.getKey(), HostPort.parse(service.getValue()));
+      tunnel.offer(service.getKey(), Relay.address(service.getValue()));
     }
     // There are two threads, because a ping blocks for seconds while the network is down.
     ScheduledExecutorService timer = Executors.newScheduledThreadPool(2);

@@ -11,20 +11,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LocalSecretsTest {
   @TempDir Path folder;
 
-  @Test
-  void replacesEverySecretAndEndsTheSharing() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"embedded", "full"})
+  void replacesEverySecretAndEndsTheSharing(String topology) throws IOException {
     TrainyardHome home = TrainyardHome.open(folder);
-    LocalClusterFolder full =
-        new LocalClusterFolder(Files.createDirectory(home.localClusterFolder("full")));
-    Files.createFile(full.sharedClusterFile());
+    LocalClusterFolder data =
+        new LocalClusterFolder(Files.createDirectory(home.localClusterFolder(topology)));
+    Files.createFile(data.sharedClusterFile());
     String token = home.token().secret();
-    String password = full.login().password();
-    String certificate = ClusterCertificate.of(full).fingerprint(password);
-    String clusterId = full.kafkaClusterId();
+    String password = data.login().password();
+    String certificate = ClusterCertificate.of(data).fingerprint(password);
+    String clusterId = data.kafkaClusterId();
 
     new LocalSecrets(home).replace();
 
@@ -32,11 +35,12 @@ class LocalSecretsTest {
         .content()
         .doesNotContain(token)
         .contains(home.token().secret());
-    assertThat(full.login().password()).isNotEqualTo(password);
-    assertThat(ClusterCertificate.of(full).fingerprint(full.login().password()))
+    assertThat(data.login().password()).isNotEqualTo(password);
+    assertThat(ClusterCertificate.of(data).fingerprint(data.login().password()))
         .isNotEqualTo(certificate);
-    assertThat(full.kafkaClusterId()).isEqualTo(clusterId);
+    assertThat(data.kafkaClusterId()).isEqualTo(clusterId);
     assertThat(new LocalSecrets(home).areShared()).isFalse();
+    assertThat(home.sharingEndedFile()).exists();
   }
 
   @Test

@@ -93,6 +93,24 @@ class ClusterMembersTest {
   }
 
   @Test
+  void readsTheRecordedFileOfVersion050() throws IOException {
+    Files.writeString(
+        folder.resolve("shared.json"),
+        """
+      {"invitations": [{"secretHash": "ungWv48Bz-pBQUDeXa4iIw", "until": "2030-01-01T00:00:00Z"}],
+       "computers": [
+         {"name": "laptop", "secretHash": "ungWv48Bz-pBQUDeXa4iIw", "joined": "1970-01-01T00:00:00Z"}]}
+      """);
+
+    ClusterMembers recorded = new ClusterMembers(folder.resolve("shared.json"), clock);
+
+    assertThat(recorded.computer("abc")).contains("laptop");
+    assertThat(recorded.invitedPerson("abc")).isNull();
+    assertThat(recorded.computers())
+        .containsExactly(new JoinedComputer("laptop", null, Instant.EPOCH));
+  }
+
+  @Test
   void forgetsAComputerThatLeaves() throws IOException {
     String secret = cluster.join(cluster.invite(null), "laptop", null);
 

@@ -9,6 +9,7 @@ import io.trainyard.contract.team.PersonList;
 import io.trainyard.contract.team.PersonToken;
 import io.trainyard.contract.team.Role;
 import io.trainyard.localcluster.StubServer;
+import io.trainyard.localcluster.home.Secrets;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

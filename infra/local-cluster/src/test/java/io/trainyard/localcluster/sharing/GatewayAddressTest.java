@@ -87,7 +87,7 @@ class GatewayAddressTest {
     }
     GatewayAddress nobody = new GatewayAddress(List.of("127.0.0.1"), port);
 
-    assertThatThrownBy(() -> nobody.call("x", client -> client.invite("")))
+    assertThatThrownBy(() -> nobody.call("x", client -> client.invite("", null)))
         .isInstanceOf(LocalClusterException.class)
         .hasMessageContaining("Nothing answers at 127.0.0.1:" + port);
   }

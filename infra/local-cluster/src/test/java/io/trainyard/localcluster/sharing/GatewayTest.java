@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.RecordCodec;
-import io.trainyard.contract.internal.tls.PinnedCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -47,7 +46,7 @@ class GatewayTest extends RunningGateway {
           .isInstanceOf(GatewayRefusal.class)
           .hasMessageContaining("not a member");
       assertThatThrownBy(() -> client().ping(secret)).isInstanceOf(GatewayRefusal.class);
-      assertThatThrownBy(() -> client().invite(secret)).isInstanceOf(GatewayRefusal.class);
+      assertThatThrownBy(() -> client().invite(secret, null)).isInstanceOf(GatewayRefusal.class);
     }
   }
 
@@ -101,15 +100,6 @@ class GatewayTest extends RunningGateway {
     return ask(new GatewayRequest(
             GatewayRequest.Action.CONNECT, secret, "", "redis", protocol, null, null, null))
         .problem();
-  }
-
-  private GatewayAnswer ask(Object request) throws IOException {
-    try (Socket socket =
-        PinnedCertificate.socketsFor(fingerprint)
-            .createSocket("127.0.0.1", server.getLocalPort())) {
-      MessageLine.write(socket, request);
-      return MessageLine.read(socket, GatewayAnswer.class);
-    }
   }
 
   @Test

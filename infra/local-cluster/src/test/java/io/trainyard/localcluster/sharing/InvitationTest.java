@@ -3,9 +3,10 @@ package io.trainyard.localcluster.sharing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.contract.team.Person;
+import java.util.Base64;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class InvitationTest {
@@ -32,25 +33,40 @@ class InvitationTest {
   }
 
   @Test
+  void bothKindsAreReadBackAndNoCutOnePassesForTheOther() {
+    Random random = new Random(2);
+    for (int i = 0; i < 100; i++) {
+      boolean lends = random.nextBoolean();
+      String secret = lends ? base64(random, 16) : Person.TOKEN_PREFIX + base64(random, 32);
+      Invitation invitation =
+          new Invitation(ONE.gateway(), new JoinToken(secret, base64(random, 16)));
+      String text = invitation.text();
+
+      assertThat(Invitation.parse(text)).isEqualTo(invitation);
+      assertThat(invitation.token().lends()).isEqualTo(lends);
+      for (int end = 0; end < text.length(); end++) {
+        String cut = text.substring(0, end);
+        assertThatThrownBy(() -> Invitation.parse(cut))
+            .as(cut)
+            .isInstanceOfSatisfying(
+                JoinException.class,
+                e -> assertThat(e.obstacle()).isEqualTo(JoinException.Obstacle.INCOMPLETE));
+      }
+    }
+  }
+
+  private static String base64(Random random, int length) {
+    byte[] bytes = new byte[length];
+    random.nextBytes(bytes);
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+  }
+
+  @Test
   void carriesSeveralAddressesInOneWord() {
     String text = "trainyard join 192.168.1.20+10.8.0.2:7443 " + ONE.token().text();
 
     assertThat(Invitation.parse(text).gateway().hosts())
         .containsExactly("192.168.1.20", "10.8.0.2");
     assertThat(Invitation.parse(text).text()).isEqualTo(text);
-  }
-
-  @Test
-  void everyCutInvitationIsIncomplete() {
-    IntStream.range(0, ONE.text().length())
-        .mapToObj(end -> ONE.text().substring(0, end))
-        .forEach(
-            cut ->
-                assertThatThrownBy(() -> Invitation.parse(cut))
-                    .as(cut)
-                    .isInstanceOfSatisfying(
-                        JoinException.class,
-                        e ->
-                            assertThat(e.obstacle()).isEqualTo(JoinException.Obstacle.INCOMPLETE)));
   }
 }

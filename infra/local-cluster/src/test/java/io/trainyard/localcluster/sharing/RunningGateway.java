@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.sharing;
 
+import io.trainyard.contract.internal.tls.PinnedCertificate;
 import io.trainyard.localcluster.certificate.ClusterCertificate;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import java.io.IOException;
@@ -12,7 +13,9 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,7 +29,16 @@ abstract class RunningGateway {
   @TempDir Path folder;
 
   final ExecutorService threads = Executors.newCachedThreadPool();
-  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+
+  /** Time limits end only when a test runs them. */
+  final ScheduledThreadPoolExecutor timer =
+      new ScheduledThreadPoolExecutor(1) {
+        @Override
+        public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+          return super.schedule(task, 1, TimeUnit.DAYS);
+        }
+      };
+
   final AtomicLong nanos = new AtomicLong();
   final ComputerConnections connections = new ComputerConnections(nanos::get);
 
@@ -110,6 +122,15 @@ abstract class RunningGateway {
       socket.getInputStream().transferTo(socket.getOutputStream());
     } catch (IOException e) {
       Relay.close(socket); // The test or the gateway has closed the connection.
+    }
+  }
+
+  GatewayAnswer ask(Object request) throws IOException {
+    try (Socket socket =
+        PinnedCertificate.socketsFor(fingerprint)
+            .createSocket("127.0.0.1", server.getLocalPort())) {
+      MessageLine.write(socket, request);
+      return MessageLine.read(socket, GatewayAnswer.class);
     }
   }
 

@@ -10,7 +10,7 @@ import io.trainyard.localcluster.Service;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.home.TrainyardHome;
-import io.trainyard.localcluster.running.ServicesForTests;
+import io.trainyard.store.testing.ServicesForTests;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -4,9 +4,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.topic.Topics;
 import io.trainyard.localcluster.Topology;
-import io.trainyard.localcluster.running.ServicesForTests;
 import io.trainyard.store.log.Partition;
 import io.trainyard.store.log.RecordLog;
+import io.trainyard.store.testing.ServicesForTests;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

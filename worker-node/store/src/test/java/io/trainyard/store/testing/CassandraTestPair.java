@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.localcluster.Topology;
-import io.trainyard.localcluster.running.ServicesForTests;
 import io.trainyard.localcluster.supervise.ServiceStatus.State;
 import io.trainyard.store.cassandra.session.CassandraLogin;
 import io.trainyard.store.cassandra.session.CassandraSession;

@@ -9,7 +9,6 @@ import io.trainyard.localcluster.ServiceLogin;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
-import io.trainyard.localcluster.running.ServicesForTests;
 import io.trainyard.store.cassandra.session.CassandraLogin;
 import io.trainyard.store.cassandra.session.CassandraSession;
 import io.trainyard.store.cassandra.session.CassandraSettings;

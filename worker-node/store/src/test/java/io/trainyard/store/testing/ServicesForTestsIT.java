@@ -1,4 +1,4 @@
-package io.trainyard.localcluster.running;
+package io.trainyard.store.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

@@ -1,4 +1,4 @@
-package io.trainyard.localcluster.sharing;
+package io.trainyard.localcluster.home;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.trainyard.localcluster.running;
+package io.trainyard.store.testing;
 
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.ServiceEndpoints;
@@ -7,6 +7,7 @@ import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.Installation;
 import io.trainyard.localcluster.port.RequestedPorts;
+import io.trainyard.localcluster.running.LocalCluster;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import io.trainyard.localcluster.supervise.StartFailure;
 import java.io.IOException;
