@@ -58,6 +58,10 @@ final class CassandraDriverConfig {
     return DriverConfigLoader.programmaticBuilder()
         .withString(DefaultDriverOption.SESSION_NAME, "trainyard")
         .withString(DefaultDriverOption.LOAD_BALANCING_LOCAL_DATACENTER, settings.datacenter())
+        .withClass(DefaultDriverOption.ADDRESS_TRANSLATOR_CLASS, TunnelAddressTranslator.class)
+        .withStringList(
+            TunnelAddressTranslator.ADDRESSES,
+            TunnelAddressTranslator.onLoopback(settings.contactPoints()))
         .withString(DefaultDriverOption.REQUEST_CONSISTENCY, "LOCAL_QUORUM")
         .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, READ_TIMEOUT)
         .withInt(DefaultDriverOption.REQUEST_PAGE_SIZE, CassandraSession.ROWS_PER_PAGE)
