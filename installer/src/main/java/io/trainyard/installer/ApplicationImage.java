@@ -97,6 +97,7 @@ record ApplicationImage(
         sources.resolve("infra/monitoring"),
         app.resolve("infra/monitoring"),
         Set.of("samples", "alerts.test.yml"));
+    DirectoryTree.copy(sources.resolve("infra/server"), app.resolve("infra/server"), Set.of());
     Path dockerfile = app.resolve("infra/compose/node/Dockerfile");
     Files.writeString(dockerfile, NodeDockerfile.ofJars(Files.readString(dockerfile)));
     Files.copy(sources.resolve("installer/src/dockerignore"), app.resolve(".dockerignore"));
