@@ -16,7 +16,7 @@ fail() {
 require_stopped() {
   for service in "${volumes[@]}"; do
     if getent hosts "$service" >/dev/null; then
-      fail "The service $service runs. Stop the cluster first: docker-compose --profile more down"
+      fail "The service $service runs. Stop the cluster first: docker-compose --profile more --profile share down"
     fi
   done
 }
@@ -32,14 +32,16 @@ save() {
 
 restore() {
   if has_data; then
-    fail "The cluster has data. Save it to another file, then delete it: docker-compose --profile more down --volumes"
+    fail "The cluster has data. Save it to another file, then delete it: docker-compose --profile more --profile share down --volumes"
   fi
   if ! tar --extract --gzip --numeric-owner || [ ! -s secrets/token ]; then
     find "${volumes[@]}" -mindepth 1 -delete
     fail "The file is damaged, or is no backup of a cluster in containers. Nothing was restored."
   fi
   # On another computer, the user can have another number.
-  chown --reference=../secrets secrets/*
+  chown -R --reference=../secrets secrets/*
+  # The restored cluster is shared only if it was shared then.
+  rm -rf ../secrets/certificate
   mv secrets/* ../secrets/
 }
 

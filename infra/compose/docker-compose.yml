@@ -1,9 +1,9 @@
 # The whole cluster with its monitoring: run `docker-compose up --build` here or in the project's root folder. Works
-# with Compose 1.29 and later. All ports are published on 127.0.0.1 only, and a variable changes each of them. See
-# docs/operate/compose.md.
+# with Compose 1.29 and later. All ports but that of a shared cluster's gateway are published on 127.0.0.1 only, and a
+# variable changes each of them. See docs/operate/compose.md.
 #
 # Other users of the host can reach what is on the network `default`, so only services that ask for a login are there:
-# the master, which downloads datasets, Grafana, which sends alerts, and the proxy, which publishes the ports of all.
+# the master, which downloads datasets, Grafana, which sends alerts, and the proxy and the gateway, which publish ports.
 
 x-service: &service
   restart: unless-stopped
@@ -31,7 +31,7 @@ x-node-environment: &node-environment
   TRAINYARD_KAFKA_BOOTSTRAP: kafka-1:19093,kafka-2:19093,kafka-3:19093
   TRAINYARD_KAFKA_CLUSTER_ID: VHJhaW55YXJkS1JhZnQwMQ
   TRAINYARD_KAFKA_CONFIG_FILE: /run/trainyard/kafka-client.properties
-  TRAINYARD_CASSANDRA_CONTACT_POINTS: cassandra-1:9042,cassandra-2:9042
+  TRAINYARD_CASSANDRA_CONTACT_POINTS: cassandra-1:9042,cassandra-2:9142
   TRAINYARD_CASSANDRA_DATACENTER: dc1
   TRAINYARD_CASSANDRA_REPLICATION_FACTOR: "2"
   # node.sh adds the login for Cassandra and Redis.
@@ -128,7 +128,7 @@ x-cassandra: &cassandra
       - bash
       - -c
       - >-
-        exec 3<>/dev/tcp/127.0.0.1/9042 &&
+        exec 3<>/dev/tcp/127.0.0.1/$${CQL_PORT:-9042} &&
         printf '\4\0\0\0\1\0\0\0\26\0\1\0\13CQL_VERSION\0\0053.0.0' >&3 &&
         [ "$$(head -c 5 <&3 | tail -c 1 | od -An -tu1)" -eq 3 ]
     interval: 5s
@@ -185,7 +185,8 @@ services:
     entrypoint: ["/opt/trainyard/bin/first-start.sh"]
     command: []
     healthcheck: {disable: true}
-    environment: &ports
+    environment:
+      CLUSTER_ID: VHJhaW55YXJkS1JhZnQwMQ
       MASTER_PORT: ${MASTER_PORT:-5000}
       WORKER_1_PORT: ${WORKER_1_PORT:-8000}
       WORKER_2_PORT: ${WORKER_2_PORT:-9001}
@@ -200,6 +201,7 @@ services:
       - node-secrets:/node
       - service-secrets:/services
       - grafana-secrets:/grafana
+      - gateway:/gateway
 
   kafka-1:
     <<: *kafka
@@ -242,7 +244,11 @@ services:
     <<: *cassandra
     hostname: cassandra-2
     labels: {trainyard.address: "127.0.0.1:${CASSANDRA_2_PORT:-9142}"}
-    environment: *cassandra-environment
+    environment:
+      <<: *cassandra-environment
+      # The workers of a joined computer tell the two nodes apart by their ports.
+      CQL_PORT: 9142
+      JVM_OPTS: -Dcassandra.native_transport_port=9142
     volumes: ["cassandra-2:/var/lib/cassandra", "service-secrets:/run/trainyard:ro"]
     depends_on:
       <<: *after-first-start
@@ -346,6 +352,32 @@ services:
       TRAINYARD_HTTP_ALLOWED_HOSTS: worker
     volumes: ["threads:/var/lib/trainyard-threads", "node-secrets:/run/trainyard:ro"]
 
+  # The one port for other computers. `trainyard invite` and `trainyard up --compose --share` create its key and start it.
+  gateway:
+    <<: *node
+    profiles: [share]
+    networks: [inside, default]
+    mem_limit: 640m
+    entrypoint:
+      ["java", "-Xms16m", "-Xmx256m", "-Xss256k", "-XX:MaxDirectMemorySize=128m", "-XX:+UseSerialGC",
+       "-XX:+ExitOnOutOfMemoryError", "-Dsun.net.inetaddr.ttl=5", "-Dlogback.configurationFile=supervisor-logback.xml",
+       "-cp", "/opt/trainyard/lib/*", "io.trainyard.localcluster.sharing.GatewayMain", "/var/lib/trainyard/config.json"]
+    command: []
+    labels: {trainyard.address: "0.0.0.0:${GATEWAY_PORT:-7443}"}
+    ports: ["${GATEWAY_PORT:-7443}:7443"]
+    # As TRAINYARD_COMPUTER of the nodes, so that no joined computer gets this name.
+    hostname: containers
+    volumes: ["gateway:/var/lib/trainyard"]
+    healthcheck:
+      test: ["CMD", "bash", "-c", "</dev/tcp/127.0.0.1/7443"]
+      interval: 3s
+      timeout: 3s
+      start_period: 60s
+      retries: 10
+    depends_on:
+      <<: *after-first-start
+      master: {condition: service_healthy}
+
   # Runs only on request, while the cluster is stopped. docs/operate/compose.md has the commands.
   backup:
     # Has GNU tar, and needs no build on a new computer.
@@ -369,6 +401,7 @@ services:
       - master:/volumes/master
       - worker-1:/volumes/worker-1
       - worker-2:/volumes/worker-2
+      - gateway:/volumes/gateway
       - prometheus:/volumes/prometheus
       - grafana:/volumes/grafana
 
@@ -519,7 +552,7 @@ services:
       first-start: {condition: service_completed_successfully}
       prometheus: {condition: service_healthy}
 
-  # Publishes the ports of all services, so that they stay taken while a service restarts: otherwise, another user of the
+  # Publishes the ports of all other services, so that they stay taken while a service restarts: otherwise, another user of the
   # host could listen there and receive the password or the token. The labels above name the addresses for
   # `trainyard status --compose`.
   proxy:
@@ -582,6 +615,7 @@ volumes:
   master:
   worker-1:
   worker-2:
+  gateway:
   threads:
   prometheus:
   grafana:

@@ -1,4 +1,4 @@
-# The image of master and workers, built from the sources. Works with the classic builder and with BuildKit.
+# The image of master, workers and gateway, built from the sources. Works with the classic builder and with BuildKit.
 ARG JDK_IMAGE=eclipse-temurin:17-jdk-jammy
 ARG JRE_IMAGE=eclipse-temurin:17-jre-jammy
 ARG CASSANDRA_IMAGE=cassandra:5.0.9
@@ -26,6 +26,10 @@ RUN $MAVEN package && mkdir -p /app/lib && \
 COPY --from=cassandra /opt/cassandra/lib /cassandra
 RUN javac -proc:none -d /login -cp '/cassandra/*:/app/lib/*' infra/services/cassandra/src/main/java/io/trainyard/cassandra/*.java && \
     jar --create --file /app/lib/cassandra-login.jar -C /login .
+# The gateway, with the classes that it uses. For its whole module, Maven would download the services of a local cluster.
+RUN gateway=infra/local-cluster/src/main && \
+    javac -proc:none -encoding UTF-8 -d /gateway -cp '/app/lib/*' -sourcepath $gateway/java $gateway/java/io/trainyard/localcluster/sharing/GatewayMain.java && \
+    jar --create --file /app/lib/gateway.jar -C /gateway . -C $gateway/resources supervisor-logback.xml
 
 FROM ${JRE_IMAGE}
 # ND4J needs the OpenMP runtime; heif-convert reads HEIC and AVIF pictures, and FFmpeg M4A and Opus.

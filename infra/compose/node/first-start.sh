@@ -2,6 +2,7 @@
 # Creates the secrets at the first start and gives each service a copy. Runs as root and exits.
 #   /secrets  folder on the host with the secrets and cluster.json, owned as the folder is
 #   /node, /services, /grafana  volumes from which the containers read their copies
+#   /gateway  volume with the key, the settings and the joined computers of a shared cluster
 set -euo pipefail
 umask 077
 owner=$(stat -c %u:%g /secrets)
@@ -67,3 +68,5 @@ EOT
 give $redis /services/redis-exporter.json <<EOT
 {"redis://trainyard@redis:6379": "$password", "redis://redis:6379": "$password"}
 EOT
+
+/opt/trainyard/bin/sharing.sh /secrets /gateway $nodes

@@ -11,7 +11,8 @@ final class NodeDockerfile {
   private static final Pattern BASE = Pattern.compile("(?m)^ARG JRE_IMAGE=.*\\n");
   private static final String LAST_STAGE = "FROM ${JRE_IMAGE}";
   private static final String BUILT = "COPY --from=build /app/lib ";
-  private static final String PACKAGED = "COPY lib/node lib/cassandra/cassandra-[0-9]*.jar ";
+  private static final String PACKAGED =
+      "COPY lib/node lib/cassandra/cassandra-[0-9]*.jar lib/cli/local-cluster-*.jar ";
 
   private NodeDockerfile() {}
 

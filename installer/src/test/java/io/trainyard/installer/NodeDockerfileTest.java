@@ -15,7 +15,8 @@ class NodeDockerfileTest {
 
     assertThat(ofJars)
         .contains("ARG JRE_IMAGE=", "--warm-up", "ENTRYPOINT")
-        .contains("COPY lib/node lib/cassandra/cassandra-[0-9]*.jar /opt/trainyard/lib/\n")
+        .contains(
+            "COPY lib/node lib/cassandra/cassandra-[0-9]*.jar lib/cli/local-cluster-*.jar /opt/trainyard/lib/\n")
         .doesNotContain("--from", "JDK_IMAGE", "MAVEN", "CASSANDRA_IMAGE");
     assertThat(ofJars.lines().filter(line -> line.startsWith("FROM"))).hasSize(1);
   }

@@ -112,7 +112,7 @@ public final class Main implements Callable<Integer> {
     commands.add("status", () -> new StatusCommand(console, cluster));
     commands.add("join", () -> new JoinCommand(console));
     commands.add("leave", () -> new LeaveCommand(console));
-    commands.add("unshare", () -> new UnshareCommand(console));
+    commands.add("unshare", () -> new UnshareCommand(console, cluster));
     commands.add("rotate", () -> new RotateCommand(console, cluster));
     commands.add("doctor", () -> new DoctorCommand(console, cluster));
     commands.add("rehearse", () -> new RehearseStartupCommand(console));

@@ -57,6 +57,16 @@ class BackupScriptTest {
   }
 
   @Test
+  void theCertificateOfASharedClusterIsReplacedByThatOfTheBackup() throws IOException {
+    Path key = write("new/secrets/certificate/key.p12", "new");
+    write("old/secrets/certificate/key.p12", "old");
+    assertThat(backup("old", "save >").exitCode()).isZero();
+
+    assertThat(backup("new", "restore <").exitCode()).isZero();
+    assertThat(key).hasContent("old");
+  }
+
+  @Test
   void doesNotRestoreOverData() throws IOException {
     Path own = write("new/volumes/master/.own", "mine");
 

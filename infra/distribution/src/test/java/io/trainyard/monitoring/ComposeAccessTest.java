@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Other users of the host reach only containers that ask for a login. */
 class ComposeAccessTest {
   /** They ask for a login at all of their ports, and need a network that leads to the outside. */
-  private static final Set<String> REACHABLE = Set.of("master", "grafana", "proxy");
+  private static final Set<String> REACHABLE = Set.of("master", "grafana", "proxy", "gateway");
 
   private static final String SCRIPT = "/etc/nginx/proxy.sh";
 
@@ -52,7 +52,8 @@ class ComposeAccessTest {
 
   /**
    * Docker releases the ports of a container that ends. Another user could then take one and
-   * receive the token or a password. The container of the proxy does not end with nginx.
+   * receive the token or a password. The container of the proxy does not end with nginx. Clients of
+   * the gateway check its certificate.
    */
   @Test
   void onlyTheProxyPublishesPortsSoThatTheyStayTakenWhileAServiceRestarts() {
@@ -62,7 +63,7 @@ class ComposeAccessTest {
             service ->
                 assertThat(service.getValue().has("ports"))
                     .as(service.getKey())
-                    .isEqualTo(service.getKey().equals("proxy")));
+                    .isEqualTo(Set.of("proxy", "gateway").contains(service.getKey())));
 
     assertThat(texts(services.at("/proxy/entrypoint"))).containsExactly("sh", SCRIPT);
     assertThat(services.path("proxy").has("command")).isFalse();
@@ -91,7 +92,7 @@ class ComposeAccessTest {
             "kafka-2:9092",
             "kafka-3:9092",
             "cassandra-1:9042",
-            "cassandra-2:9042",
+            "cassandra-2:9142",
             "redis:6379");
     assertThat(proxy.pages()).hasSize(5);
     assertThat(ProxyConfig.text().substring(ProxyConfig.text().indexOf("\nhttp {")))
@@ -109,7 +110,7 @@ class ComposeAccessTest {
         .forEach(
             service -> {
               JsonNode address = service.getValue().path("labels").path("trainyard.address");
-              if (!address.isMissingNode()) {
+              if (!address.isMissingNode() && !service.getValue().has("ports")) {
                 published.add(address.asText() + ":" + proxy.portOf(service.getKey()));
               }
             });

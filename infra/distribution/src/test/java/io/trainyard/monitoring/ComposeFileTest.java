@@ -22,9 +22,12 @@ class ComposeFileTest {
   private final String compose = InfraFiles.text(InfraFiles.COMPOSE.resolve("docker-compose.yml"));
 
   @Test
-  void everyPortIsConfigurableAndListensOnLoopback() {
+  void everyPortOfAClusterThatIsNotSharedIsConfigurableAndListensOnLoopback() {
     Map<String, Integer> ports = new TreeMap<>();
     for (JsonNode service : InfraFiles.compose().path("services")) {
+      if (service.path("profiles").toString().equals("[\"share\"]")) {
+        continue;
+      }
       for (JsonNode published : service.path("ports")) {
         Matcher loopback = LOOPBACK.matcher(published.asText());
         assertThat(loopback.matches()).as(published.asText()).isTrue();

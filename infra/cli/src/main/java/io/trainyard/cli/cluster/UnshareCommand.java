@@ -1,28 +1,34 @@
 package io.trainyard.cli.cluster;
 
+import io.trainyard.cli.compose.ComposeCluster;
 import io.trainyard.cli.terminal.Console;
 import io.trainyard.localcluster.certificate.LocalSecrets;
 import io.trainyard.localcluster.control.SupervisorClient;
+import io.trainyard.localcluster.join.ComposeSharing;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
-/** {@code trainyard unshare}: disconnects all other computers from the local cluster. */
+/** {@code trainyard unshare}: disconnects all other computers from the cluster. */
 @Command(name = "unshare", mixinStandardHelpOptions = true)
-public final class UnshareCommand implements Callable<Integer> {
-  private final Console console;
+public final class UnshareCommand extends ProcessCommand {
 
   @Option(names = "--keep-secrets")
   private boolean keepSecrets;
 
-  public UnshareCommand(Console console) {
-    this.console = console;
+  public UnshareCommand(Console console, ChosenCluster cluster) {
+    super(console, cluster);
   }
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (cluster.isCompose()) {
+      ComposeSharing sharing = new ComposeCluster(console).sharing();
+      sharing.end(sharing.folder().isShared() && !keepSecrets);
+      console.print("No other computer can use the cluster in containers any more.");
+      return ExitCode.OK;
+    }
     LocalSecrets secrets = new LocalSecrets(console.home());
     boolean wasShared = secrets.areShared();
     SupervisorClient supervisor = new SupervisorClient(console.home());

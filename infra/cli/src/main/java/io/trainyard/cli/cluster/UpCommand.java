@@ -62,11 +62,15 @@ public final class UpCommand extends ProcessCommand {
   public Integer call() throws Exception {
     if (compose || cluster.isCompose()) {
       rejectLocalClusterOptions();
+
       Optional<String> problem = new ComposeCluster(console).up(workers);
       if (problem.isPresent() && !onlyWarn) {
         throw new LocalClusterException(problem.get());
       }
       problem.ifPresent(console::print);
+      if (share) {
+        print(new Inviter(console.home(), new ComposeCluster(console).sharing()).invite());
+      }
       return 0;
     }
     TrainyardHome home = console.home();
@@ -111,9 +115,9 @@ public final class UpCommand extends ProcessCommand {
   }
 
   private void rejectLocalClusterOptions() {
-    if (full || servicesOnly || share || threads != null || !ports.isEmpty()) {
+    if (full || servicesOnly || threads != null || !ports.isEmpty()) {
       throw new UsageException(
-          "--full, --port, --share, --threads and --services-only work with the local cluster only."
+          "--full, --port, --threads and --services-only work with the local cluster only."
               + " Variables such as MASTER_PORT set the ports of the cluster in containers; see docs/operate/compose.md.");
     }
   }

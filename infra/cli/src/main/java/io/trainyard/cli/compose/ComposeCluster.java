@@ -7,10 +7,12 @@ import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.compose.ComposeContainer;
 import io.trainyard.localcluster.compose.ComposeFolder;
 import io.trainyard.localcluster.compose.ComposeTool;
+import io.trainyard.localcluster.join.ComposeSharing;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -85,10 +87,17 @@ public record ComposeCluster(Console console) {
       arguments.add("--volumes");
     }
     tool().run(arguments.toArray(String[]::new));
+    if (purge) {
+      PatientFiles.deleteTree(folder().certificateFolder());
+    }
     console.print(
         purge
             ? "The cluster in containers has stopped, and its data was deleted."
             : "The cluster in containers has stopped; its data stays in Docker volumes.");
+  }
+
+  public ComposeSharing sharing() {
+    return new ComposeSharing(folder(), tool());
   }
 
   public List<ComposeContainer> containers() throws IOException, InterruptedException {

@@ -64,6 +64,10 @@ public record ComposeContainer(
     return status.contains("(health: starting)") ? State.STARTING : State.UP;
   }
 
+  public boolean isRunning() {
+    return state != State.DOWN && state != State.DONE;
+  }
+
   /** Returns whether the container is up or has completed its task. */
   public boolean isReady() {
     return state == State.UP || state == State.DONE;

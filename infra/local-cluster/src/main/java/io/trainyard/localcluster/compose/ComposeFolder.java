@@ -81,6 +81,15 @@ public record ComposeFolder(Path folder, Path secrets) {
     return read(secrets.resolve("token"), file -> Files.readString(file, US_ASCII).strip());
   }
 
+  public Path certificateFolder() {
+    return secrets.resolve("certificate");
+  }
+
+  /** Whether other computers can use the cluster, now or after the next start. */
+  public boolean isShared() {
+    return Files.exists(certificateFolder().resolve("key.p12"));
+  }
+
   /** The file for {@code curl -H @file}. */
   public Path headerFile() {
     return secrets.resolve("auth-header");

@@ -105,6 +105,7 @@ public final class ComposeTool {
 
   private List<String> line(String... words) {
     List<String> line = new ArrayList<>(program);
+    line.addAll(folder.isShared() ? List.of("--profile", "share") : List.of());
     line.addAll(List.of(words));
     return line;
   }

@@ -19,10 +19,19 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Opens the running cluster to other computers, and invites and removes them. Blocking. */
-public record Inviter(TrainyardHome home) {
+/**
+ * Opens the running cluster to other computers, and invites and removes them. Blocking.
+ *
+ * @param containers null for the embedded mode or the local cluster of the home
+ */
+public record Inviter(TrainyardHome home, @Nullable ComposeSharing containers) {
   private static final Duration LONGEST = Duration.ofMinutes(2);
+
+  public Inviter(TrainyardHome home) {
+    this(home, null);
+  }
 
   /** Invites one computer that lends its cores and gets the rights of the host. */
   public Invitation invite() throws IOException {
@@ -49,10 +58,15 @@ public record Inviter(TrainyardHome home) {
   }
 
   private boolean isShared() throws IOException {
-    return Files.exists(home.clusterFile()) && Files.exists(folder().sharedClusterFile());
+    return containers != null
+        ? containers.running().isPresent()
+        : Files.exists(home.clusterFile()) && Files.exists(folder().sharedClusterFile());
   }
 
   private HostedGateway open(boolean lends) throws IOException {
+    if (containers != null) {
+      return containers.open();
+    }
     if (lends && folder().equals(LocalClusterFolder.of(home, Topology.embedded()))) {
       throw new LocalClusterException(
           "Only a cluster takes computers that lend their cores; `trainyard up` moves the data into one.");
@@ -64,8 +78,10 @@ public record Inviter(TrainyardHome home) {
   }
 
   private HostedGateway gateway() throws IOException {
-    return HostedGateway.at(
-        awaitGateway(), ClusterCertificate.of(folder()), folder().login().password());
+    return containers != null
+        ? containers.open()
+        : HostedGateway.at(
+            awaitGateway(), ClusterCertificate.of(folder()), folder().login().password());
   }
 
   private LocalClusterFolder folder() throws IOException {

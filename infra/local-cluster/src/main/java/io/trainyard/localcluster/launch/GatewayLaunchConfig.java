@@ -33,7 +33,8 @@ record GatewayLaunchConfig(LocalClusterConfig config) {
             config.topology().isEmbedded() ? Map.of() : services(),
             config.folder().sharedClusterFile().toString(),
             ClusterCertificate.of(config.folder()).keyStore().toString(),
-            config.home().sharingEndedFile().toString());
+            config.home().sharingEndedFile().toString(),
+            null);
     return command(gateway, GatewayMain.class, settings);
   }
 

@@ -222,7 +222,8 @@ final class Gateway {
     // This is checked first, so that strangers learn nothing and a wrong token is named as such.
     boolean hasRole = members.invitedPerson(request.secret()) != null;
     ProgramProtocol.OWN.admit(request.protocolOrUnstated());
-    if (hasRole && request.knowsRoles() == null) {
+    // Such old programs would also seek the Cassandra nodes of containers in their own network.
+    if ((hasRole || config.routes() != null) && request.knowsRoles() == null) {
       throw ProgramProtocol.OWN.refusal(request.protocolOrUnstated(), "this computer");
     }
     String name = request.name();
@@ -263,7 +264,7 @@ final class Gateway {
   }
 
   private Socket open(String service) {
-    String address = config.services().get(service);
+    String address = config.routeTo(service);
     if (address == null) {
       throw new GatewayRefusal("The cluster has no service " + service + ".");
     }

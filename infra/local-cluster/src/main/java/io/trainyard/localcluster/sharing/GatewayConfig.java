@@ -1,6 +1,7 @@
 package io.trainyard.localcluster.sharing;
 
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the gateway process needs, in a file that the supervisor writes before each start. The
@@ -16,6 +17,7 @@ import java.util.Map;
  * @param keyStore the key of the cluster's certificate; its password is that of the services
  * @param sharingEnded if this file exists at the start, the gateway revokes the tokens of people
  *     that are older than it, and deletes it
+ * @param routes where the gateway reaches the services in containers; null elsewhere
  */
 public record GatewayConfig(
     int port,
@@ -26,9 +28,15 @@ public record GatewayConfig(
     Map<String, String> services,
     String sharedCluster,
     String keyStore,
-    String sharingEnded) {
+    String sharingEnded,
+    @Nullable Map<String, String> routes) {
   public GatewayConfig {
     services = Map.copyOf(services);
+  }
+
+  /** Returns null for an unknown service. */
+  public @Nullable String routeTo(String service) {
+    return (routes == null ? services : routes).get(service);
   }
 
   @Override

@@ -81,7 +81,8 @@ abstract class RunningGateway {
             Map.of("redis", "127.0.0.1:" + service.getLocalPort(), "kafka-1", "127.0.0.1:1"),
             shared.toString(),
             certificate.keyStore().toString(),
-            folder.resolve("sharing-ended").toString());
+            folder.resolve("sharing-ended").toString(),
+            null);
     proof = ClusterCertificate.proofOfKey(certificate.keyStore());
     server = GatewayMain.listen(config);
     cluster = new ClusterMembers(shared, Clock.systemUTC());

@@ -19,10 +19,7 @@ public final class TunnelAddressTranslator implements AddressTranslator {
 
   /** The driver calls this constructor. */
   public TunnelAddressTranslator(DriverContext context) {
-    this(context.getConfig().getDefaultProfile().getStringList(ADDRESSES));
-  }
-
-  TunnelAddressTranslator(List<String> addresses) {
+    List<String> addresses = context.getConfig().getDefaultProfile().getStringList(ADDRESSES);
     this.offered = addresses.stream().map(address -> URI.create("//" + address)).toList();
   }
 

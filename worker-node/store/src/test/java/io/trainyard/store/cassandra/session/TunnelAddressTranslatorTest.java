@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TunnelAddressTranslatorTest {
-  private static final InetSocketAddress FIRST = new InetSocketAddress("127.0.0.1", 9042);
+  private static final InetSocketAddress FIRST = new InetSocketAddress("127.0.0.3", 9042);
   private static final InetSocketAddress SECOND = new InetSocketAddress("127.0.0.2", 9142);
   private static final InetSocketAddress ANNOUNCED = new InetSocketAddress("172.18.0.5", 9142);
 
