@@ -8,6 +8,7 @@ import pandas as pd
 
 from . import arrays, changes, frames, local, person, uploads
 from .errors import RunFailedError, TrainyardError
+from .gateway import Gateway
 from .model import Model
 from .rest import Json, Rest, camel_case, path
 from .run import Run
@@ -20,14 +21,17 @@ _WITHOUT_DOWNLOAD = ("CHOSE_WITHOUT_WEIGHTS", "CHOSE_STORED_ENCODER", "FORECASTE
 def connect(
     address: str | None = None, token: str | None = None, *, patience: float = 120
 ) -> "Cluster":
-    """Connects to the local cluster, or to the master at `address`.
+    """Connects to the cluster that the command line uses, or to `address`: an invitation, or a
+    master with its `token`.
 
     If nothing runs here, the `trainyard` command starts what has your data: at first, the
     embedded mode.
     Later requests wait up to `patience` seconds for a cluster that is away or busy.
     """
-    if address and not token:
-        raise ValueError("An address needs a token: `trainyard token` prints it.")
+    if not token and (gateway := _gateway(address)):
+        shared = Rest(gateway.locate, patience, gateway)
+        shared.send("GET", path("me"), patience=0)
+        return Cluster(shared)
 
     def locate() -> tuple[str, str]:
         if address and token:
@@ -46,6 +50,12 @@ def connect(
             raise
         rest.send("HEAD", "/openapi.yaml", patience=0)
     return Cluster(rest)
+
+
+def _gateway(address: str | None) -> Gateway | None:
+    if address and len(address.split()) < 2:
+        raise ValueError("An address needs a token: `trainyard token` prints it.")
+    return Gateway.of_invitation(address) if address else local.remote()
 
 
 class Cluster:

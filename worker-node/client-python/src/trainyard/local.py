@@ -9,6 +9,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 from .errors import TrainyardError
+from .gateway import Gateway
 
 _FORMAT = 1
 _LISTENING = "0A"
@@ -26,6 +27,15 @@ def find() -> tuple[str, Path]:
     if cluster.get("format", _FORMAT) > _FORMAT:
         raise TrainyardError("UPGRADE_NEEDED", "A newer Trainyard runs; update this package.")
     return cluster["master"].split(",")[0], folder / "token"
+
+
+def remote() -> Gateway | None:
+    """The cluster that this home has joined without lending, unless another one is chosen."""
+    file = _home() / "remote.json"
+    if _kind() or not file.exists():
+        return None
+    joined = json.loads(file.read_text(encoding="utf-8"))
+    return Gateway(joined["hosts"], joined["port"], joined["fingerprint"], joined["token"])
 
 
 def start() -> bool:
@@ -80,8 +90,12 @@ def _kind() -> str:
     return os.environ.get("TRAINYARD_CLUSTER", "").strip().lower()
 
 
+def _home() -> Path:
+    return Path(os.environ.get("TRAINYARD_HOME") or Path.home() / ".trainyard")
+
+
 def _folder() -> Path:
-    home = Path(os.environ.get("TRAINYARD_HOME") or Path.home() / ".trainyard")
+    home = _home()
     kind = _kind()
     if kind in ("", "embedded", "box"):
         return home / "joined" if (home / "joined/box-joined/joined.json").exists() else home

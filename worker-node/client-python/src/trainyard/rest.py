@@ -10,6 +10,7 @@ from urllib.parse import quote
 import httpx
 
 from .errors import AccessError, TrainyardError
+from .gateway import Gateway
 
 Json = dict[str, Any]
 
@@ -42,7 +43,10 @@ def camel_case(name: str) -> str:
 class Rest:
     """`locate` gives the address and the token. Both can change between two requests."""
 
-    def __init__(self, locate: Callable[[], tuple[str, str]], patience: float) -> None:
+    def __init__(
+        self, locate: Callable[[], tuple[str, str]], patience: float, gateway: Gateway | None = None
+    ) -> None:
+        self._gateway = gateway
         self._locate = locate
         self._patience = patience
         self._client: httpx.Client | None = None
@@ -95,11 +99,13 @@ class Rest:
 
     def _send_once(self, method: str, route: str, request: Json) -> httpx.Response:
         address, token = self._locate()
-        client = self._client = self._client or _open(address)
+        client = self._client = self._client or _open(address, self._gateway)
         headers = {"Authorization": f"Bearer {token}", **request.get("headers", {})}
         try:
             answer = client.request(method, address + route, **{**request, "headers": headers})
         except httpx.TransportError as error:
+            if self._gateway:
+                self._gateway.forget_address()
             sentence = f"The master at {address} does not answer: {error}."
             raise TrainyardError("MASTER_UNAVAILABLE", sentence) from error
         if not answer.is_success:
@@ -107,7 +113,9 @@ class Rest:
         return answer
 
 
-def _open(address: str) -> httpx.Client:
+def _open(address: str, gateway: Gateway | None) -> httpx.Client:
+    if gateway:
+        return httpx.Client(timeout=_TIMEOUT, verify=gateway.trust, trust_env=False)
     # A proxy cannot reach this computer's own addresses, and must not see the token.
     is_local = httpx.URL(address).host in ("127.0.0.1", "localhost", "::1")
     return httpx.Client(timeout=_TIMEOUT, trust_env=not is_local)

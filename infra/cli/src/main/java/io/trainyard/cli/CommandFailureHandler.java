@@ -6,6 +6,7 @@ import io.trainyard.cli.terminal.Console;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.team.Person;
 import io.trainyard.localcluster.LocalClusterException;
 import java.io.PrintWriter;
 import picocli.CommandLine;
@@ -70,9 +71,12 @@ public final class CommandFailureHandler
     String sentence = Words.safe(String.valueOf(failure.getMessage()));
     boolean refused =
         failure instanceof TrainyardException known && known.code() == ErrorCode.UNAUTHORIZED;
-    return refused
-        ? "%s The access token in %s belongs to another cluster."
-            .formatted(sentence, cluster.headerFile().resolveSibling("token"))
-        : sentence;
+    if (!refused) {
+      return sentence;
+    }
+    return cluster.token().startsWith(Person.TOKEN_PREFIX)
+        ? sentence + " `trainyard leave` returns to your own data."
+        : "%s The access token in %s belongs to another cluster."
+            .formatted(sentence, cluster.headerFile().resolveSibling("token"));
   }
 }

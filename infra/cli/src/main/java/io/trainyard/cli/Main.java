@@ -20,6 +20,8 @@ import io.trainyard.cli.command.FilePatterns;
 import io.trainyard.cli.command.ProgramVersion;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.doctor.DoctorCommand;
+import io.trainyard.cli.people.InviteCommand;
+import io.trainyard.cli.people.PeopleCommand;
 import io.trainyard.cli.terminal.Console;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.window.DesktopCommand;
@@ -104,21 +106,24 @@ public final class Main implements Callable<Integer> {
   private static CommandLine commandLine(Console console, String firstWord) {
     ChosenCluster cluster = new ChosenCluster(console);
     CommandLine root = new CommandLine(new Main(console, cluster));
+    CommandContext context =
+        new CommandContext(
+            TerminalOutput.of(console), cluster, Clock.system(ZoneId.systemDefault()));
     Subcommands commands = new Subcommands();
     commands.add("desktop", () -> new DesktopCommand(console, cluster));
     commands.add("start", () -> new StartCommand(console, cluster));
     commands.add("up", () -> new UpCommand(console, cluster));
     commands.add("down", () -> new DownCommand(console, cluster));
     commands.add("status", () -> new StatusCommand(console, cluster));
+    commands.add("invite", () -> new InviteCommand(context, cluster));
+    commands.add("people", () -> new PeopleCommand(context, cluster));
     commands.add("join", () -> new JoinCommand(console));
     commands.add("leave", () -> new LeaveCommand(console));
     commands.add("unshare", () -> new UnshareCommand(console, cluster));
     commands.add("rotate", () -> new RotateCommand(console, cluster));
     commands.add("doctor", () -> new DoctorCommand(console, cluster));
     commands.add("rehearse", () -> new RehearseStartupCommand(console));
-    CommandContext context =
-        new CommandContext(
-            TerminalOutput.of(console), cluster, Clock.system(ZoneId.systemDefault()));
+
     ClientCommands.addTo(commands, context);
     commands.add("recover", () -> new RecoverCommand(console, cluster, context));
     commands.add("prune", () -> new PruneCommand(context));

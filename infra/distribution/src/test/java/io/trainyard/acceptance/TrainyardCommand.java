@@ -55,6 +55,9 @@ record TrainyardCommand(Path home, Map<String, String> environment, List<String>
           "export",
           "import",
           "token",
+          "invite",
+          "people",
+          "history",
           "status",
           "worker",
           "down");

@@ -5,7 +5,13 @@ import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.compose.ComposeClusterAccess;
 import io.trainyard.cli.terminal.Console;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.home.ClusterKind;
+import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.join.Inviter;
+import io.trainyard.localcluster.join.RemoteCluster;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -21,6 +27,7 @@ public final class ChosenCluster implements ClusterAccess {
   private final Console console;
   private @Nullable ClusterKind selected;
   private @Nullable LocalClusterAccess local;
+  private @Nullable ClusterAccess access;
 
   public ChosenCluster(Console console) {
     this.console = console;
@@ -41,6 +48,7 @@ public final class ChosenCluster implements ClusterAccess {
   public void choose(ClusterKind chosen) {
     selected = chosen;
     local = null;
+    access = null;
   }
 
   /** Passes the choice of the command line on to a child process with this environment. */
@@ -108,7 +116,41 @@ public final class ChosenCluster implements ClusterAccess {
   }
 
   private ClusterAccess access() {
-    return isCompose() ? new ComposeClusterAccess(console) : local();
+    if (access == null) {
+      access =
+          isCompose()
+              ? new ComposeClusterAccess(console)
+              : remote().<ClusterAccess>map(RemoteClusterAccess::new).orElseGet(this::local);
+    }
+    return access;
+  }
+
+  /** The cluster that this home has joined without lending, unless the user has chosen another. */
+  public Optional<RemoteCluster> remote() {
+    TrainyardHome own = TrainyardHome.namedIn(console.environment());
+    try {
+      return !Files.exists(own.remoteClusterFile()) || kind() != null
+          ? Optional.empty()
+          : RemoteCluster.of(own);
+    } catch (IOException e) {
+      throw new LocalClusterException(
+          "The file "
+              + own.remoteClusterFile()
+              + " cannot be read; type `trainyard leave`, and join again.",
+          e);
+    }
+  }
+
+  /** Throws unless the cluster is this computer's. */
+  public Inviter inviter() {
+    if (!isHosted()) {
+      throw new LocalClusterException("This works only on the computer that shares the cluster.");
+    }
+    return new Inviter(console.home());
+  }
+
+  public boolean isHosted() {
+    return isCompose() || (remote().isEmpty() && !Files.exists(console.home().joinedClusterFile()));
   }
 
   public LocalClusterAccess local() {

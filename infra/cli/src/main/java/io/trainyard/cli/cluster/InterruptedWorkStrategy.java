@@ -30,6 +30,10 @@ public record InterruptedWorkStrategy(Console console, ChosenCluster cluster)
   /** The options of these commands decide what starts. */
   private static final Set<String> STARTING = Set.of("start", "up");
 
+  /** These commands need the processes, files or services of a cluster. */
+  private static final String LOCAL =
+      "trainyard (up|down|unshare|rotate|doctor|recover|storage|backup|restore|worker (add|remove)|bench|soak)( .*)?";
+
   @Override
   public int execute(ParseResult parsed) {
     Integer help = CommandLine.executeHelpRequest(parsed);
@@ -38,12 +42,24 @@ public record InterruptedWorkStrategy(Console console, ChosenCluster cluster)
     }
     if (parsed.hasSubcommand()) {
       try {
+        refuseIfRemote(parsed);
         settleBefore(parsed.subcommand().commandSpec().name());
       } catch (IOException | InterruptedException | RuntimeException e) {
         throw new ExecutionException(parsed.commandSpec().commandLine(), e.toString(), e);
       }
     }
     return new RunLast().execute(parsed);
+  }
+
+  private void refuseIfRemote(ParseResult parsed) {
+    List<CommandLine> levels = parsed.asCommandLineList();
+    String command = levels.get(levels.size() - 1).getCommandSpec().qualifiedName();
+    boolean compose = parsed.subcommand().hasMatchedOption("--compose");
+    if (command.matches(LOCAL) && !compose && cluster.remote().isPresent()) {
+      throw new LocalClusterException(
+          "`%s` works only where the cluster runs, and you use that of another computer. For your own data, type `trainyard leave` first, or add `--cluster embedded` or `--cluster box` before the command."
+              .formatted(command));
+    }
   }
 
   private void settleBefore(String command) throws IOException, InterruptedException {

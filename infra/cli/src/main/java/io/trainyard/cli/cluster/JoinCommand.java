@@ -2,6 +2,8 @@ package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.terminal.Console;
+import io.trainyard.cli.text.PersonText;
+import io.trainyard.client.TrainyardClient;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
@@ -9,6 +11,7 @@ import io.trainyard.localcluster.control.SupervisorOptions;
 import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.join.Guest;
+import io.trainyard.localcluster.join.RemoteCluster;
 import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.port.RequestedPorts;
 import io.trainyard.localcluster.sharing.ComputerName;
@@ -31,7 +34,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code trainyard join}: starts workers here for the cluster of another computer. */
+/** {@code trainyard join}: uses the cluster of another computer, perhaps with workers here. */
 @Command(
     name = "join",
     mixinStandardHelpOptions = true,
@@ -86,15 +89,32 @@ public final class JoinCommand implements Callable<Integer> {
       return start(topology, ports, limit);
     }
     if (token.isEmpty()) {
-      throw new UsageException(
-          "The token is missing; copy the whole line that `trainyard up --share` printed.");
+      throw new UsageException("The token is missing; copy the whole line of the invitation.");
     }
-    String given =
-        new Guest(own).join(new Invitation(gateway, JoinToken.parse(typedToken())), name());
+    Invitation invitation = new Invitation(gateway, JoinToken.parse(typedToken()));
+    if (!invitation.token().lends()) {
+      return joinWithoutLending(own, invitation);
+    }
+    String given = new Guest(own).join(invitation, name());
     if (!given.equals(name())) {
       console.print("The name " + name() + " is taken, so this computer is " + given + ".");
     }
     return start(topology, ports, limit);
+  }
+
+  private int joinWithoutLending(TrainyardHome own, Invitation invitation)
+      throws IOException, InterruptedException {
+    if (workers != null || threads != null || name != null) {
+      throw new UsageException(
+          "--workers, --threads and --name need an invitation that was made with --lend.");
+    }
+    var unused = new Guest(own).join(invitation, name());
+    TrainyardClient client = new RemoteClusterAccess(RemoteCluster.of(own).orElseThrow()).client();
+    console.print("You have joined the cluster at " + client.master().getAuthority() + ".");
+    console.print(PersonText.you(client.people().me()));
+    console.print("Commands, the window and Python now use it, until you type `trainyard leave`.");
+    console.print("Everyone there can read all datasets, runs and models, also yours.");
+    return ExitCode.OK;
   }
 
   /** Updates the address of the cluster that this computer has already joined. */

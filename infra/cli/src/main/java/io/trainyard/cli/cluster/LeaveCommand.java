@@ -4,11 +4,12 @@ import io.trainyard.cli.terminal.Console;
 import io.trainyard.localcluster.join.Guest;
 import io.trainyard.localcluster.sharing.JoinedCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
-/** {@code trainyard leave}: ends the workers here and leaves the cluster of another computer. */
+/** {@code trainyard leave}: leaves the cluster of another computer, and ends its workers here. */
 @Command(name = "leave", mixinStandardHelpOptions = true)
 public final class LeaveCommand implements Callable<Integer> {
   private final Console console;
@@ -20,6 +21,12 @@ public final class LeaveCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Guest guest = new Guest(console.ownHome());
+    if (Files.exists(console.ownHome().remoteClusterFile())) {
+      guest.leaveRemote();
+      console.print(
+          "You have left the cluster. Your runs and datasets stay there, and your invitation works again.");
+      return ExitCode.OK;
+    }
     JoinedCluster cluster = guest.cluster().orElse(null);
     if (cluster == null) {
       console.print("This computer has not joined the cluster of another one.");

@@ -1,7 +1,6 @@
 package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.run.RunLookup;
-import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.cluster.ClusterEvent;
 import io.trainyard.contract.cluster.ClusterView;
@@ -13,10 +12,7 @@ import io.trainyard.contract.internal.text.EventText;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.localcluster.control.LocalClusterStatus;
-import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.supervise.ServiceStatus;
-import java.io.IOException;
-import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,27 +34,20 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
   private static final int SHOWN_EVENTS = 5;
   private static final Logger LOG = LoggerFactory.getLogger(MasterReport.class);
 
-  /** Returns empty if the master does not answer. */
-  static Optional<MasterReport> fetch(URI master, TrainyardHome home) throws IOException {
-    try {
-      ClientConfig config = ClientConfig.of(List.of(master), home.token().secret());
-      TrainyardClient client = TrainyardClient.ofOwnCluster(config, home.tokenFile());
-      return Optional.of(
-          new MasterReport(
-              client.cluster().view(), RunLookup.namesOnWorkers(client), events(client)));
-    } catch (TrainyardException e) {
-      LOG.atDebug().setCause(e).log("the master does not describe its cluster");
-      return Optional.empty();
-    }
+  static MasterReport of(TrainyardClient client) {
+    // The master of a joined cluster can be of a version that has no events.
+    List<ClusterEvent> events =
+        ifAnswered(() -> client.cluster().events().events()).orElse(List.of());
+    return new MasterReport(client.cluster().view(), RunLookup.namesOnWorkers(client), events);
   }
 
-  /** The master of a joined cluster can be of a version that has no events. */
-  private static List<ClusterEvent> events(TrainyardClient client) {
+  /** The status shows what it can learn, also of a cluster that is partly down. */
+  static <T> Optional<T> ifAnswered(Supplier<T> request) {
     try {
-      return client.cluster().events().events();
+      return Optional.of(request.get());
     } catch (TrainyardException e) {
-      LOG.atDebug().setCause(e).log("the master lists no events");
-      return List.of();
+      LOG.atDebug().setCause(e).log("a node does not answer");
+      return Optional.empty();
     }
   }
 
@@ -102,10 +92,21 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
             id -> "  " + worker.workerId() + verb + Words.printable(runNames.getOrDefault(id, id)));
   }
 
+  /** The unhealthy dependencies; empty if the cluster is UP. */
+  static List<String> describe(Health.State state, List<Health.Dependency> checks) {
+    if (state == Health.State.UP) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>(List.of("The cluster is " + state + ":"));
+    checks.stream()
+        .filter(dependency -> dependency.why() != null)
+        .forEach(d -> lines.add("  " + d.name() + ": " + d.why()));
+    return lines;
+  }
+
   /** Returns empty if the cluster is up. */
   List<String> problems() {
-    List<String> lines =
-        new ArrayList<>(MasterHealthClient.describe(cluster.overallState(), cluster.problems()));
+    List<String> lines = new ArrayList<>(describe(cluster.overallState(), cluster.problems()));
     cluster
         .lostWorkers()
         .forEach(worker -> lines.add("  " + worker + ": It is not responding, and gets no runs."));

@@ -39,7 +39,8 @@ public final class RotateCommand extends ProcessCommand {
     }
     console.print("The access token and the password are new; `trainyard token` prints the token.");
     if (shared) {
-      console.print("The cluster is no longer shared; other computers must leave and join again.");
+      console.print(
+          "The cluster is no longer shared; other computers and people need a new invitation.");
     }
     new LocalClusterStartup(console).restart(stopped.likeBefore());
     return ExitCode.OK;

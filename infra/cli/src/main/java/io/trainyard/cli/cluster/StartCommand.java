@@ -15,6 +15,9 @@ public final class StartCommand extends ProcessCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (cluster.remote().isPresent()) {
+      return new StatusCommand(console, cluster).remote();
+    }
     if (cluster.isCompose()) {
       var unused = cluster.ensureUp(console);
     } else {

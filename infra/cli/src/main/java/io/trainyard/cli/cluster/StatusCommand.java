@@ -1,17 +1,26 @@
 package io.trainyard.cli.cluster;
 
+import static io.trainyard.cli.cluster.MasterReport.ifAnswered;
+
 import io.trainyard.cli.compose.ComposeCluster;
 import io.trainyard.cli.compose.ComposeClusterAccess;
 import io.trainyard.cli.terminal.Console;
-import io.trainyard.client.http.OwnPortCheck;
+import io.trainyard.cli.text.PersonText;
+import io.trainyard.client.ClientConfig;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.cluster.ClusterEvent;
+import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.WorkerList;
+import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.team.Person;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.compose.ComposeContainer;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;
@@ -21,12 +30,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 @Command(name = "status", mixinStandardHelpOptions = true)
 public final class StatusCommand extends ProcessCommand {
+  /** This is longer than a master needs to answer while a service hangs. */
+  private static final Duration HEALTH_LIMIT = Duration.ofSeconds(5);
+
+  private static final Duration WORKER_LIMIT = Duration.ofSeconds(2);
+  private static final Duration REPORT_LIMIT = Duration.ofSeconds(15);
+
   @Option(names = "--json")
   private boolean json;
 
@@ -42,18 +58,18 @@ public final class StatusCommand extends ProcessCommand {
     if (compose || cluster.isCompose()) {
       return containers();
     }
+    if (cluster.remote().isPresent()) {
+      return remote();
+    }
     TrainyardHome home = console.home();
     Optional<LocalClusterStatus> status = new SupervisorClient(home).status();
     Map<String, String> runs =
-        status.isEmpty()
-            ? Map.of()
-            : new WorkerRunsClient(
-                    home.token(), OwnPortCheck.of(home.tokenFile()), Duration.ofSeconds(2))
-                .currentRuns(status.get().services());
+        currentRuns(status.map(LocalClusterStatus::services).orElse(List.of()));
     Optional<URI> master = status.flatMap(StatusCommand::master);
-    Optional<Health> health = master.flatMap(MasterHealthClient::fetch);
+    Optional<Health> health = master.flatMap(StatusCommand::health);
     Optional<MasterReport> report =
-        health.isEmpty() ? Optional.empty() : MasterReport.fetch(master.get(), home);
+        health.flatMap(
+            known -> ifAnswered(() -> MasterReport.of(node(master.get(), REPORT_LIMIT))));
     Optional<ComputersView> computers =
         report.map(known -> ComputersView.of(new WorkerList(known.cluster().workers())));
     if (json) {
@@ -64,9 +80,10 @@ public final class StatusCommand extends ProcessCommand {
                   .withComputers(computers, report.map(MasterReport::events))));
     } else if (report.isPresent()) {
       print(status.orElseThrow(), report.get());
-      computers.ifPresent(view -> view.lines().forEach(console::print));
-      report.get().problems().forEach(console::print);
-      report.get().eventLines(Clock.system(ZoneId.systemDefault())).forEach(console::print);
+      if (cluster.token().startsWith(Person.TOKEN_PREFIX)) {
+        console.print(PersonText.you(cluster.client().people().me()));
+      }
+      printDetails(report.get());
     } else if (status.isPresent()) {
       new LocalClusterStatusPrinter(console).print(status.get(), true);
       runs.forEach((worker, run) -> console.print("  " + worker + " is training run " + run));
@@ -75,6 +92,55 @@ public final class StatusCommand extends ProcessCommand {
       console.print(LocalClusterAccess.notRunning(home));
     }
     return status.isPresent() ? ExitCode.OK : ExitCode.SOFTWARE;
+  }
+
+  /** Run ids by worker name, without workers that are idle or do not answer. */
+  private Map<String, String> currentRuns(List<ServiceStatus> services) {
+    Map<String, String> runs = new ConcurrentSkipListMap<>();
+    services.parallelStream()
+        .filter(service -> service.isUp() && service.kind() == ServiceKind.WORKER)
+        .forEach(
+            worker ->
+                ifAnswered(node(URI.create(worker.address()), WORKER_LIMIT).cluster()::status)
+                    .map(WorkerView::run)
+                    .ifPresent(run -> runs.put(worker.name(), run.runId())));
+    return runs;
+  }
+
+  private TrainyardClient node(URI address, Duration limit) {
+    ClientConfig config = new ClientConfig(List.of(address), cluster.token(), limit, limit);
+    return TrainyardClient.ofOwnCluster(config, console.home().tokenFile());
+  }
+
+  private static Optional<Health> health(URI master) {
+    ClientConfig config = new ClientConfig(List.of(master), "", HEALTH_LIMIT, HEALTH_LIMIT);
+    return ifAnswered(new TrainyardClient(config).cluster()::health);
+  }
+
+  /** Describes the cluster of another computer, for which no process runs here. */
+  int remote() {
+    TrainyardClient client = cluster.client();
+    Person you = client.people().me();
+    MasterReport report = MasterReport.of(client);
+    if (json) {
+      console.print(Json.text(new Remote(client.master(), you, report.cluster(), report.events())));
+    } else {
+      console.print(
+          "This computer uses the cluster at %s, and runs nothing for it."
+              .formatted(client.master().getAuthority()));
+      console.print(PersonText.you(you));
+      report.activities().forEach(console::print);
+      printDetails(report);
+    }
+    return ExitCode.OK;
+  }
+
+  private record Remote(URI address, Person you, ClusterView remote, List<ClusterEvent> events) {}
+
+  private void printDetails(MasterReport report) {
+    ComputersView.of(new WorkerList(report.cluster().workers())).lines().forEach(console::print);
+    report.problems().forEach(console::print);
+    report.eventLines(Clock.system(ZoneId.systemDefault())).forEach(console::print);
   }
 
   private void print(LocalClusterStatus status, MasterReport report) throws IOException {
@@ -98,7 +164,8 @@ public final class StatusCommand extends ProcessCommand {
 
   /** Prints problems only: a cluster can be DEGRADED although all of its processes run. */
   private void print(Optional<Health> health) {
-    health.map(MasterHealthClient::describe).ifPresent(lines -> lines.forEach(console::print));
+    health.ifPresent(
+        now -> MasterReport.describe(now.status(), now.dependencies()).forEach(console::print));
   }
 
   private int containers() throws Exception {
@@ -106,7 +173,7 @@ public final class StatusCommand extends ProcessCommand {
     List<ComposeContainer> found = containers.containers();
     Optional<Health> health =
         found.stream().anyMatch(c -> c.service().equals("master") && c.isReady())
-            ? MasterHealthClient.fetch(containers.folder().addresses().get(0))
+            ? health(containers.folder().addresses().get(0))
             : Optional.empty();
     if (json) {
       console.print(Json.text(ClusterStatusJson.of(found).withHealth(health)));

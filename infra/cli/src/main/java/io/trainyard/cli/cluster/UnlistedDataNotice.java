@@ -5,14 +5,12 @@ import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.cluster.Leftovers;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.control.LocalClusterStatus;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.LoggerFactory;
 
 /** Tells of models and datasets that have lost their records. */
 public record UnlistedDataNotice(Console console) {
@@ -38,14 +36,10 @@ public record UnlistedDataNotice(Console console) {
 
   /** A master that cannot tell, such as one of an earlier version, does not fail the command. */
   void print(TrainyardClient master) {
-    try {
-      find(master)
-          .map(text -> text + "; nothing was deleted. `trainyard recover` brings them back.")
-          .ifPresent(console::print);
-    } catch (TrainyardException e) {
-      LoggerFactory.getLogger(UnlistedDataNotice.class)
-          .debug("the master does not count unlisted data", e);
-    }
+    MasterReport.ifAnswered(() -> find(master))
+        .flatMap(text -> text)
+        .map(text -> text + "; nothing was deleted. `trainyard recover` brings them back.")
+        .ifPresent(console::print);
   }
 
   private Optional<TrainyardClient> master(LocalClusterStatus status) throws IOException {

@@ -112,6 +112,8 @@ public final class UpCommand extends ProcessCommand {
       console.print(
           "It uses the address that answers. For Trainyard 0.5.0 or older, keep only one address.");
     }
+    console.print(
+        "That computer gets all rights. `trainyard invite NAME` invites a person with a role.");
   }
 
   private void rejectLocalClusterOptions() {

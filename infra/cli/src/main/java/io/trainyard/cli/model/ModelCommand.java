@@ -1,7 +1,9 @@
 package io.trainyard.cli.model;
 
+import io.trainyard.cli.command.ActionCommand;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.CommandGroup;
+import io.trainyard.contract.model.ModelView;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -16,6 +18,14 @@ public final class ModelCommand extends CommandGroup {
         .addSubcommand(new ModelUnlabelCommand(context))
         .addSubcommand(new ModelThresholdCommand(context))
         .addSubcommand(new ModelImprovementCommand(context))
-        .addSubcommand(new ModelRemoveCommand(context));
+        .addSubcommand(
+            "rm", ActionCommand.of(context, "MODEL", "model", model -> remove(context, model)));
+  }
+
+  private static String remove(CommandContext context, String model) {
+    ModelView found = ModelLookup.find(context.client(), model);
+    // The model's id could also mean an identical model of another person.
+    context.client().models().remove(found.runId());
+    return "Model " + found.id() + " was removed.";
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.cli.search;
 
 import io.trainyard.cli.cluster.OneWorkerNotice;
+import io.trainyard.cli.command.ActionCommand;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.run.LearningRateWarning;
 import io.trainyard.cli.terminal.TerminalOutput;
@@ -49,7 +50,14 @@ public final class SearchCommand implements Callable<Integer> {
         .addSubcommand("pause", new SearchControlCommand(context, SearchesClient::pause))
         .addSubcommand("resume", new SearchControlCommand(context, SearchesClient::resume))
         .addSubcommand("cancel", new SearchControlCommand(context, SearchesClient::cancel))
-        .addSubcommand(new SearchRemoveCommand(context));
+        .addSubcommand(
+            "rm", ActionCommand.of(context, "SEARCH", "reference.search", command::remove));
+  }
+
+  private String remove(String search) {
+    String id = SearchLookup.find(context.client(), search).searchId();
+    context.client().searches().remove(id);
+    return "Search " + id + " was removed.";
   }
 
   @Override

@@ -1,7 +1,9 @@
 package io.trainyard.cli.token;
 
+import io.trainyard.cli.command.ActionCommand;
 import io.trainyard.cli.command.ClusterAccess;
 import io.trainyard.cli.command.CommandContext;
+import io.trainyard.contract.codec.Words;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -21,10 +23,16 @@ public final class TokenCommand implements Callable<Integer> {
   }
 
   public static CommandLine with(CommandContext context) {
-    return new CommandLine(new TokenCommand(context))
+    TokenCommand command = new TokenCommand(context);
+    return new CommandLine(command)
         .addSubcommand(new TokenCreateCommand(context))
         .addSubcommand(new TokenListCommand(context))
-        .addSubcommand(new TokenRevokeCommand(context));
+        .addSubcommand("revoke", ActionCommand.of(context, "ID|NAME", "id-name", command::revoke));
+  }
+
+  private String revoke(String token) {
+    context.client().tokens().revoke(token);
+    return "The token \"" + Words.printable(token) + "\" was revoked.";
   }
 
   @Override

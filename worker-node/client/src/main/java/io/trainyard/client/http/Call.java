@@ -2,6 +2,7 @@ package io.trainyard.client.http;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.team.Person;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
@@ -100,7 +101,9 @@ public record Call(
             .method(route.method(), body)
             .timeout(timeout.orElse(usualTimeout));
     headers.forEach(request::setHeader);
-    if (!token.isEmpty() && route.access() == Route.Access.TOKEN) {
+    // The gateway of a shared cluster wants a person's token for the open routes, too.
+    boolean needed = route.access() == Route.Access.TOKEN || token.startsWith(Person.TOKEN_PREFIX);
+    if (needed && !token.isEmpty()) {
       request.setHeader("Authorization", "Bearer " + token);
     }
     return request.build();
