@@ -1,6 +1,6 @@
 """Plants six faults in trainings, and counts how often the first finding names the fault.
 
-It then follows each finding's advice, and counts the warnings that default runs get.
+It then counts the warnings that default runs get, and follows each finding's advice.
 Limits may be chosen on the group `development`, whose data and seeds `reported` does not share.
 """
 
@@ -11,6 +11,7 @@ import math
 import subprocess
 import tempfile
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -31,6 +32,8 @@ FAULTS = {
 }
 WARNINGS = set().union(*FAULTS.values())
 WRONG_LABELS = 0.3
+# Starting a command takes as long as most of these runs, so several overlap.
+COMMANDS = ThreadPoolExecutor(4)
 
 
 class Group(NamedTuple):
@@ -199,7 +202,7 @@ def apply_remedy(run: Run) -> Run | None:
     return None
 
 
-def planted_runs(data: Data, faults: list[str]) -> Iterator[tuple[str, str, Run]]:
+def planted(data: Data, faults: list[str]) -> Iterator[tuple[str, str, tuple[str, ...]]]:
     datasets = {
         noisy: {
             "table": [data.table(name, noisy) for name in data.group.planted_tables],
@@ -216,41 +219,54 @@ def planted_runs(data: Data, faults: list[str]) -> Iterator[tuple[str, str, Run]
                 seed = data.group.seed + 10 * list(FAULTS).index(fault) + i
                 given = ("--dataset", names[i % len(names)], "--folds", "1", "--seed", str(seed))
                 epochs = () if "--epochs" in options else ("--epochs", "15")
-                yield fault, kind, follow("train", model, *given, *epochs, *options)
+                yield fault, kind, ("train", model, *given, *epochs, *options)
 
 
 def default_runs(data: Data) -> Iterator[tuple[str, Run]]:
     names = [data.table(name) for name in data.group.default_tables.split()]
     names += [data.pictures(count) for count in (300, 800, 2000)]
     names += [data.recordings(count) for count in (60, 120, 240)]
-    for name in names:
-        yield name, follow("train", "--dataset", name, "--seed", str(data.group.seed))
+    seed = str(data.group.seed)
+    return COMMANDS.map(
+        lambda name: (name, follow("train", "--dataset", name, "--seed", seed)), names
+    )
 
 
-def report_faults(data: Data, faults: list[str]) -> None:
+def print_sums(rows: list[dict[str, Any]]) -> None:
+    if rows:
+        print(pandas.DataFrame(rows).groupby("fault", sort=False).sum().to_string(), flush=True)
+
+
+def report_faults(data: Data, faults: list[str]) -> list[tuple[str, Run]]:
+    """Returns the runs whose first finding names their fault."""
+    cases = list(planted(data, faults))
+    runs = COMMANDS.map(lambda case: follow(*case[2]), cases)
+    rows, named = [], []
+    for (fault, kind, _), run in zip(cases, runs, strict=True):
+        print(fault, kind, run.id, *run.codes, f"error {run.error:.3g}", sep=", ", flush=True)
+        first = bool(FAULTS[fault] & set(run.codes[:1]))
+        live = bool(FAULTS[fault] & run.live_codes)
+        rows.append({"fault": fault, "runs": 1, "named first": first, "named live": live})
+        if first:
+            named.append((fault, run))
+    print_sums(rows)
+    return named
+
+
+def report_advice(named: list[tuple[str, Run]]) -> None:
     rows = []
-    for fault, kind, run in planted_runs(data, faults):
-        named = bool(FAULTS[fault] & set(run.codes[:1]))
-        mended = apply_remedy(run) if named else None
-        errors = f"{run.error:.3g}" + (f" -> {mended.error:.3g}" if mended else "")
-        print(fault, kind, *run.codes, f"error {errors}", sep=", ", flush=True)
-        rows.append(
-            {
-                "fault": fault,
-                "runs": 1,
-                "named first": named,
-                "named live": bool(FAULTS[fault] & run.live_codes),
-                "advice followed": mended is not None,
-                "helped": mended is not None and mended.error < run.error,
-            }
-        )
-    print(pandas.DataFrame(rows).groupby("fault", sort=False).sum().to_string())
+    mended = COMMANDS.map(apply_remedy, [run for _, run in named])
+    for (fault, run), after in zip(named, mended, strict=True):
+        if after:
+            print(fault, run.id, f"error {run.error:.3g} -> {after.error:.3g}", flush=True)
+            rows.append({"fault": fault, "advice followed": 1, "helped": after.error < run.error})
+    print_sums(rows)
 
 
 def report_defaults(data: Data) -> None:
     warnings = {name: WARNINGS & {*run.codes, *run.live_codes} for name, run in default_runs(data)}
     warned = {name: sorted(codes) for name, codes in warnings.items() if codes}
-    print(f"{len(warned)} of {len(warnings)} default runs have a warning:", warned)
+    print(f"{len(warned)} of {len(warnings)} default runs have a warning:", warned, flush=True)
 
 
 def main() -> None:
@@ -258,14 +274,18 @@ def main() -> None:
     parser.add_argument("mnist", type=Path, help="a folder with the four IDX files of MNIST")
     parser.add_argument("--group", choices=GROUPS, default="reported")
     parser.add_argument("--only", nargs="+", choices=[*FAULTS, "defaults"])
+    parser.add_argument("--seed", type=int, help="replaces the group's seed")
     options = parser.parse_args()
+    group = GROUPS[options.group]
+    if options.seed is not None:
+        group = group._replace(seed=options.seed)
     wanted = options.only or [*FAULTS, "defaults"]
     with tempfile.TemporaryDirectory() as folder:
-        data = Data(GROUPS[options.group], Path(folder), options.mnist)
-        if faults := [fault for fault in FAULTS if fault in wanted]:
-            report_faults(data, faults)
+        data = Data(group, Path(folder), options.mnist)
+        named = report_faults(data, [fault for fault in FAULTS if fault in wanted])
         if "defaults" in wanted:
             report_defaults(data)
+        report_advice(named)
 
 
 if __name__ == "__main__":
