@@ -62,11 +62,13 @@ class FindingTextsTest {
       case DEAD_UNITS -> of("Schicht relu2 sind 94 % der Einheiten tot", "relu2", 94, 1);
       case VANISHING_GRADIENTS ->
           of(
-              "dense1 sind sie 4.000-mal kleiner als in der Schicht output",
+              "Iteration 1.200 waren sie in der Schicht dense1 4.000-mal kleiner als in der Schicht output",
               "dense1",
               "output",
               4000,
-              0);
+              0,
+              1200);
+      case QUICK_RUN -> of("mit 4 der üblichen 20 Epochen", 4, 20);
       case VALIDATION_LOSS_RISES ->
           of(
               "nur 8 % des Verlusts beim Raten, sein Validierungsverlust ist aber seit Epoche 4 auf 135 %",

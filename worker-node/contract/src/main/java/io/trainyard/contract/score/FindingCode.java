@@ -98,7 +98,7 @@ public enum FindingCode {
   DEAD_UNITS,
   /**
    * The gradient shrinks on its way back (first layer, last layer, by which factor, 0 if ReLU is
-   * the remedy or 1 for batch norm).
+   * the remedy or 1 for batch norm, the iteration of that measurement).
    */
   VANISHING_GRADIENTS,
   /**
@@ -115,7 +115,9 @@ public enum FindingCode {
    * The score is worse than that of guessing (items, score, score of guessing, 0 for accuracy or 1
    * for F1 or 2 for error).
    */
-  WORSE_THAN_GUESSING;
+  WORSE_THAN_GUESSING,
+  /** A run was short on purpose, and would gain from more epochs (its epochs, the usual ones). */
+  QUICK_RUN;
 
   public Finding with(Remedy remedy, Object... values) {
     return new Finding(

@@ -11,11 +11,21 @@ import org.jspecify.annotations.Nullable;
  * @param precision the fraction of the predictions of this class that are right; 0 without any
  * @param threshold the proposed one, at which these figures hold; null if they hold as the model
  *     answers now
+ * @param classes the number of the model's classes; null from version 0.5.0 and older
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record RareClass(String name, double recall, double precision, @Nullable Double threshold) {
+public record RareClass(
+    String name,
+    double recall,
+    double precision,
+    @Nullable Double threshold,
+    @Nullable Integer classes) {
   public RareClass {
     Objects.requireNonNull(name);
+  }
+
+  public RareClass(String name, double recall, double precision, @Nullable Double threshold) {
+    this(name, recall, precision, threshold, null);
   }
 
   /** Returns the recall and the precision of a model with these figures for the class. */
@@ -25,6 +35,10 @@ public record RareClass(String name, double recall, double precision, @Nullable 
         Objects.requireNonNullElse(figures.recall(), 0.0),
         Objects.requireNonNullElse(figures.precision(), 0.0),
         null);
+  }
+
+  public RareClass among(int classCount) {
+    return new RareClass(name, recall, precision, threshold, classCount);
   }
 
   /**

@@ -81,17 +81,22 @@ final class Findings {
   /** Returns the findings, the cause first. */
   List<Finding> list() throws IOException {
     boolean atChance = isAtChanceLevel();
-    // A loss can stay high although nearly all answers are right.
-    boolean answersWell = trainingError.value() < GOOD_RELATIVE_ERROR * heldOut.baselineError();
+    // A loss can stay high although nearly all answers are right. The training items alone do not
+    // show that: the mean of the folds gets them right long before its networks have learned.
+    boolean answersWell =
+        Math.max(trainingError.value(), heldOutError.value())
+            < GOOD_RELATIVE_ERROR * heldOut.baselineError();
     List<Finding> causes = answersWell ? List.of() : diagnosis.atTheEnd();
     List<Finding> found = new ArrayList<>(causes);
     if (causes.isEmpty()) {
-      tooFewEpochs().ifPresent(found::add);
+      tooFewEpochs().map(diagnosis::unlessQuickRun).ifPresent(found::add);
     }
     // Advice about the data would mislead if the network has not learned them yet.
     boolean learned = found.isEmpty();
 
-    if (atChance && learned) {
+    Optional<Finding> overfitting = learned ? overfitting() : Optional.empty();
+    // The labels are not to blame if overfitting has spoiled what an earlier epoch had learned.
+    if (atChance && learned && !(overfitting.isPresent() && diagnosis.wasOnceUseful())) {
       found.add(
           FindingCode.NO_BETTER_THAN_GUESSING.with(Remedy.inspect(), heldOut.predictions().size()));
     }
@@ -107,9 +112,7 @@ final class Findings {
       rareMissed.ifPresent(finding -> found.add(learned ? 0 : 1, finding));
     }
     sumsFallShort().ifPresent(found::add);
-    if (learned) {
-      overfitting().ifPresent(found::add);
-    }
+    overfitting.ifPresent(found::add);
     if (causes.isEmpty()) {
       pretrained().ifPresent(found::add);
     }
@@ -205,7 +208,7 @@ final class Findings {
               Math.max(1, percent(gain))));
     }
     long iterations = iterations();
-    return hasHardlyBegun() || (diagnosis.isShort(epochs) && diagnosis.hasMuchToLearn())
+    return hasHardlyBegun() || diagnosis.isCutShort(epochs)
         ? Optional.of(
             FindingCode.TOO_FEW_ITERATIONS.with(
                 Remedy.moreEpochs(
@@ -220,7 +223,9 @@ final class Findings {
    * look like overfitting.
    */
   private boolean hasHardlyBegun() {
-    return iterations() < MIN_ITERATIONS && relativeError() > UNTRAINED_RELATIVE_ERROR;
+    return iterations() < MIN_ITERATIONS
+        && (relativeError() > UNTRAINED_RELATIVE_ERROR
+            || diagnosis.isCutShort(training.provenance().epochs()));
   }
 
   private long iterations() {

@@ -162,7 +162,8 @@ public record ThresholdedAssessment(
     return before.rare() == null
         ? now
         : now.withRare(
-            RareClass.of(Collections.min(classes, Comparator.comparingLong(ClassFigures::items))));
+            RareClass.of(Collections.min(classes, Comparator.comparingLong(ClassFigures::items)))
+                .among(classes.size()));
   }
 
   private ItemPage mistakes(Scorer scorer, List<ScoredPrediction> predictions) {

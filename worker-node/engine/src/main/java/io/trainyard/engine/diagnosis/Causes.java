@@ -146,7 +146,8 @@ record Causes(
                     found.first(),
                     found.last(),
                     rounded(found.factor()),
-                    saturates ? 0 : 1));
+                    saturates ? 0 : 1,
+                    Math.toIntExact(found.iteration())));
   }
 
   private List<LayerSpec> hidden() {

@@ -43,11 +43,15 @@ public final class Diagnosis implements TrainingListener {
   private static final double MUCH_TO_LEARN = 0.3;
   private static final double EXPLODING = 2;
 
+  /** This is a validation loss as a fraction of that of guessing. */
+  private static final double USEFUL = 0.8;
+
   private static final double ADVISED_DROPOUT = 0.3;
   private static final int MIN_MORE_EPOCHS = 10;
 
   private final TrainingJob job;
   private final Hyperparameters usual;
+  private final boolean quickRun;
   private final LossScale scale;
   private final LayerEvidence layers = new LayerEvidence();
   private final ValidationLossCurve curve = new ValidationLossCurve();
@@ -61,14 +65,20 @@ public final class Diagnosis implements TrainingListener {
   private int epochsDone;
   private int epochs;
 
+  public Diagnosis(TrainingJob job, Hyperparameters usual) throws IOException {
+    this(job, usual, false);
+  }
+
   /**
    * @param usual the defaults for such a network on this dataset
+   * @param quickRun whether the run is short on purpose, because the usual one takes minutes
    * @throws IOException if the labels cannot be read
    */
-  public Diagnosis(TrainingJob job, Hyperparameters usual) throws IOException {
+  public Diagnosis(TrainingJob job, Hyperparameters usual, boolean quickRun) throws IOException {
     TrainingProgress start = job.startProgress();
     this.job = job;
     this.usual = usual;
+    this.quickRun = quickRun;
     this.scale = LossScale.of(job);
     this.firstIteration = start.iteration();
     this.iteration = firstIteration;
@@ -149,7 +159,8 @@ public final class Diagnosis implements TrainingListener {
 
   /** A run that keeps its best epoch takes no harm from the later ones. */
   private Optional<Finding> overfitting() {
-    double gap = scale.unlearned(curve.last()) - scale.unlearned(loss);
+    // The validation loss has no label smoothing, so the right answers give it 0.
+    double gap = curve.last() / scale.guessing() - scale.unlearned(loss);
     return job.keepsBest()
             || gap < (curve.hasRisen() ? HARMFUL_GAP : HUGE_GAP)
             || curve.bestEpoch() == epochsDone
@@ -165,11 +176,7 @@ public final class Diagnosis implements TrainingListener {
   private Optional<Finding> endsTooEarly() {
     boolean nearTheEnd = epochs - epochsDone <= Math.max(1, epochs / 4);
     int gain = (int) Math.round(100 * recentGain());
-    return nearTheEnd
-            && gain > 0
-            && scale.unlearned(loss) > MUCH_TO_LEARN
-            && isShort(epochs)
-            && moreEpochs(epochs) > 0
+    return nearTheEnd && !quickRun && gain > 0 && isCutShort(epochs) && moreEpochs(epochs) > 0
         ? Optional.of(
             FindingCode.ENDS_TOO_EARLY.with(
                 Remedy.steer(
@@ -180,9 +187,19 @@ public final class Diagnosis implements TrainingListener {
         : Optional.empty();
   }
 
-  /** Returns whether a run has at most a third of the usual iterations. */
-  public boolean isShort(int runEpochs) {
-    return 3 * length(runEpochs) <= 1;
+  /** Replaces the finding that a run is too short, if it was meant to be. */
+  public Finding unlessQuickRun(Finding tooShort) {
+    Remedy full = Remedy.cloneWith(Map.of(HyperparameterCatalog.EPOCHS.key(), usual.epochs()));
+    return quickRun && epochs < usual.epochs()
+        ? FindingCode.QUICK_RUN.with(full, epochs, usual.epochs())
+        : tooShort;
+  }
+
+  /**
+   * Returns whether a run has at most a third of the usual iterations, and a high training loss.
+   */
+  public boolean isCutShort(int runEpochs) {
+    return 3 * length(runEpochs) <= 1 && scale.unlearned(loss) > MUCH_TO_LEARN;
   }
 
   private double length(int runEpochs) {
@@ -190,11 +207,6 @@ public final class Diagnosis implements TrainingListener {
         * usual.batchSize()
         / usual.epochs()
         / job.hyperparameters().batchSize();
-  }
-
-  /** Returns whether the training loss is still far from that of the right answers. */
-  public boolean hasMuchToLearn() {
-    return scale.unlearned(loss) > MUCH_TO_LEARN;
   }
 
   /** Returns how many epochs to add to a run that is too short; 0 if it cannot have more. */
@@ -217,9 +229,16 @@ public final class Diagnosis implements TrainingListener {
     return curve.recentEpochs();
   }
 
-  /** Returns whether the last network becomes the model, although an earlier one was far better. */
+  /**
+   * Returns whether the last network becomes the model, although the later epochs were of no use.
+   */
   public boolean isPastBest() {
-    return !job.keepsBest() && curve.hasRisen();
+    return !job.keepsBest() && (curve.hasRisen() || 4 * curve.bestEpoch() <= epochsDone);
+  }
+
+  /** Returns whether an epoch long before the model's was clearly better than guessing. */
+  public boolean wasOnceUseful() {
+    return isPastBest() && curve.lowest() < USEFUL * scale.guessing();
   }
 
   /** Returns the remedy for overfitting. */

@@ -19,7 +19,7 @@ final class LayerEvidence {
   /**
    * By which factor the gradient of the first layer is smaller than that of the last hidden one.
    */
-  record Shrinkage(String first, String last, double factor) {}
+  record Shrinkage(String first, String last, double factor, long iteration) {}
 
   private final List<Shrinkage> shrinkages = new ArrayList<>();
   private List<LayerStatistics> latest = List.of();
@@ -34,7 +34,10 @@ final class LayerEvidence {
       Figure last = gradients.get(gradients.size() - 2);
       shrinkages.add(
           new Shrinkage(
-              gradients.get(0).layer(), last.layer(), last.value() / gradients.get(0).value()));
+              gradients.get(0).layer(),
+              last.layer(),
+              last.value() / gradients.get(0).value(),
+              sample.iteration()));
     }
     largestStep =
         Stream.concat(

@@ -76,7 +76,12 @@ final class ValidationLossCurve {
         .orElse(0);
   }
 
+  /** Returns the lowest loss, or infinity if there is none. */
+  double lowest() {
+    return losses.values().stream().reduce(Double.POSITIVE_INFINITY, Math::min);
+  }
+
   boolean hasRisen() {
-    return !losses.isEmpty() && last() > OVERFITTING_RATIO * Collections.min(losses.values());
+    return last() > OVERFITTING_RATIO * lowest();
   }
 }

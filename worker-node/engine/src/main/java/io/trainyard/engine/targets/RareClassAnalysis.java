@@ -33,7 +33,7 @@ record RareClassAnalysis(ClassificationFindings findings, ToIntFunction<ItemPosi
       return null;
     }
     ClassFigures rareClass = findings.classes().get(rare[0]);
-    RareClass withoutThreshold = RareClass.of(rareClass);
+    RareClass withoutThreshold = RareClass.of(rareClass).among(findings.classes().size());
     if (findings.classes().size() > 2) {
       return findings.beatsChance() ? withoutThreshold : null;
     }
@@ -45,7 +45,7 @@ record RareClassAnalysis(ClassificationFindings findings, ToIntFunction<ItemPosi
     return ClassificationFindings.isMissed(rareClass)
             && proposed.recall() > withoutThreshold.recall()
         ? new RareClass(
-            rareClass.name(), proposed.recall(), proposed.precision(), proposed.threshold())
+            rareClass.name(), proposed.recall(), proposed.precision(), proposed.threshold(), 2)
         : withoutThreshold;
   }
 

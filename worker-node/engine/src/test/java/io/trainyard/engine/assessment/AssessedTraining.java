@@ -2,6 +2,7 @@ package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
@@ -88,6 +89,9 @@ record AssessedTraining(
   }
 
   private static LabelCodec labels(ModelProvenance model) {
+    if (TagLabel.of(model.preparation()) != null) {
+      return new LabelCodec.Tags(model.classes());
+    }
     return NumberLabel.of(model.preparation()) == null
         ? new LabelCodec.ClassIndex(model.classes())
         : new LabelCodec.Floats(1);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.diagnosis.Diagnosis;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +43,7 @@ class PlantedFaultsTest {
       LEARNING_RATE_TOO_LOW  | 2e-5  | dense 32, relu    | 1  | layer \\w+ by only 1/[\\d,]+ of
       LEARNING_RATE_TOO_HIGH | 0.4   | dense 32, relu    | 3  | layer \\w+ by [\\d,.]+ %
       DEAD_UNITS             | 0.003 | dense 1, relu     | 6  | layer relu\\d, 100 % .* batch norm
-      VANISHING_GRADIENTS    | 0.003 | dense 16, sigmoid | 10 | dense1, they are [\\d,]+ times smaller than in layer dense10
+      VANISHING_GRADIENTS    | 0.003 | dense 16, sigmoid | 10 | iteration \\d+, those of layer dense1 were [\\d,]+ times smaller than those of layer dense10
       """)
   void theFirstFindingNamesTheCauseAndItsRemedyHelps(
       String code, double rate, String block, int blocks, String evidence) throws IOException {
@@ -63,6 +65,32 @@ class PlantedFaultsTest {
         .isSubsetOf(Remedy.CLONE, Remedy.NONE);
     assertThat(accuracy(after)).isGreaterThan(0.9).isGreaterThan(accuracy(before) + 0.1);
     assertThat(after.findings()).isEmpty();
+  }
+
+  /** With so many columns, the folds together fit their items long before they have learned. */
+  @ParameterizedTest
+  @CsvSource({"classes, false", "numbers, true", "tags, false"})
+  void theResultOfFoldsKeepsALowRate(String label, boolean trees) throws IOException {
+    SampleTraining.Items spread =
+        (x, random) -> {
+          int cluster = random.nextInt(3);
+          IntStream.range(0, 20).forEach(i -> x[3 * i + cluster] += 1.2f);
+          return label.equals("numbers") ? 400 + 100 * cluster : cluster;
+        };
+    SampleTraining wide =
+        label.equals("tags")
+            ? SampleTraining.tags(200, 3, spread)
+            : SampleTraining.table(200, label.equals("numbers") ? 1 : 3, spread);
+    wide.sizes(40, 10).with(Map.of("folds", 5L, "trees", trees));
+
+    Assessment before = wide.learning(30, 2e-4).assess();
+    Assessment after = wide.learning(30, 0.003).assess();
+
+    assertThat(before.findings())
+        .extracting(Finding::code)
+        .startsWith("LEARNING_RATE_TOO_LOW")
+        .isSubsetOf("LEARNING_RATE_TOO_LOW", "WORSE_THAN_GUESSING");
+    assertThat(after.findings()).extracting(Finding::code).doesNotContain("LEARNING_RATE_TOO_LOW");
   }
 
   @Test
@@ -154,6 +182,44 @@ class PlantedFaultsTest {
     assertThat(diagnosis.whileTraining().orElseThrow())
         .extracting(Finding::code)
         .containsExactly("VALIDATION_LOSS_RISES");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, ENDS_TOO_EARLY, TOO_FEW_EPOCHS", "true, '', QUICK_RUN"})
+  void aQuickRunIsNotWarnedOfItsLength(boolean quick, String live, String result)
+      throws IOException {
+    TrainingJob job = training.learning(3, 0.003).job();
+    Diagnosis diagnosis = new Diagnosis(job, AssessedTraining.USUAL, quick);
+    new Trainer(System::nanoTime)
+        .train(job, diagnosis, () -> false, SteeringSource.none())
+        .release();
+    Finding tooShort = FindingCode.TOO_FEW_EPOCHS.with(Remedy.moreEpochs(10), 3, 1, 20);
+
+    assertThat(
+            diagnosis.whileTraining().orElseThrow().stream()
+                .map(Finding::code)
+                .findFirst()
+                .orElse(""))
+        .isEqualTo(live);
+    assertThat(diagnosis.unlessQuickRun(tooShort).code()).isEqualTo(result);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "last, 2, 0.6, true, true",
+    "last, 2, 1.3, true, false",
+    "last, 6, 0.6, false, false",
+    "best, 2, 0.6, false, false"
+  })
+  void theLastNetworkIsPastItsBestIfThatCameEarly(
+      String keep, int best, double loss, boolean pastBest, boolean useful) throws IOException {
+    Diagnosis diagnosis =
+        new Diagnosis(training.with(Map.of("keep", keep)).job(), AssessedTraining.USUAL);
+    IntStream.rangeClosed(1, 8)
+        .forEach(i -> diagnosis.epochDone(epoch(i, 0.7, i == best ? loss : loss + 0.1)));
+
+    assertThat(diagnosis.isPastBest()).isEqualTo(pastBest);
+    assertThat(diagnosis.wasOnceUseful()).isEqualTo(useful);
   }
 
   @ParameterizedTest

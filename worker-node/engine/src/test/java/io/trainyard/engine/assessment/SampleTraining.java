@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -73,6 +74,16 @@ final class SampleTraining {
             null,
             classes == 1 ? PRICE : null);
     return new SampleTraining(ItemShape.of(table.itemSize()), classes, table, items);
+  }
+
+  /** Each class is a tag. */
+  static SampleTraining tags(int columns, int tags, Items items) {
+    List<InputColumn> inputs = IntStream.range(0, columns).mapToObj(i -> number("x" + i)).toList();
+    List<String> names = inputs.stream().map(InputColumn::name).toList();
+    TablePreparation table =
+        new TablePreparation(
+            inputs, names, true, "tags", ",", List.of(), null, new TagLabel("tags", "|"));
+    return new SampleTraining(ItemShape.of(columns), tags, table, items);
   }
 
   static InputColumn number(String name) {
@@ -157,9 +168,12 @@ final class SampleTraining {
     for (int i = 0; i < count; i++) {
       float[] numbers = new float[shape.size()];
       IntStream.range(0, numbers.length).forEach(at -> numbers[at] = (float) random.nextGaussian());
-      made.add(
-          new AssessmentItemReader.Item(
-              new ItemPosition(split, i), new double[] {items.label(numbers, random)}, numbers));
+      double label = items.label(numbers, random);
+      double[] encoded =
+          TagLabel.of(preparation) == null
+              ? new double[] {label}
+              : IntStream.range(0, classes).mapToDouble(tag -> tag == label ? 1 : 0).toArray();
+      made.add(new AssessmentItemReader.Item(new ItemPosition(split, i), encoded, numbers));
     }
     return made;
   }

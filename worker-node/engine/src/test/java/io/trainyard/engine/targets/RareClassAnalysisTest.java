@@ -90,6 +90,7 @@ class RareClassAnalysisTest {
   @CsvSource({
     "'400 250 260 90', 'Expect about', 'Of the rare class \"3\", the model finds about 5 of 10 cases, with a precision of 100 %.'",
     "'770 215 15', 'Expect about', 'the model finds about 5 of 10 cases'",
+    "'850 3 147', 'Expect about', 'the model finds about 5 of 10 cases'",
     "'782 218', 'Finds about 5 of 10 cases of \"1\"', 'but finds no case.'"
   })
   void aRareClassLeadsOnlyOneOtherClass(String sizes, String start, String later) {

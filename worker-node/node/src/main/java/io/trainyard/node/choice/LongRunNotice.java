@@ -10,6 +10,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.QuickRun;
 import io.trainyard.contract.run.Recommendation;
+import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -27,9 +28,7 @@ record LongRunNotice(TrainingData data, ClusterResources cluster) {
   Recommendation addTo(Recommendation chosen, GivenSettings given) {
     Hyperparameters settings = chosen.hyperparameters();
     // The choice of an encoder already says how long encoding takes.
-    if (given.has(HyperparameterCatalog.EPOCHS)
-        || !data.kind().canAugment(data.shape())
-        || Encoder.of(settings).isPresent()) {
+    if (given.has(HyperparameterCatalog.EPOCHS) || !learnsFromPixels(data, settings)) {
       return chosen;
     }
     long seconds = seconds(chosen.model(), settings);
@@ -45,6 +44,24 @@ record LongRunNotice(TrainingData data, ClusterResources cluster) {
                 minutes(seconds),
                 minutes(quick.seconds()),
                 options(changes)));
+  }
+
+  /**
+   * Returns whether a run is like one that is offered as quick. It assumes one thread, so that the
+   * answer is the same on every computer, and allows for rounded epochs and a smaller network.
+   */
+  static boolean isQuick(TrainingData data, RunSpec run) {
+    Hyperparameters own = run.hyperparameters();
+    Hyperparameters usual = data.usualFor(run);
+    TrainingTime time = new TrainingTime(data, new ClusterThreads(1, 1, 1));
+    return learnsFromPixels(data, own)
+        && own.epochs() < usual.epochs()
+        && own.epochs() >= QUICK_SHARE / 2 * usual.epochs()
+        && time.seconds(run.model(), own.withEpochs(usual.epochs())) >= MIN_SECONDS / 2;
+  }
+
+  private static boolean learnsFromPixels(TrainingData data, Hyperparameters settings) {
+    return data.kind().canAugment(data.shape()) && Encoder.of(settings).isEmpty();
   }
 
   /** Returns the values that a user gives for a quick run: fewer epochs of a smaller network. */
@@ -84,7 +101,7 @@ record LongRunNotice(TrainingData data, ClusterResources cluster) {
   }
 
   private long seconds(ModelType model, Hyperparameters settings) {
-    return new TrainingTime(data, cluster).seconds(model, settings);
+    return new TrainingTime(data, cluster.threads()).seconds(model, settings);
   }
 
   private static int minutes(long seconds) {

@@ -33,7 +33,7 @@ public record RunSettings(ClusterResources cluster) {
         data.view().id(),
         models,
         best,
-        new TrainingTime(data, cluster).of(best, models),
+        new TrainingTime(data, cluster.threads()).of(best, models),
         SettingApplicability.of(data));
   }
 

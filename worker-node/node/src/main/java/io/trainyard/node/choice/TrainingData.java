@@ -91,6 +91,11 @@ public record TrainingData(
         : usual;
   }
 
+  /** Returns whether a run has fewer epochs than a default run that takes minutes. */
+  public boolean isQuick(RunSpec run) {
+    return LongRunNotice.isQuick(this, run);
+  }
+
   /** Returns the default hyperparameters of a model type that trains without an encoder. */
   Hyperparameters defaults(ModelType model) {
     return defaults(model, GivenSettings.NONE);

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Estimates how long runs take, from the operations that their networks need. */
-record TrainingTime(TrainingData data, ClusterResources cluster) {
+record TrainingTime(TrainingData data, ClusterThreads threads) {
   /** The operations that one thread computes in a second. */
   private static final double OPERATIONS = 50e9;
 
@@ -87,7 +87,6 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
   long ofFineTuning(Hyperparameters settings) {
     SplitEncoder encoder = data.splitEncoder(settings).orElseThrow();
     double passes = 1 + encoder.tailFraction() * (PASSES_OF_A_STEP * settings.epochs() - 1);
-    ClusterThreads threads = cluster.threads();
     long learned = data.view().trainingItems();
     return 2 * OTHER_SECONDS
         + Math.round(
@@ -99,16 +98,15 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
   }
 
   long seconds(ModelType model, Hyperparameters settings) {
-    ClusterThreads threads = cluster.threads();
     double encoding =
         data.embedding(model, settings).map(step -> step.gigaflopsPerItem() * 1e9).orElse(0.0)
             * data.view().items();
     double learning = items(settings) * settings.epochs() * operationsPerItem(model, settings);
-    double shared = encoding / threads.all() + learning / speedUp(threads, settings.folds());
+    double shared = encoding / threads.all() + learning / speedUp(settings.folds());
     return OTHER_SECONDS
         + Math.round(
             shared / OPERATIONS
-                + treeSeconds(settings, threads)
+                + treeSeconds(settings)
                 + pretrainedSeconds(settings) / threads.ofOneComputer());
   }
 
@@ -120,14 +118,14 @@ record TrainingTime(TrainingData data, ClusterResources cluster) {
   }
 
   /** Each fold has two jobs, and its boosted trees take longest. */
-  private double treeSeconds(Hyperparameters settings, ClusterThreads threads) {
+  private double treeSeconds(Hyperparameters settings) {
     double cells = items(settings) * data.kind().columns().size() * data.view().classes();
     double alone = settings.trees() ? Math.min(MAX_TREE_SECONDS, cells / TREE_CELLS) : 0;
     return alone / Math.min(threads.all(), settings.folds());
   }
 
   /** Folds train side by side on any computer; one network uses the threads of one computer. */
-  private static double speedUp(ClusterThreads threads, int folds) {
+  private double speedUp(int folds) {
     double ofOneNetwork = 1 / (SERIAL_SHARE + (1 - SERIAL_SHARE) / threads.ofOneComputer());
     return Math.max(ofOneNetwork, Math.min(threads.all(), folds));
   }

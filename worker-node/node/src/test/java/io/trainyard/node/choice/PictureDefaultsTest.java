@@ -9,6 +9,7 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.QuickRun;
+import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PictureDefaultsTest {
   private static final TrainingData LIKE_CIFAR = ExampleData.pictures(60_000, 32, 3);
@@ -115,6 +117,26 @@ class PictureDefaultsTest {
     assertThat(run(CNN, typed, LIKE_CIFAR).hyperparameters()).isEqualTo(quick.hyperparameters());
     assertThat(quick.seconds())
         .isLessThan(Objects.requireNonNull(defaults.expected()).recommendedSeconds() / 3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {8000, 14_000, 60_000})
+  void theWorkerRecognisesTheQuickRun(int pictures) {
+    TrainingData data = ExampleData.pictures(pictures, 32, 3);
+    Recommendation best = Objects.requireNonNull(settings.defaults(data).recommended());
+    Hyperparameters quick = Objects.requireNonNull(best.quick()).hyperparameters();
+    TaskRequest typed =
+        TaskRequest.DEFAULTS.withEpochs(quick.epochs()).withAdditional(quick.additional());
+
+    assertThat(data.isQuick(run(CNN, typed, data))).isTrue();
+    assertThat(data.isQuick(run(CNN, TaskRequest.DEFAULTS, data))).isFalse();
+  }
+
+  @Test
+  void fewEpochsAreNoQuickRunWhereAllOfThemAreQuick() {
+    TrainingData few = ExampleData.drawings(1000);
+
+    assertThat(few.isQuick(run(CNN, TaskRequest.DEFAULTS.withEpochs(5), few))).isFalse();
   }
 
   @Test

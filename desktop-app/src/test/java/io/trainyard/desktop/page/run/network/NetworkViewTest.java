@@ -60,7 +60,12 @@ class NetworkViewTest {
   private static final String RUN = "/api/v1/runs/deep";
   private static final Finding VANISHING =
       FindingCode.VANISHING_GRADIENTS.with(
-          Remedy.cloneWith(Map.of("layers", "dense 64, relu")), "dense1", "dense8", 10_000_000, 0);
+          Remedy.cloneWith(Map.of("layers", "dense 64, relu")),
+          "dense1",
+          "dense8",
+          10_000_000,
+          0,
+          40);
   private static final Finding SLOW =
       FindingCode.LEARNING_RATE_TOO_LOW.with(
           Remedy.steer(Map.of("learningRate", 0.01)), 0.001, 0.01, "dense2", 50_000, 99);

@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 /** Words an estimate in one language. */
 public record VerdictSentences(Sentences sentences) {
   /**
-   * If exactly one class is rare, the largest class has this fraction of the items only when there
-   * is no third one. This tells two classes from several also in stored estimates.
+   * If exactly one class is rare, the largest class has this fraction of the items only when a
+   * third one is absent or tiny. Estimates of version 0.5.0 and older do not state their number of
+   * classes.
    */
   private static final double DOMINANT_CLASS = 0.78;
 
@@ -86,7 +87,9 @@ public record VerdictSentences(Sentences sentences) {
 
   /** Only then does the rare class lead. Among several classes, the accuracy says more. */
   private static boolean isOneOfTwo(RareClass rare, Estimate estimate) {
-    return rare.threshold() != null || estimate.baseline() >= DOMINANT_CLASS;
+    return rare.classes() != null
+        ? rare.classes() == 2
+        : rare.threshold() != null || estimate.baseline() >= DOMINANT_CLASS;
   }
 
   /** Words the recall and the precision of a rare class as counts, such as "7 of 10". */

@@ -264,9 +264,9 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       long loadStart,
       ModelMaker modelMaker)
       throws IOException {
-    Hyperparameters usual =
-        TrainingData.of(attemptSpec.datasetId(), prepared.manifest()).usualFor(attemptSpec.spec());
-    Diagnosis diagnosis = new Diagnosis(job, usual);
+    TrainingData data = TrainingData.of(attemptSpec.datasetId(), prepared.manifest());
+    Hyperparameters usual = data.usualFor(attemptSpec.spec());
+    Diagnosis diagnosis = new Diagnosis(job, usual, data.isQuick(attemptSpec.spec()));
     double loadSeconds = (System.nanoTime() - loadStart) / NANOS_PER_SECOND;
     DataChanges changes =
         new OriginalLabels(resources.data().versions(prepared.manifest(), control::retryUntilStop))
