@@ -24,7 +24,7 @@ class JoinIT {
   @TempDir Path second;
 
   @Test
-  void aSecondComputerJoinsTrainsLosesItsNetworkAndLeaves() {
+  void aSecondComputerJoinsTrainsLosesItsNetworkLeavesAndReturnsAsAMember() {
     try (TestNetwork network = new TestNetwork()) {
       Computer sharing = network.add(1, first);
       Computer joining = network.add(2, second);
@@ -60,11 +60,30 @@ class JoinIT {
         assertThat(workersOf(sharing).findValuesAsText("workerId")).containsExactly("worker-1");
         String[] again = (join + " --name laptop").split(" ", -1);
         assertThat(joining.trainyard(again).err()).contains("The token is wrong, used");
+
+        joinsAsAMemberAndIsRemoved(joining, sharing, shown.path("runId").asText());
       } finally {
         joining.trainyard("down");
         sharing.trainyard("down");
       }
     }
+  }
+
+  private static void joinsAsAMemberAndIsRemoved(
+      Computer joining, Computer sharing, String runOfTheHost) {
+    String join =
+        succeed(sharing, "invite", "alice", "--lend", "--json").json().get("join").asText();
+    succeed(joining, (join.replace("trainyard ", "") + " --name desk --workers 1").split(" ", -1));
+    awaitState("desk-worker-1", "UP", sharing);
+    assertThat(joining.trainyard("rm", runOfTheHost).err()).contains("belongs to host");
+
+    succeed(sharing, "people", "remove", "--computer", "desk");
+
+    assertThat(joining.trainyard("runs").exitCode()).isNotZero();
+    JsonNode people = succeed(sharing, "people", "--json").json();
+    assertThat(people.get("computers")).isEmpty();
+    assertThat(people.at("/people/0/name").asText()).isEqualTo("alice");
+    assertThat(people.at("/people/0/tokens")).isEmpty();
   }
 
   private static JsonNode train(Computer joining, Computer sharing) {
