@@ -58,7 +58,7 @@ public final class TimeMarks extends Pane {
     EventText words = new EventText(texts.sentences(), ZoneId.systemDefault());
     List<ClusterEvent> shown =
         period.events().stream()
-            .filter(event -> !event.since().isAfter(period.to()))
+            .filter(event -> event.person() == null && !event.since().isAfter(period.to()))
             .filter(event -> event.until() == null || event.until().isAfter(period.from()))
             .sorted(Comparator.comparing(ClusterEvent::since))
             .toList();

@@ -3,6 +3,7 @@ package io.trainyard.desktop.cluster;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.api.UserAgents;
+import io.trainyard.contract.team.Person;
 import io.trainyard.desktop.preferences.SavedCluster;
 import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
@@ -45,6 +46,11 @@ public record ClusterAddress(String name, List<URI> nodes, String token, @Nullab
       LOG.atWarn().setCause(e).log("The access token could not be read");
       return false;
     }
+  }
+
+  /** Whether the token is an invited person's, and not the host's. */
+  public boolean isPersonal() {
+    return token.startsWith(Person.TOKEN_PREFIX);
   }
 
   /** Whether the two differ at most in their workers. */

@@ -7,6 +7,8 @@ import io.trainyard.contract.cluster.KafkaStatus;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.text.RunTexts;
 import java.time.Instant;
 import java.util.List;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param searches all searches without their trials, newest first
  * @param datasets the names of the datasets
  * @param at time of the last answer
+ * @param me whose token the window has
  */
 public record ClusterSnapshot(
     @Nullable ClusterView cluster,
@@ -29,13 +32,42 @@ public record ClusterSnapshot(
     List<RunView> runs,
     List<SearchView> searches,
     DatasetNames datasets,
-    Instant at) {
+    Instant at,
+    Person me) {
+  static final Person HOST = new Person(Person.HOST, Role.ADMIN, null, null, List.of());
+
   public static final ClusterSnapshot EMPTY =
       new ClusterSnapshot(null, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH);
 
   public ClusterSnapshot {
     runs = List.copyOf(runs);
     searches = List.copyOf(searches);
+  }
+
+  /** A state as the host sees it. */
+  public ClusterSnapshot(
+      @Nullable ClusterView cluster,
+      @Nullable KafkaStatus kafka,
+      List<RunView> runs,
+      List<SearchView> searches,
+      DatasetNames datasets,
+      Instant at) {
+    this(cluster, kafka, runs, searches, datasets, at, HOST);
+  }
+
+  /** Whether owners are worth showing: the user is not the host, or somebody else has a run. */
+  public boolean hasPeople() {
+    return me.submitter() != null || runs.stream().anyMatch(run -> run.submittedBy() != null);
+  }
+
+  public List<RunView> ownRuns() {
+    return runs.stream().filter(run -> me.owns(run.submittedBy())).toList();
+  }
+
+  /** Whether the master would take this name of a dataset for one of the user's own. */
+  public boolean isShadowed(String dataset) {
+    return me.submitter() != null
+        && datasets.all().contains(me.name() + Person.SEPARATOR + dataset);
   }
 
   public Optional<RunView> run(String runId) {

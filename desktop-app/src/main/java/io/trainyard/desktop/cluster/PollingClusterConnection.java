@@ -137,7 +137,8 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
                   knownRuns.newestFirst(),
                   last.searches(),
                   last.datasets(),
-                  last.at()));
+                  last.at(),
+                  last.me()));
         });
   }
 
@@ -244,7 +245,8 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
               knownRuns.newestFirst(),
               searches,
               datasetNames.names(),
-              clock.instant());
+              clock.instant(),
+              at.isPersonal() ? now.people().me() : ClusterSnapshot.HOST);
       ConnectionState up =
           lastState instanceof ConnectionState.Connected
               ? lastState
@@ -281,7 +283,9 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
     if (discovery.isStopping(settings.get())) {
       clusterStopped(new ConnectionState.Stopping(at.name()));
     } else if (e.code() == ErrorCode.UNAUTHORIZED) {
-      publish(new ConnectionState.Refused(at.name(), why), lastSnapshot);
+      // Somebody who was removed must not go on looking at a cluster that seems alive.
+      ClusterSnapshot left = at.isPersonal() ? ClusterSnapshot.EMPTY : lastSnapshot;
+      publish(new ConnectionState.Refused(at.name(), why), left);
     } else if (lastSnapshot.cluster() == null) {
       publish(new ConnectionState.Connecting(at.name()), lastSnapshot);
     } else {

@@ -98,6 +98,10 @@ public record PageContext(
     return preferences.get().cluster() == null;
   }
 
+  public Access access() {
+    return new Access(this);
+  }
+
   public ClusterApi clusterApi() {
     return new ClusterApi(connection);
   }

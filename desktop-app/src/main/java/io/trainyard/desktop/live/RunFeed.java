@@ -138,14 +138,16 @@ final class RunFeed implements LiveFeeds.Feed {
     TrainyardClient client = cluster.get();
     List<String> addresses =
         ReachableBrokers.fromHere(client.cluster().view().kafka(), client.master());
-    Map<String, String> login = login(client);
+    // People get no secret of the brokers.
+    boolean useBrokers = !addresses.isEmpty() && client.people().me().submitter() == null;
+    Map<String, String> login = useBrokers ? login(client) : Map.of();
     Optional<StoredTelemetry> stored = history.load(HISTORY_TIMEOUT);
     stored.ifPresent(this::deliver);
     incomplete = stored.isEmpty();
     LiveDataStart end = stored.map(StoredTelemetry::end).orElse(null);
     StreamPosition metrics = first.metrics();
     StreamPosition logs = first.logs();
-    if (addresses.isEmpty() || metrics == null || logs == null) {
+    if (!useBrokers || metrics == null || logs == null) {
       return readMasterStream(client, end, null);
     }
     Location location =

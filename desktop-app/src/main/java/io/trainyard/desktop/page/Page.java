@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page;
 
+import io.trainyard.contract.api.Route;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.control.Buttons;
@@ -99,6 +100,6 @@ public abstract class Page implements AutoCloseable {
             context.texts().get("training.title"),
             () -> context.navigation().open(PageName.TRAINING));
     button.setId("new-training");
-    return button;
+    return context.access().onlyFor(Route.SEND_TASK, button);
   }
 }

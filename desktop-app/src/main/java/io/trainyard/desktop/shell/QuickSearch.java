@@ -233,6 +233,7 @@ final class QuickSearch {
           10,
           LabelFactory.strong(searchResult.title()),
           LabelFactory.caption(texts.modelNames().of(run) + "  ·  " + datasetOf(run)),
+          LabelFactory.caption(context.access().byline(run.submittedBy())),
           LabelFactory.spacer(),
           StatePill.of(texts, run));
     }

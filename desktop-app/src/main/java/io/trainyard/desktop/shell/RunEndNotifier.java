@@ -26,13 +26,13 @@ final class RunEndNotifier implements AutoCloseable {
   private final Map<String, RunState> known = new HashMap<>();
   private final List<RunView> recent = new ArrayList<>();
   private final ChangeListener<ClusterSnapshot> changed =
-      (o, before, now) -> checkForEndedRuns(now.runs());
+      (o, before, now) -> checkForEndedRuns(now.ownRuns());
   private Instant lastEnd = Instant.EPOCH;
 
   RunEndNotifier(PageContext context) {
     this.context = context;
     this.notifications = new RunEndNotifications(context);
-    checkForEndedRuns(context.snapshot().runs());
+    checkForEndedRuns(context.snapshot().ownRuns());
     context.connection().snapshot().addListener(changed);
   }
 

@@ -1,11 +1,13 @@
 package io.trainyard.desktop.shell;
 
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.cluster.LocalChange;
 import io.trainyard.desktop.cluster.StartIntent;
+import io.trainyard.desktop.context.Access;
 import io.trainyard.desktop.context.Navigation;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
@@ -45,6 +47,7 @@ final class WindowContent implements Navigation, AutoCloseable {
   private final ApplicationSession session;
   private final Translations texts;
   private final Pages pages;
+  private final Access access;
   private final SideBarNotifications notifications;
   private final SideBar side;
   private final TopBar top;
@@ -87,6 +90,7 @@ final class WindowContent implements Navigation, AutoCloseable {
             notifications,
             this,
             session.clock());
+    access = context.access();
     pages =
         new Pages(
             context,
@@ -177,8 +181,14 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   @Override
   public void open(PageName name) {
-    pages.get(name).onOpened();
-    show(pages.get(name));
+    if ((name != PageName.TRAINING && name != PageName.SEARCH) || mayTrain()) {
+      pages.get(name).onOpened();
+      show(pages.get(name));
+    }
+  }
+
+  private boolean mayTrain() {
+    return access.permits(access.refusal(Route.SEND_TASK));
   }
 
   @Override
@@ -189,7 +199,7 @@ final class WindowContent implements Navigation, AutoCloseable {
 
   @Override
   public void openSearch(String searchId) {
-    open(PageName.SEARCH);
+    show(pages.searches());
     pages.searches().openSearch(searchId);
   }
 
@@ -226,7 +236,9 @@ final class WindowContent implements Navigation, AutoCloseable {
         () -> {
           pageAfterStart = null;
           welcome.clear();
-          action.run();
+          if (mayTrain()) {
+            action.run();
+          }
         });
     refresh();
     if (waitingAction.isWaiting()) {

@@ -58,6 +58,7 @@ public record FailureMessage(String happened, String means, String details) {
       case KAFKA_UNAVAILABLE -> texts.get("failure.kafka");
       case CASSANDRA_UNAVAILABLE -> texts.get("failure.cassandra");
       case REDIS_UNAVAILABLE -> texts.get("failure.redis");
+      case FORBIDDEN -> texts.get("failure.role");
       case UNAUTHORIZED -> texts.get("failure.token");
       case OUTCOME_UNKNOWN -> texts.get("failure.outcome");
       default -> texts.of("failure.", code.type());

@@ -1,9 +1,11 @@
 package io.trainyard.desktop.page.datasets;
 
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.OneNumber;
+import io.trainyard.desktop.context.Access;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClipboardText;
 import io.trainyard.desktop.control.ConfirmationDialogs;
@@ -17,6 +19,7 @@ import io.trainyard.desktop.shared.dataset.DatasetTexts;
 import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
+import java.util.stream.Stream;
 import javafx.geometry.Insets;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -33,10 +36,12 @@ final class DatasetDetailsCard extends VBox {
   private final DatasetTexts datasetTexts;
   private final Translations texts;
 
+  private final Access access;
   private final VBox lines = new VBox(6);
   private final HBox buttons = new HBox(8);
 
-  DatasetDetailsCard(DatasetsViewModel viewModel, DatasetTexts datasetTexts) {
+  DatasetDetailsCard(DatasetsViewModel viewModel, DatasetTexts datasetTexts, Access access) {
+    this.access = access;
     this.viewModel = viewModel;
     this.datasetTexts = datasetTexts;
     this.texts = datasetTexts.texts();
@@ -80,32 +85,42 @@ final class DatasetDetailsCard extends VBox {
     add(datasetTexts.storedNotes(dataset.view()));
     DatasetView view = dataset.view();
     buttons.getChildren().add(LabelFactory.spacer());
-    if (view.version() == null) {
-      addRemoval("datasets.removeSure", texts.get("datasets.removeIt"), dataset.name(), view.id());
+    String refusal = access.refusal(Route.DATASET_REMOVE, view.name(), view.submittedBy());
+    if (!refusal.isEmpty()) {
+      add(List.of(refusal));
+    } else if (view.version() == null) {
+      addRemoval(
+          view, "datasets.removeSure", texts.get("datasets.removeIt"), dataset.name(), view.id());
     } else {
-      addRemoval(
-          "datasets.removeVersionSure",
-          texts.get("datasets.removeVersion", view.versionNumber()),
-          view.versionName(),
-          view.id());
-      addRemoval(
-          "datasets.removeVersionSure", texts.get("datasets.removeAll"), view.name(), view.name());
+      String one = texts.get("datasets.removeVersion", view.versionNumber());
+      addRemoval(view, "datasets.removeVersionSure", one, view.versionName(), view.id());
+      // To the master, a person's name for a dataset of the host may mean one of their own.
+      if (view.submittedBy() != null || access.context().snapshot().me().submitter() == null) {
+        addRemoval(
+            view,
+            "datasets.removeVersionSure",
+            texts.get("datasets.removeAll"),
+            view.name(),
+            view.name());
+      }
     }
   }
 
   /** Adds a button that asks, and then deletes one version by its id, or all by their name. */
-  private void addRemoval(String questionKey, String title, String name, String reference) {
+  private void addRemoval(
+      DatasetView view, String questionKey, String title, String name, String reference) {
+    String question = access.naming(Stream.of(view.submittedBy()), texts.get(questionKey, name));
     Button remove =
         Buttons.of(
             Material2AL.DELETE_OUTLINE,
             title,
-            () -> confirmRemoval(questionKey, title, name, reference));
+            () -> confirmRemoval(question, title, name, reference));
     remove.getStyleClass().add("quiet");
     buttons.getChildren().add(remove);
   }
 
-  private void confirmRemoval(String questionKey, String title, String name, String reference) {
-    if (ConfirmationDialogs.ask(this, texts, title, texts.get(questionKey, name), title)) {
+  private void confirmRemoval(String question, String title, String name, String reference) {
+    if (ConfirmationDialogs.ask(this, texts, title, question, title)) {
       viewModel.remove(name, reference);
     }
   }

@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.datasets;
 
+import io.trainyard.contract.api.Route;
+import io.trainyard.desktop.context.Access;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
@@ -24,17 +26,24 @@ final class DatasetListView extends VBox {
 
   private final DatasetsViewModel viewModel;
   private final DatasetTexts datasetTexts;
+  private final Access access;
   private final VBox lines = new VBox(2);
 
   /** {@code pick} opens the file chooser. */
   DatasetListView(
-      DatasetsViewModel viewModel, DatasetTexts datasetTexts, Node uploadOptions, Runnable pick) {
+      DatasetsViewModel viewModel,
+      DatasetTexts datasetTexts,
+      Access access,
+      Node uploadOptions,
+      Runnable pick) {
+    this.access = access;
     this.viewModel = viewModel;
     this.datasetTexts = datasetTexts;
-    ScrollPane scroll = Nodes.scrolling(new VBox(8, uploadOptions, lines));
+    ScrollPane scroll =
+        Nodes.scrolling(new VBox(8, access.onlyFor(Route.UPLOAD_STAGE, uploadOptions), lines));
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     VBox.setVgrow(scroll, Priority.ALWAYS);
-    getChildren().addAll(dropZone(pick), scroll);
+    getChildren().addAll(access.onlyFor(Route.UPLOAD_STAGE, dropZone(pick)), scroll);
     getStyleClass().addAll("card", "dataset-list");
     setMinWidth(MIN_WIDTH);
     setPrefWidth(WIDTH);
@@ -70,6 +79,11 @@ final class DatasetListView extends VBox {
     HBox head = LabelFactory.line(8, name, LabelFactory.spacer(), size);
     Label facts = LabelFactory.wrapped(datasetTexts.facts(entry), "caption");
     VBox line = new VBox(head, facts);
+    if (entry instanceof DatasetEntry.Stored stored) {
+      Label owner = LabelFactory.optional("caption");
+      owner.setText(access.byline(stored.view().submittedBy()));
+      line.getChildren().add(owner);
+    }
     line.getStyleClass().add("dataset-line");
     if (on) {
       line.getStyleClass().add("on");

@@ -1,8 +1,10 @@
 package io.trainyard.desktop.page.datasets;
 
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ItemFilter;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.team.Person;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
@@ -21,6 +23,7 @@ import io.trainyard.desktop.shared.change.DatasetChanges;
 import io.trainyard.desktop.shared.change.ItemBrowser;
 import io.trainyard.desktop.shared.change.NewItemsCard;
 import io.trainyard.desktop.shared.change.VersionsCard;
+import io.trainyard.desktop.shared.choice.OnlyMineButton;
 import io.trainyard.desktop.shared.dataset.DataChooser;
 import io.trainyard.desktop.shared.dataset.DatasetApi;
 import io.trainyard.desktop.shared.dataset.DatasetEntry;
@@ -40,6 +43,7 @@ import javafx.animation.Animation;
 import javafx.animation.Timeline;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
@@ -77,6 +81,7 @@ public final class DatasetsPage extends Page {
   private final DatasetChanges changes;
   private final NewItemsCard newItems;
   private final ItemBrowser browser;
+  private final OnlyMineButton mine = new OnlyMineButton(context, this::filter);
   private final CardTabs tabs = new CardTabs();
   private final ToggleButton itemsTab;
   private final ToggleButton addTab;
@@ -104,7 +109,7 @@ public final class DatasetsPage extends Page {
         new UploadPreviewView(previewViewModel, datasetTexts, context.activeTheme(), this::discard);
     this.uploadOptions = new UploadOptionsPane(texts, this::upload);
     this.items = new ItemsCards(texts);
-    this.details = new DatasetDetailsCard(viewModel, datasetTexts);
+    this.details = new DatasetDetailsCard(viewModel, datasetTexts, context.access());
     this.invitation = new DropInvitation(context);
     this.trainBar = new TrainBar(context, previewViewModel);
     this.changes = new DatasetChanges(context);
@@ -117,14 +122,19 @@ public final class DatasetsPage extends Page {
     this.addTab = tabs.add(texts.get("change.newItems"), this::showSelected);
     tabs.add(texts.get("datasets.about"), this::showSelected);
     DataChooser chooser = new DataChooser(context);
+    Button folder =
+        Buttons.of(
+            Material2OutlinedAL.FOLDER,
+            texts.get("datasets.addFolder"),
+            () -> chooser.pickFolder(node));
+    Button files =
+        Buttons.of(Material2AL.ADD, texts.get("datasets.add"), () -> chooser.pickFiles(node));
     setBar(
         List.of(count),
         List.of(
-            Buttons.of(
-                Material2OutlinedAL.FOLDER,
-                texts.get("datasets.addFolder"),
-                () -> chooser.pickFolder(node)),
-            Buttons.of(Material2AL.ADD, texts.get("datasets.add"), () -> chooser.pickFiles(node))));
+            mine,
+            context.access().onlyFor(Route.UPLOAD_STAGE, folder),
+            context.access().onlyFor(Route.UPLOAD_STAGE, files)));
     build(chooser);
     bind();
   }
@@ -150,7 +160,12 @@ public final class DatasetsPage extends Page {
     right.setPrefWidth(600);
     right.setMinWidth(0);
     DatasetListView list =
-        new DatasetListView(viewModel, datasetTexts, uploadOptions, () -> chooser.pickFiles(node));
+        new DatasetListView(
+            viewModel,
+            datasetTexts,
+            context.access(),
+            uploadOptions,
+            () -> chooser.pickFiles(node));
     node.getChildren().addAll(list, right);
     node.getStyleClass().add("page");
     node.getStylesheets().add(StyleSheets.sheet("page/datasets/datasets.css"));
@@ -170,7 +185,13 @@ public final class DatasetsPage extends Page {
     changes.versions().addListener((o, before, now) -> showSelected());
     changes.limit().addListener((o, before, now) -> showSelected());
     changes.draft().addListener((o, before, now) -> showSelected());
-    viewModel.loaded().addListener((o, before, now) -> showSelected());
+    viewModel
+        .loaded()
+        .addListener(
+            (o, before, now) -> {
+              filter();
+              showSelected();
+            });
     viewModel.samples().addListener((o, before, now) -> showSelected());
     viewModel
         .entries()
@@ -182,7 +203,22 @@ public final class DatasetsPage extends Page {
     showSelected();
   }
 
+  private void filter() {
+    mine.update(viewModel.hasPeople() || context.snapshot().hasPeople());
+    viewModel.filter(this::isListed);
+  }
+
+  /** What others have not saved yet is theirs to decide about. */
+  private boolean isListed(DatasetEntry entry) {
+    Person me = context.snapshot().me();
+    if (entry instanceof DatasetEntry.Stored stored) {
+      return !mine.isSelected() || me.owns(stored.view().submittedBy());
+    }
+    return !(entry instanceof DatasetEntry.Staged staged) || me.owns(staged.upload().submittedBy());
+  }
+
   private void refresh() {
+    filter();
     trainBar.retry();
     viewModel.refresh();
     showSelected();
@@ -251,6 +287,7 @@ public final class DatasetsPage extends Page {
    */
   private Optional<String> steady(Stream<RunView> newestFirst) {
     return newestFirst
+        .filter(run -> context.snapshot().me().owns(run.submittedBy()))
         .map(RunView::runId)
         .reduce((newer, older) -> endedBefore.contains(newer) ? newer : older);
   }
@@ -308,6 +345,7 @@ public final class DatasetsPage extends Page {
             .filter(run -> run.result() != null)
             .map(RunView::runId)
             .collect(Collectors.toSet());
+    filter();
     viewModel.refresh();
     refreshTimer.play();
   }

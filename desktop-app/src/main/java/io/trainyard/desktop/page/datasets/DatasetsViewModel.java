@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.team.Person;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel;
 import io.trainyard.desktop.shared.dataset.DatasetApi;
 import io.trainyard.desktop.shared.dataset.DatasetEntry;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -57,6 +59,7 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
   private UploadList stagedUploads = new UploadList(List.of());
   private final Selection selection = new Selection();
   private @Nullable String savedId;
+  private Predicate<DatasetEntry> listed = entry -> true;
 
   /** {@code failureListener} receives the title and the cause of each failed action. */
   public DatasetsViewModel(
@@ -118,6 +121,17 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
     updateEntries();
   }
 
+  /** Lists only the entries that fit. */
+  void filter(Predicate<DatasetEntry> fits) {
+    listed = fits;
+    updateEntries();
+  }
+
+  /** Whether the master has a dataset of somebody else than the host. */
+  boolean hasPeople() {
+    return stored.datasets().stream().anyMatch(dataset -> dataset.submittedBy() != null);
+  }
+
   private void updateEntries() {
     List<DatasetEntry> all = new ArrayList<>(failed);
     all.addAll(uploading);
@@ -127,6 +141,7 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
         .forEach(all::add);
     stagedUploads.uploads().forEach(upload -> all.add(new DatasetEntry.Staged(upload)));
     stored.datasets().forEach(view -> all.add(new DatasetEntry.Stored(view)));
+    all.removeIf(listed.negate());
     entries.set(List.copyOf(all));
     if (selectSaved(all)) {
       return;
@@ -148,7 +163,9 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
 
   /** The master also reports an upload as being stored while it reads or saves it. */
   private boolean isListed(String name) {
-    return uploading.stream().anyMatch(mine -> mine.name().equals(name))
+    return uploading.stream()
+            .anyMatch(
+                mine -> mine.name().equals(name) || name.endsWith(Person.SEPARATOR + mine.name()))
         || stagedUploads.uploads().stream().anyMatch(upload -> upload.name().equals(name))
         || stored.datasets().stream().anyMatch(dataset -> dataset.hasName(name));
   }

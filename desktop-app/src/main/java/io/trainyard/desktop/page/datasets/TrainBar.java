@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.datasets;
 
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunNames;
@@ -64,7 +65,7 @@ final class TrainBar extends VBox {
         Buttons.withId(
             "other-model",
             texts.get("datasets.otherModel"),
-            () -> whenSaved(TrainBar::nameInForm, context.navigation()::trainOn));
+            () -> whenSaved(this::nameInForm, context.navigation()::trainOn));
     Nodes.collapseIfHidden(quick);
     Stream.of(train, quick, other)
         .forEach(button -> button.disableProperty().bind(preview.saving().or(submitting)));
@@ -107,7 +108,9 @@ final class TrainBar extends VBox {
   /** Offers to train on a dataset or an upload; hides itself for other entries. */
   void show(@Nullable DatasetEntry next) {
     entry = next;
-    setVisible(next instanceof DatasetEntry.Stored || next instanceof DatasetEntry.Staged);
+    setVisible(
+        (next instanceof DatasetEntry.Stored || next instanceof DatasetEntry.Staged)
+            && context.access().refusal(Route.SEND_TASK).isEmpty());
     showError();
     if (next instanceof DatasetEntry.Stored stored) {
       ask(stored.view().id(), stored.view().id());
@@ -198,7 +201,10 @@ final class TrainBar extends VBox {
   }
 
   /** Names a dataset for the form. Only one with further names can have a later version. */
-  private static String nameInForm(DatasetView listed) {
+  private String nameInForm(DatasetView listed) {
+    if (context.snapshot().isShadowed(listed.name())) {
+      return listed.id();
+    }
     return listed.otherNames().isEmpty() ? listed.name() : listed.pinnedName();
   }
 

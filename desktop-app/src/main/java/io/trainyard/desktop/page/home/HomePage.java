@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.home;
 
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.Navigation;
 import io.trainyard.desktop.context.PageContext;
@@ -38,7 +39,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 
-/** The drop zone, what trains or waits now, and the latest models. */
+/** The drop zone, and the user's active runs and latest models. A viewer sees everyone's. */
 public final class HomePage extends Page {
   private static final int MAX_WAITING = 5;
   private static final int MAX_ENDED = 8;
@@ -82,9 +83,11 @@ public final class HomePage extends Page {
 
   private void refresh() {
     ClusterSnapshot snapshot = context.snapshot();
-    HomeViewModel runs = HomeViewModel.of(snapshot.runs(), snapshot.searches());
-    invitation.setCompact(!snapshot.runs().isEmpty());
-    node.setFitToHeight(snapshot.runs().isEmpty());
+    List<RunView> shown =
+        snapshot.me().role() == Role.VIEWER ? snapshot.runs() : snapshot.ownRuns();
+    HomeViewModel runs = HomeViewModel.of(shown, snapshot.searches());
+    invitation.setCompact(!shown.isEmpty());
+    node.setFitToHeight(shown.isEmpty());
     active.show(runs.active());
     waitingCard.note().setText(texts.get("home.runs", runs.waiting().size()));
     fill(waiting, runs.waiting().stream().limit(MAX_WAITING), this::waitingLine);

@@ -13,6 +13,7 @@ import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -75,7 +76,12 @@ final class QueuedRunView extends HBox {
   void show(RunView run, List<RunView> all) {
     int at = placeOf(run, all);
     long queued = all.stream().filter(other -> other.state() == RunState.QUEUED).count();
-    Nodes.setShown(place, at > 0);
+    // When people take turns, only the master knows the order, which its reason tells.
+    boolean turns =
+        all.stream()
+            .filter(other -> other.state() == RunState.QUEUED)
+            .anyMatch(other -> !Objects.equals(other.submittedBy(), run.submittedBy()));
+    Nodes.setShown(place, at > 0 && !turns);
     place.show(texts.get("run.figure.of", at, queued));
     // A paused run waits for no other.
     others.setVisible(at > 0);
@@ -87,7 +93,7 @@ final class QueuedRunView extends HBox {
                 all.stream()
                     .filter(other -> other.state() == RunState.QUEUED)
                     .sorted(QUEUE)
-                    .limit(Math.max(0, at - 1)))
+                    .limit(turns ? 0 : Math.max(0, at - 1)))
             .toList();
     before.getChildren().setAll(first.stream().limit(MAX_LINES).map(this::line).toList());
     if (first.isEmpty()) {

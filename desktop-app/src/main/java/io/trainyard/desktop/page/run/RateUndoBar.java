@@ -6,6 +6,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.shared.command.RunCommand;
 import io.trainyard.desktop.shared.command.RunCommandExecutor;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
@@ -35,7 +36,14 @@ final class RateUndoBar extends HBox {
     getChildren().addAll(text, LabelFactory.spacer(), undo);
     managedProperty().bind(visibleProperty());
     setVisible(false);
-    viewModel.run().addListener((property, before, now) -> show(now));
+    viewModel
+        .run()
+        .addListener(
+            (property, before, now) ->
+                show(
+                    now != null && commands.refusal(RunCommand.STEER, List.of(now)).isEmpty()
+                        ? now
+                        : null));
   }
 
   private void show(@Nullable RunView run) {

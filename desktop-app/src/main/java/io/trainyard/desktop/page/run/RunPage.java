@@ -73,6 +73,7 @@ public final class RunPage extends Page {
   private final PreparationCard preparation;
   private final RunItemsView items;
   private final StatePill pill = new StatePill();
+  private final Label owner = LabelFactory.muted("");
   private final RunCommandExecutor commands;
   private final RunViews views;
   private final VBox failure = new VBox();
@@ -153,14 +154,15 @@ public final class RunPage extends Page {
     more.setTooltip(new Tooltip(texts.get("run.more")));
     more.setId("run-more");
     more.setOnAction(event -> new ContextMenu(moreItems()).show(more, Side.BOTTOM, 0, 4));
-    setBar(List.of(pill), Stream.concat(buttons.values().stream(), Stream.of(more)).toList());
+    setBar(
+        List.of(pill, owner), Stream.concat(buttons.values().stream(), Stream.of(more)).toList());
     showActions();
   }
 
   private MenuItem[] moreItems() {
     Stream<MenuItem> ofRun =
         Stream.of(RunCommand.CONTINUE, RunCommand.CLONE, RunCommand.EDIT, RunCommand.EXPORT)
-            .filter(command -> command.appliesTo(shown()))
+            .filter(this::offers)
             .map(command -> item(command.key(), () -> execute(command)));
     Stream<MenuItem> ofPage =
         Stream.of(
@@ -182,8 +184,14 @@ public final class RunPage extends Page {
     return Stream.ofNullable(viewModel.run().get()).toList();
   }
 
+  private boolean offers(RunCommand command) {
+    return command.appliesTo(shown()) && commands.refusal(command, shown()).isEmpty();
+  }
+
   private void showActions() {
-    buttons.forEach((command, button) -> button.setVisible(command.appliesTo(shown())));
+    buttons.forEach((command, button) -> button.setVisible(offers(command)));
+    owner.setText(shown().isEmpty() ? "" : context.access().byline(shown().get(0).submittedBy()));
+    Nodes.setShown(owner, !owner.getText().isEmpty());
     more.setDisable(shown().isEmpty());
   }
 

@@ -24,9 +24,10 @@ record RunCommandMenu(
     Consumer<RunRow> open,
     Supplier<@Nullable Window> window) {
 
-  /** One item for each command that applies to at least one row; a hint if there is none. */
+  /** One item for each command that applies to at least one row, and hints about the others. */
   List<MenuItem> items(List<RunRow> targets) {
     List<MenuItem> items = new ArrayList<>();
+    String refused = "";
     for (RunCommand command : RunCommand.values()) {
       int applicable = applicable(command, targets).size();
       if (applicable > 0) {
@@ -35,10 +36,17 @@ record RunCommandMenu(
             applicable == targets.size()
                 ? title
                 : texts.get("runs.command.some", title, applicable, targets.size());
-        items.add(Buttons.menuItem(text, () -> execute(command, targets)));
+        String refusal = commands.refusal(command, RunRows.runsOf(applicable(command, targets)));
+        items.add(
+            refusal.isEmpty()
+                ? Buttons.menuItem(text, () -> execute(command, targets))
+                : Buttons.menuHint(text));
+        refused = refused.isEmpty() ? refusal : refused;
       }
     }
-    if (items.isEmpty()) {
+    if (!refused.isEmpty()) {
+      items.add(Buttons.menuHint(refused.replace(". ", ".\n")));
+    } else if (items.isEmpty()) {
       String hint = targets.isEmpty() ? "runs.chooseFirst" : "runs.command.none";
       items.add(Buttons.menuHint(texts.get(hint)));
     }

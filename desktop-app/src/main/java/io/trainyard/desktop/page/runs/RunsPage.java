@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.runs;
 
 import io.trainyard.client.compare.Comparison;
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -12,6 +13,7 @@ import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.Page;
+import io.trainyard.desktop.shared.choice.OnlyMineButton;
 import io.trainyard.desktop.shared.command.RunCommand;
 import io.trainyard.desktop.shared.command.RunCommandExecutor;
 import io.trainyard.desktop.shared.model.ModelApi;
@@ -69,6 +71,7 @@ public final class RunsPage extends Page {
   private final Label checkedCount = LabelFactory.muted("");
   private final Button uncheckButton;
   private final ToggleButton tools = Buttons.toggle("runs-tools", texts.get("runs.tools"));
+  private final OnlyMineButton mine = new OnlyMineButton(context, () -> show(context.snapshot()));
   private final Map<String, List<String>> labels = new HashMap<>();
   private final TableWithCharts content;
   private final VBox node = new VBox();
@@ -118,10 +121,14 @@ public final class RunsPage extends Page {
     setBar(
         List.of(count, checkedCount, uncheckButton),
         List.of(
-            Buttons.of(
-                Material2OutlinedMZ.TUNE,
-                texts.get("search.new"),
-                () -> context.navigation().open(PageName.SEARCH)),
+            context
+                .access()
+                .onlyFor(
+                    Route.SEARCH_SUBMIT,
+                    Buttons.of(
+                        Material2OutlinedMZ.TUNE,
+                        texts.get("search.new"),
+                        () -> context.navigation().open(PageName.SEARCH))),
             newTrainingButton(context)));
     build();
     bind();
@@ -144,7 +151,8 @@ public final class RunsPage extends Page {
     filters.getChildren().addAll(grouping.node(), content.button(), columns);
     Nodes.showWhile(filters, tools.selectedProperty());
     VBox bars =
-        new VBox(8, LabelFactory.line(8, actions, compare, LabelFactory.spacer(), tools), filters);
+        new VBox(
+            8, LabelFactory.line(8, actions, compare, LabelFactory.spacer(), mine, tools), filters);
     bars.getStyleClass().add("runs-bar");
     VBox.setVgrow(content, Priority.ALWAYS);
     node.getStyleClass().add("page");
@@ -219,6 +227,7 @@ public final class RunsPage extends Page {
     MenuItem importItem =
         Buttons.menuItem(
             texts.get("runs.import"), () -> commands.importRuns(node.getScene().getWindow()));
+    importItem.setDisable(!context.access().refusal(Route.IMPORT).isEmpty());
     List<MenuItem> items = new ArrayList<>(menu.items(rows.commandTargets(table.selected())));
     items.addAll(List.of(new SeparatorMenuItem(), importItem));
     return items;
@@ -291,7 +300,9 @@ public final class RunsPage extends Page {
 
   private void show(ClusterSnapshot snapshot) {
     boolean wasShort = rows.runs().size() <= LONG_LIST;
-    rows.show(snapshot.runs(), snapshot.searches());
+    mine.update(snapshot.hasPeople());
+    table.showOwners(snapshot.hasPeople());
+    rows.show(mine.isSelected() ? snapshot.ownRuns() : snapshot.runs(), snapshot.searches());
     tools.setSelected(tools.isSelected() || (wasShort && rows.runs().size() > LONG_LIST));
     rowsChanged();
   }

@@ -54,6 +54,14 @@ final class RunsTable extends TableView<RunRow> {
             .orElse(null));
   }
 
+  void showOwners(boolean shown) {
+    getColumns().stream().filter(RunsTable::isOwner).forEach(column -> column.setVisible(shown));
+  }
+
+  private static boolean isOwner(TableColumn<RunRow, ?> column) {
+    return column.getId().equals(RunsTableColumns.OWNER);
+  }
+
   FittingColumns fitting() {
     return fitting;
   }
@@ -89,7 +97,7 @@ final class RunsTable extends TableView<RunRow> {
   /** An item for each column with a title, which shows or hides it. */
   List<MenuItem> columnItems(Runnable onChange) {
     return getColumns().stream()
-        .filter(column -> !column.getText().isEmpty())
+        .filter(column -> !column.getText().isEmpty() && !isOwner(column))
         .map(
             column -> {
               CheckMenuItem item = new CheckMenuItem(column.getText());

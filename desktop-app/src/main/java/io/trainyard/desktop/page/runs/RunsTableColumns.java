@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.runs;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
+import io.trainyard.contract.team.Person;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.TableColumns;
@@ -34,6 +35,7 @@ final class RunsTableColumns {
   static final String CURVES = "curves";
 
   static final String NAME = "run";
+  static final String OWNER = "owner";
   static final double NAME_WIDTH = 270;
 
   /** This is wide enough for each state in each language. */
@@ -69,6 +71,7 @@ final class RunsTableColumns {
     columns.add(check());
     columns.add(hidden(curveToggle()));
     columns.add(name());
+    columns.add(hidden(common(OWNER, 96, run -> Person.nameOf(run.submittedBy()), "")));
     columns.add(state());
     columns.add(score());
     columns.add(lossCurve());

@@ -149,7 +149,7 @@ final class NewSearchForm extends ScrollPane {
             .onSuccess(
                 stored ->
                     newest
-                        .next(stored)
+                        .next(stored, context.snapshot().me())
                         .filter(name -> before.equals(form.dataset().get()))
                         .ifPresent(this::select))
             .onFailure(
@@ -167,6 +167,7 @@ final class NewSearchForm extends ScrollPane {
   /** Updates the list of datasets and whether a search can start. */
   void clusterChanged() {
     TreeSet<String> names = new TreeSet<>(context.snapshot().datasets().all());
+    names.removeIf(context.snapshot()::isShadowed);
     names.add(form.dataset().get());
     names.removeAll(dataset.getItems());
     dataset.getItems().addAll(names);

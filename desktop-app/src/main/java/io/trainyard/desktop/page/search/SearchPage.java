@@ -33,6 +33,7 @@ public final class SearchPage extends Page {
   private final SearchDetailsView details;
   private final StatePill state = new StatePill();
   private final Label problem = LabelFactory.wrapped("", "warning-text");
+  private final Label owner = LabelFactory.muted("");
   private final Button pause;
   private final Button resume;
   private final Button cancel;
@@ -41,6 +42,7 @@ public final class SearchPage extends Page {
   private final ChangeListener<ClusterSnapshot> clusterListener =
       (property, before, now) -> clusterChanged();
   private int updates;
+  private @Nullable String submittedBy;
 
   public SearchPage(PageContext context) {
     this(context, new SearchApi(context.connection()));
@@ -70,7 +72,7 @@ public final class SearchPage extends Page {
   }
 
   private void build() {
-    setBar(List.of(state), List.of(remove, cancel, pause, resume));
+    setBar(List.of(state, owner), List.of(remove, cancel, pause, resume));
     problem.getStyleClass().add("search-problem");
     StyleSheets.addTo(node, "chart/chart.css", "page/search/search.css");
     Nodes.collapseIfHidden(state, pause, resume, cancel, remove, problem);
@@ -104,6 +106,7 @@ public final class SearchPage extends Page {
   private void showForm() {
     setTitle(texts.get("search.new"));
     form.open();
+    owner.setText("");
     showActions();
     replaceContent(form);
   }
@@ -115,7 +118,11 @@ public final class SearchPage extends Page {
     setTitle(SearchTexts.name(now));
     RowColumns.State shown = searchTexts.state(now);
     state.show(shown.tone(), shown.word());
-    if (now.state() == SearchState.RUNNING) {
+    submittedBy = now.submittedBy();
+    owner.setText(context.access().byline(submittedBy));
+    if (!context.snapshot().me().mayChange(submittedBy)) {
+      showActions(state);
+    } else if (now.state() == SearchState.RUNNING) {
       showActions(state, cancel, pause);
     } else if (now.state() == SearchState.PAUSED) {
       showActions(state, cancel, resume);
@@ -148,7 +155,8 @@ public final class SearchPage extends Page {
     String action = texts.get(key);
     String title = texts.get(key + ".title", title().getValue());
     Consumer<String> confirmed = viewModel.selection().guardAnswer(command);
-    if (ConfirmationDialogs.ask(node, texts, title, texts.get(key + ".text"), action)) {
+    String text = context.access().naming(Stream.of(submittedBy), texts.get(key + ".text"));
+    if (ConfirmationDialogs.ask(node, texts, title, text, action)) {
       confirmed.accept(action);
     }
   }

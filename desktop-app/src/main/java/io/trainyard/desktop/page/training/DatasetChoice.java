@@ -92,7 +92,9 @@ final class DatasetChoice extends HBox {
   Optional<DatasetView> chosen() {
     String name = form.dataset().get();
     return stored.stream()
-        .filter(dataset -> dataset.hasName(name) || dataset.pinnedName().equals(name))
+        .filter(
+            dataset ->
+                dataset.hasName(name) || List.of(dataset.pinnedName(), dataset.id()).contains(name))
         .findFirst();
   }
 
@@ -127,6 +129,7 @@ final class DatasetChoice extends HBox {
         datasets.stream()
             .flatMap(dataset -> dataset.allNames().stream())
             .collect(Collectors.toCollection(LinkedHashSet::new));
+    names.removeIf(context.snapshot()::isShadowed);
     names.add(TaskRequest.DEFAULT_DATASET);
     names.add(form.dataset().get());
     // Replacing all items would clear the choice for a moment.
@@ -134,7 +137,7 @@ final class DatasetChoice extends HBox {
     names.removeAll(box.getItems());
     box.getItems().addAll(names);
     newest
-        .next(datasets)
+        .next(datasets, context.snapshot().me())
         .filter(name -> !settled && !name.equals(form.dataset().get()))
         .ifPresentOrElse(this::select, this::loadDefaults);
   }

@@ -148,7 +148,7 @@ public final class ChangeBar extends VBox {
   private Optional<DatasetView> untrainedVersion(DatasetChanges.Versions versions) {
     DatasetView newest = versions.newest();
     boolean trained =
-        changes.context().snapshot().runs().stream()
+        changes.context().snapshot().ownRuns().stream()
             .filter(run -> run.result() != null || !run.state().isTerminal())
             .anyMatch(
                 run ->

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.change;
 
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.AllowedChanges;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.CodedReason;
@@ -226,8 +227,12 @@ public final class DatasetChanges implements AutoCloseable {
   }
 
   /** Returns the allowed changes. Masters up to 0.3.0 do not tell them, so they are guessed. */
-  private static AllowedChanges allowed(DatasetView dataset) {
-    if (dataset.allowedChanges() != null) {
+  private AllowedChanges allowed(DatasetView dataset) {
+    Optional<CodedReason> denial =
+        context.access().denial(Route.DATASET_VERSION_ADD, dataset.name(), dataset.submittedBy());
+    if (denial.isPresent()) {
+      return AllowedChanges.none(denial.get());
+    } else if (dataset.allowedChanges() != null) {
       return dataset.allowedChanges();
     }
     if (dataset.synthetic() || dataset.name().equals(TaskRequest.DEFAULT_DATASET)) {

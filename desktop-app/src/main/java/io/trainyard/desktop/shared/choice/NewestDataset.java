@@ -2,6 +2,7 @@ package io.trainyard.desktop.shared.choice;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.team.Person;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -11,9 +12,10 @@ public final class NewestDataset {
   private String proposed = "";
 
   /** Returns the name to select, unless the user has added no dataset since the last call. */
-  public Optional<String> next(List<DatasetView> stored) {
+  public Optional<String> next(List<DatasetView> stored, Person me) {
     Optional<DatasetView> newest =
         stored.stream()
+            .filter(dataset -> me.owns(dataset.submittedBy()))
             .filter(
                 dataset -> !dataset.synthetic() && !dataset.hasName(TaskRequest.DEFAULT_DATASET))
             .max(Comparator.comparing(DatasetView::storedAt))

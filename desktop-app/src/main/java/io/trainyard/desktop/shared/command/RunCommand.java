@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.command;
 
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import java.util.List;
@@ -23,6 +24,15 @@ public enum RunCommand {
 
   public String key() {
     return "runs.command." + name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns a route that asks of its caller what the command does. */
+  public Route route() {
+    return switch (this) {
+      case OPEN, EXPORT -> Route.RUN;
+      case RETRY, CONTINUE, CLONE -> Route.RUN_CLONE;
+      case PAUSE, RESUME, CANCEL, STEER, EDIT, ARCHIVE, UNARCHIVE, REMOVE -> Route.RUN_REMOVE;
+    };
   }
 
   /** Whether the command applies to all these runs. Some commands need exactly one. */

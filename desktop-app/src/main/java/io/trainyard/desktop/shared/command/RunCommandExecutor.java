@@ -45,8 +45,25 @@ public final class RunCommandExecutor {
     files.importRuns(over);
   }
 
+  /** Returns why the user may not do this with one of the runs; empty if they may with all. */
+  public String refusal(RunCommand command, List<RunView> runs) {
+    return runs.stream()
+        .map(run -> context.access().refusal(command.route(), run))
+        .filter(why -> !why.isEmpty())
+        .findFirst()
+        .orElse("");
+  }
+
+  private boolean permits(RunCommand command, List<RunView> runs) {
+    return context.access().permits(refusal(command, runs));
+  }
+
+  private String namingOwners(List<RunView> runs, String key) {
+    return context.access().naming(runs.stream().map(RunView::submittedBy), texts.get(key));
+  }
+
   public void execute(RunCommand command, List<RunView> runs, @Nullable Window over) {
-    if (runs.isEmpty()) {
+    if (runs.isEmpty() || !permits(command, runs)) {
       return;
     }
     RunView first = runs.get(0);
@@ -60,7 +77,7 @@ public final class RunCommandExecutor {
           dialogs.confirm(
               over,
               texts.get("runs.confirm.cancel", runs.size(), RunTexts.name(first)),
-              texts.get("runs.confirm.cancelText"),
+              namingOwners(runs, "runs.confirm.cancelText"),
               texts.get(command.key()),
               () -> callForEach(command, runs, RunsClient::cancel));
       case REMOVE -> remove(runs.stream().map(RunEntry::of).toList(), over);
@@ -91,7 +108,7 @@ public final class RunCommandExecutor {
     List<Object> key = List.of(remedy, run.runId());
     if (remedy.steerRequest().isPresent()) {
       steer(run, remedy.steerRequest().get());
-    } else if (pending.add(key)) {
+    } else if (permits(RunCommand.CLONE, List.of(run)) && pending.add(key)) {
       Map<String, Object> request = new HashMap<>(remedy.request());
       request.put("name", context.snapshot().nameOfClone(run));
       Remedy named = remedy.action().equals(Remedy.CLONE) ? Remedy.cloneWith(request) : remedy;
@@ -118,7 +135,7 @@ public final class RunCommandExecutor {
 
   private void offerToCancel(RunView replaced, @Nullable Window over) {
     List<RunView> runs = List.of(context.snapshot().run(replaced.runId()).orElse(replaced));
-    if (RunCommand.CANCEL.appliesTo(runs)) {
+    if (RunCommand.CANCEL.appliesTo(runs) && context.snapshot().me().owns(replaced.submittedBy())) {
       dialogs.offerToCancel(over, () -> callForEach(RunCommand.CANCEL, runs, RunsClient::cancel));
     }
   }
@@ -128,7 +145,9 @@ public final class RunCommandExecutor {
   }
 
   private void callForEach(RunCommand command, List<RunView> runs, RunCall call) {
-    run(command, runs, call, () -> {});
+    if (permits(command, runs)) {
+      run(command, runs, call, () -> {});
+    }
   }
 
   private void run(RunCommand command, List<RunView> runs, RunCall call, Runnable then) {
@@ -197,12 +216,14 @@ public final class RunCommandExecutor {
   /** Deletes runs and searches after a confirmation. */
   public void remove(List<RunEntry> entries, @Nullable Window over) {
     List<RunView> runs = entries.stream().flatMap(entry -> entry.runs().stream()).toList();
-    dialogs.confirm(
-        over,
-        texts.get("runs.confirm.remove", runs.size(), RunTexts.name(runs.get(0))),
-        texts.get("runs.confirm.removeText"),
-        texts.get(RunCommand.REMOVE.key()),
-        () -> removeConfirmed(entries));
+    if (permits(RunCommand.REMOVE, runs)) {
+      dialogs.confirm(
+          over,
+          texts.get("runs.confirm.remove", runs.size(), RunTexts.name(runs.get(0))),
+          namingOwners(runs, "runs.confirm.removeText"),
+          texts.get(RunCommand.REMOVE.key()),
+          () -> removeConfirmed(entries));
+    }
   }
 
   private void removeConfirmed(List<RunEntry> entries) {

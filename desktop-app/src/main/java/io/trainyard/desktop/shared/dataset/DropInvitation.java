@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.dataset;
 
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
@@ -7,10 +8,13 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
+import javafx.beans.binding.Bindings;
+import javafx.beans.binding.BooleanBinding;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -42,14 +46,20 @@ public final class DropInvitation extends VBox {
             () -> context.navigation().trainOn(TaskRequest.DEFAULT_DATASET));
     Node icon = new FontIcon(Material2OutlinedMZ.SAVE_ALT);
     Node examples = centred(LabelFactory.caption(texts.get("datasets.examples")), table, digits);
+    Label hint = LabelFactory.wrapped(texts.get("datasets.inviteHint"), "muted");
     forNewcomers = List.of(icon, examples);
     getChildren()
         .addAll(
             icon,
             LabelFactory.wrapped(texts.get("datasets.invite"), "big-title"),
-            LabelFactory.wrapped(texts.get("datasets.inviteHint"), "muted"),
+            hint,
             centred(file, folder),
             examples);
+    BooleanBinding refused = context.access().allows(Route.UPLOAD_STAGE).not();
+    List.of(file, folder, examples).forEach(part -> part.disableProperty().bind(refused));
+    hint.textProperty()
+        .bind(
+            Bindings.when(refused).then(texts.get("people.viewerHint")).otherwise(hint.getText()));
     getStyleClass().add("invitation");
     setMinHeight(USE_PREF_SIZE);
   }

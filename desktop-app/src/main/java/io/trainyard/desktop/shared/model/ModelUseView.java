@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.model;
 
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.model.ModelLabel;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.RunView;
@@ -8,6 +9,7 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.NameDialog;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.control.TitledCard;
@@ -21,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -42,9 +45,11 @@ public final class ModelUseView extends ScrollPane {
   private final Label size = LabelFactory.muted("");
   private final FlowPane labels = new FlowPane(8, 8);
   private final VBox ofModel = new VBox(16);
+  private final Button remove;
   private final Selection selection = new Selection();
   private List<ModelRow> models = List.of();
   private String runId = "";
+  private @Nullable String submittedBy;
 
   /** The dialog asks for the file to write, and returns null if the user cancels. */
   public ModelUseView(
@@ -61,8 +66,7 @@ public final class ModelUseView extends ScrollPane {
             Material2MZ.VPN_KEY,
             texts.get("models.token.title") + "…",
             () -> PredictTokensView.open(context, getScene().getWindow(), models));
-    Button remove =
-        Buttons.of(Material2AL.DELETE_OUTLINE, texts.get("models.remove"), this::remove);
+    remove = Buttons.of(Material2AL.DELETE_OUTLINE, texts.get("models.remove"), this::remove);
     ofModel
         .getChildren()
         .addAll(
@@ -70,7 +74,7 @@ public final class ModelUseView extends ScrollPane {
                 "models.use.file",
                 LabelFactory.line(12, save, size, LabelFactory.spacer(), remove)),
             card("models.use.labels", labels),
-            card("models.use.programs", tokens));
+            context.access().onlyFor(Route.TOKENS, card("models.use.programs", tokens)));
     setContent(new VBox(16, ofModel, card("models.use.report", report)));
     setFitToWidth(true);
   }
@@ -84,6 +88,7 @@ public final class ModelUseView extends ScrollPane {
   public void show(RunView run) {
     selection.changed();
     runId = run.runId();
+    submittedBy = run.submittedBy();
     save.show(run);
     size.setText(texts.formats().bytes(Objects.requireNonNull(run.result()).modelBytes()));
     labels.getChildren().clear();
@@ -122,15 +127,25 @@ public final class ModelUseView extends ScrollPane {
         .getChildren()
         .setAll(
             own.stream().flatMap(model -> model.labels().stream()).map(this::removable).toList());
-    labels.getChildren().add(Buttons.of(Material2AL.ADD, texts.get("models.label"), this::label));
+    String refusal =
+        context
+            .access()
+            .refusal(Route.MODEL_REMOVE, own.map(ModelRow::name).orElse(""), submittedBy);
+    Nodes.setShown(remove, refusal.isEmpty());
+    labels
+        .getChildren()
+        .add(
+            refusal.isEmpty()
+                ? Buttons.of(Material2AL.ADD, texts.get("models.label"), this::label)
+                : LabelFactory.caption(refusal));
   }
 
   private Node removable(String label) {
     String title = texts.get("models.unlabel", label);
-    return LabelFactory.line(
-        0,
-        new StatePill(StatusTone.SUCCESS, label),
-        Buttons.icon(Material2AL.CLOSE, title, () -> change(title, id -> api.unlabel(id, label))));
+    Button close =
+        Buttons.icon(Material2AL.CLOSE, title, () -> change(title, id -> api.unlabel(id, label)));
+    Nodes.setShown(close, context.snapshot().me().mayChange(submittedBy));
+    return LabelFactory.line(0, new StatePill(StatusTone.SUCCESS, label), close);
   }
 
   private void label() {
@@ -143,8 +158,8 @@ public final class ModelUseView extends ScrollPane {
   private void remove() {
     String title = texts.get("models.removeThis", models.isEmpty() ? "" : models.get(0).name());
     Runnable confirmed = selection.guardAction(() -> change(title, api::remove));
-    if (ConfirmationDialogs.ask(
-        this, texts, title, texts.get("models.removeHint"), texts.get("models.removeYes"))) {
+    String text = context.access().naming(Stream.of(submittedBy), texts.get("models.removeHint"));
+    if (ConfirmationDialogs.ask(this, texts, title, text, texts.get("models.removeYes"))) {
       confirmed.run();
     }
   }

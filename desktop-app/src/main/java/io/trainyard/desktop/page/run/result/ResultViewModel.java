@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.run.result;
 
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.error.TrainyardException;
@@ -145,11 +146,18 @@ final class ResultViewModel {
     }
   }
 
+  /** Returns why the user may not store a threshold; empty if they may. */
+  String refusal() {
+    return run == null ? "" : context.access().refusal(Route.MODEL_THRESHOLD, run);
+  }
+
   void storeThreshold(double value) {
-    request(
-        "result.threshold.store",
-        id -> context.client().models().setThreshold(id, value),
-        model -> load());
+    if (context.access().permits(refusal())) {
+      request(
+          "result.threshold.store",
+          id -> context.client().models().setThreshold(id, value),
+          model -> load());
+    }
   }
 
   private <T> void request(String key, Function<String, T> call, Consumer<T> answer) {

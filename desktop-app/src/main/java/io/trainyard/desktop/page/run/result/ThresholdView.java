@@ -7,6 +7,7 @@ import io.trainyard.desktop.chart.ItemAxis;
 import io.trainyard.desktop.chart.PlainChart;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
@@ -135,6 +136,7 @@ final class ThresholdView extends HBox {
             at.found(classes),
             at.falseAlarms(classes)));
     stored.setText(texts.get("result.threshold.stored", percent(viewModel.threshold().get())));
+    Nodes.setShown(store, viewModel.refusal().isEmpty());
     store.setDisable(viewModel.busy().get() || at.threshold() == viewModel.threshold().get());
     draw(shown, at);
   }
