@@ -5,6 +5,7 @@ import io.trainyard.localcluster.control.LocalClusterStatus;
 import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.home.ClusterFile;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.join.RemoteCluster;
 import io.trainyard.localcluster.mode.HomeMode;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import java.io.IOException;
@@ -30,7 +31,7 @@ public record ActiveClusterFinder(TrainyardHome home, String localClusterName)
   public Optional<ClusterAddress> find(DesktopSettings settings) {
     String name = settings.cluster();
     if (name == null) {
-      return findLocalCluster();
+      return findRemoteCluster().or(this::findLocalCluster);
     }
     return settings.clusters().stream()
         .filter(saved -> saved.name().equals(name))
@@ -40,7 +41,9 @@ public record ActiveClusterFinder(TrainyardHome home, String localClusterName)
 
   @Override
   public boolean isStopping(DesktopSettings settings) {
-    return settings.cluster() == null && phase().filter(now -> !now.isAlive()).isPresent();
+    return settings.cluster() == null
+        && findRemoteCluster().isEmpty()
+        && phase().filter(now -> !now.isAlive()).isPresent();
   }
 
   @Override
@@ -58,8 +61,17 @@ public record ActiveClusterFinder(TrainyardHome home, String localClusterName)
     }
   }
 
-  /** Finds this computer's cluster, or the one that this computer has joined. */
-  private Optional<ClusterAddress> findLocalCluster() {
+  private Optional<ClusterAddress> findRemoteCluster() {
+    try {
+      return RemoteCluster.of(home).map(ClusterAddress::of);
+    } catch (IOException e) {
+      LOG.atDebug().setCause(e).log("remote.json could not be read");
+      return Optional.empty();
+    }
+  }
+
+  /** Finds this computer's cluster, or the one to which it lends its cores. */
+  Optional<ClusterAddress> findLocalCluster() {
     TrainyardHome local = home.active();
     if (!Files.exists(local.clusterFile())) {
       return Optional.empty();
@@ -80,7 +92,8 @@ public record ActiveClusterFinder(TrainyardHome home, String localClusterName)
       String token = local.token().secret();
       return nodes.isEmpty()
           ? Optional.empty()
-          : Optional.of(new ClusterAddress(localClusterName, nodes, token, local.tokenFile()));
+          : Optional.of(
+              new ClusterAddress(localClusterName, nodes, token, local.tokenFile(), null));
     } catch (IOException | IllegalArgumentException e) {
       // The file is just being written or removed; the next poll reads it again.
       LOG.atDebug().setCause(e).log("cluster.json could not be read");

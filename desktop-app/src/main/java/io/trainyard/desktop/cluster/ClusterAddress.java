@@ -6,6 +6,7 @@ import io.trainyard.contract.api.UserAgents;
 import io.trainyard.contract.team.Person;
 import io.trainyard.desktop.preferences.SavedCluster;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.join.RemoteCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -22,8 +23,14 @@ import org.slf4j.LoggerFactory;
  * @param token empty if the cluster requires none
  * @param tokenFile the file with the token if it is this user's cluster on this computer, so that
  *     the token is not for other users; otherwise null
+ * @param fingerprint of the gateway, if this computer has joined without lending; otherwise null
  */
-public record ClusterAddress(String name, List<URI> nodes, String token, @Nullable Path tokenFile) {
+public record ClusterAddress(
+    String name,
+    List<URI> nodes,
+    String token,
+    @Nullable Path tokenFile,
+    @Nullable String fingerprint) {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterAddress.class);
 
   public ClusterAddress {
@@ -36,7 +43,17 @@ public record ClusterAddress(String name, List<URI> nodes, String token, @Nullab
         saved.name(),
         List.of(URI.create(saved.address())),
         saved.token(),
-        isTokenOf(home, saved) ? home.tokenFile() : null);
+        isTokenOf(home, saved) ? home.tokenFile() : null,
+        null);
+  }
+
+  static ClusterAddress of(RemoteCluster remote) {
+    List<URI> gateway =
+        remote.hosts().stream()
+            .map(host -> URI.create("https://" + host + ":" + remote.port()))
+            .toList();
+    return new ClusterAddress(
+        remote.hosts().get(0), gateway, remote.token(), null, remote.fingerprint());
   }
 
   private static boolean isTokenOf(TrainyardHome home, SavedCluster saved) {
@@ -75,7 +92,10 @@ public record ClusterAddress(String name, List<URI> nodes, String token, @Nullab
   }
 
   private TrainyardClient clientFor(List<URI> some) {
-    ClientConfig config = ClientConfig.of(some, token);
+    ClientConfig config =
+        fingerprint == null
+            ? ClientConfig.of(some, token)
+            : ClientConfig.pinned(some, token, fingerprint);
     return tokenFile == null
         ? new TrainyardClient(config)
         : TrainyardClient.ofOwnCluster(config, tokenFile);

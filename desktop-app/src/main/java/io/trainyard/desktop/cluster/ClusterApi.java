@@ -8,6 +8,8 @@ import io.trainyard.contract.cluster.LoadHistory;
 import io.trainyard.contract.cluster.StorageReport;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunTimeline;
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.PersonRequest;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +39,18 @@ public record ClusterApi(ClusterConnection connection) {
   /** Returns the load of a computer or a service during the last hours. */
   public LoadHistory load(String name, boolean ofComputer, int hours) {
     return ofComputer ? client().loadOfComputer(name, hours) : client().loadOfService(name, hours);
+  }
+
+  public List<Person> people() {
+    return connection.client().people().listWithStorage().people();
+  }
+
+  public void setPerson(String name, PersonRequest request) {
+    connection.client().people().set(name, request);
+  }
+
+  public void removePerson(String name) {
+    connection.client().people().remove(name);
   }
 
   public RunTimeline timeline(String runId) {

@@ -34,28 +34,17 @@ public record ClusterSnapshot(
     DatasetNames datasets,
     Instant at,
     Person me) {
-  static final Person HOST = new Person(Person.HOST, Role.ADMIN, null, null, List.of());
+  public static final Person HOST = new Person(Person.HOST, Role.ADMIN, null, null, List.of());
 
   public static final ClusterSnapshot EMPTY =
-      new ClusterSnapshot(null, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH);
+      new ClusterSnapshot(null, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH, HOST);
 
   public ClusterSnapshot {
     runs = List.copyOf(runs);
     searches = List.copyOf(searches);
   }
 
-  /** A state as the host sees it. */
-  public ClusterSnapshot(
-      @Nullable ClusterView cluster,
-      @Nullable KafkaStatus kafka,
-      List<RunView> runs,
-      List<SearchView> searches,
-      DatasetNames datasets,
-      Instant at) {
-    this(cluster, kafka, runs, searches, datasets, at, HOST);
-  }
-
-  /** Whether owners are worth showing: the user is not the host, or somebody else has a run. */
+  /** Whether owners are worth showing: the user is not the host, or others have runs. */
   public boolean hasPeople() {
     return me.submitter() != null || runs.stream().anyMatch(run -> run.submittedBy() != null);
   }

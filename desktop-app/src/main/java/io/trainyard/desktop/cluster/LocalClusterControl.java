@@ -1,7 +1,6 @@
 package io.trainyard.desktop.cluster;
 
 import io.trainyard.contract.download.Download;
-import io.trainyard.desktop.preferences.DesktopSettings;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.ServiceKind;
 import io.trainyard.localcluster.Topology;
@@ -14,8 +13,11 @@ import io.trainyard.localcluster.control.SupervisorClient;
 import io.trainyard.localcluster.control.SupervisorOptions;
 import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.join.Guest;
 import io.trainyard.localcluster.mode.HomeMode;
 import io.trainyard.localcluster.mode.StartPlan;
+import io.trainyard.localcluster.sharing.ComputerName;
+import io.trainyard.localcluster.sharing.Invitation;
 import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -87,7 +89,9 @@ public final class LocalClusterControl {
 
   /** Whether the window starts this home without a question. Looks only at a few file names. */
   public boolean startsUnasked() {
-    return chosen() != StartIntent.CLUSTER && HomeMode.of(home.active()).topology().isEmbedded();
+    return !computer().isRemote()
+        && chosen() != StartIntent.CLUSTER
+        && HomeMode.of(home.active()).topology().isEmbedded();
   }
 
   /** Returns the mode that the option {@code --cluster} of the command line chose. */
@@ -189,7 +193,7 @@ public final class LocalClusterControl {
       return own.get().move().isPresent() ? LocalUse.MOVING : LocalUse.IDLE;
     }
     return new ActiveClusterFinder(home, "")
-        .find(DesktopSettings.DEFAULTS)
+        .findLocalCluster()
         .map(address -> LocalUse.of(address.client()))
         .orElse(LocalUse.UNKNOWN);
   }
@@ -245,6 +249,17 @@ public final class LocalClusterControl {
   /** The logger is no field, because the main thread must not wait for the logging to start. */
   private static Logger log() {
     return LoggerFactory.getLogger(LocalClusterControl.class);
+  }
+
+  /** Joins a cluster. Without lending, this computer then needs no services of its own. */
+  public String join(String invitation) throws IOException, InterruptedException {
+    String name =
+        new Guest(home)
+            .join(Invitation.parse(invitation), ComputerName.ofThisComputer(environment));
+    if (computer().isRemote() && use() == LocalUse.IDLE) {
+      stop();
+    }
+    return name;
   }
 
   /** Starts another worker; returns before it is ready. */

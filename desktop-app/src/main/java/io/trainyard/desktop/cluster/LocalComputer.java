@@ -12,14 +12,13 @@ import io.trainyard.localcluster.join.Inviter;
 import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.mode.HomeMode;
 import io.trainyard.localcluster.port.RequestedPorts;
-import io.trainyard.localcluster.sharing.ComputerName;
-import io.trainyard.localcluster.sharing.Invitation;
 import io.trainyard.localcluster.sharing.JoinedCluster;
 import io.trainyard.localcluster.storage.Backup;
 import io.trainyard.localcluster.storage.Job;
 import io.trainyard.localcluster.storage.Restore;
 import io.trainyard.localcluster.storage.RestoreCommit;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
@@ -53,14 +52,13 @@ public record LocalComputer(
     return (topology().isCluster() ? StartIntent.HOME : StartIntent.CLUSTER).options(home, ports());
   }
 
-  public Invitation invite() throws IOException {
-    return new Inviter(home).invite();
+  /** Whether it uses another computer's cluster without lending. Looks only at a file name. */
+  public boolean isRemote() {
+    return Files.exists(home.remoteClusterFile());
   }
 
-  /** Joins a cluster, and returns this computer's name in it. */
-  public String join(String invitation) throws IOException, InterruptedException {
-    return new Guest(home)
-        .join(Invitation.parse(invitation), ComputerName.ofThisComputer(environment));
+  public Inviter inviter(boolean ofContainers) {
+    return new Inviter(home);
   }
 
   public SupervisorOptions leave() throws IOException, InterruptedException {
@@ -69,6 +67,7 @@ public record LocalComputer(
     if (cluster.isPresent()) {
       var unused = guest.leave(cluster.get(), () -> {});
     }
+    guest.leaveRemote();
     return asItIs();
   }
 
@@ -139,7 +138,7 @@ public record LocalComputer(
     }
   }
 
-  private SupervisorOptions asItIs() {
+  public SupervisorOptions asItIs() {
     return SupervisorOptions.ofHome(home.active(), ports());
   }
 

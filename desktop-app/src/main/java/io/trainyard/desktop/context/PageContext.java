@@ -2,6 +2,7 @@ package io.trainyard.desktop.context;
 
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.cluster.ClusterAddress;
 import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -93,9 +94,14 @@ public record PageContext(
     run(title, BlockingWork.of(command), done -> onSuccess.run());
   }
 
-  /** Whether no saved cluster is selected. */
+  /** Whether the window shows what runs on this computer, which may be workers that it lends. */
   public boolean usesLocalCluster() {
-    return preferences.get().cluster() == null;
+    return preferences.get().cluster() == null && !usesRemoteCluster();
+  }
+
+  /** Whether the window shows a cluster that this computer has joined without lending. */
+  public boolean usesRemoteCluster() {
+    return connection.address().map(ClusterAddress::fingerprint).isPresent();
   }
 
   public Access access() {

@@ -1,11 +1,15 @@
 package io.trainyard.desktop.shell;
 
+import io.trainyard.desktop.cluster.ClusterAddress;
 import io.trainyard.desktop.cluster.ComposeControl;
 import io.trainyard.desktop.cluster.ConnectionState;
+import io.trainyard.desktop.cluster.LocalChange;
+import io.trainyard.desktop.cluster.LocalComputer;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.text.Translations;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -27,9 +31,10 @@ final class ClusterNotAnsweringPanel {
   private final ProgressIndicator waiting = new ProgressIndicator();
   private final Button here;
   private final Button docker;
+  private final Button leave;
   private final VBox node = new VBox(10);
 
-  ClusterNotAnsweringPanel(PageContext context, Runnable startContainers) {
+  ClusterNotAnsweringPanel(PageContext context, LocalComputer local, Runnable startContainers) {
     this.context = context;
     texts = context.texts();
     waiting.setMaxSize(28, 28);
@@ -39,10 +44,14 @@ final class ClusterNotAnsweringPanel {
             "use-this-computer",
             texts.get("shell.unanswered.here"),
             () -> context.useCluster(null));
-    here.managedProperty().bind(here.visibleProperty());
+
     docker = Buttons.withId("start-docker-again", texts.get("welcome.docker"), startContainers);
-    docker.managedProperty().bind(docker.visibleProperty());
-    HBox buttons = new HBox(8, docker, here, button(PageName.SERVICES), button(PageName.SETTINGS));
+    String leaving = texts.get("people.leave.now");
+    LocalChange change = new LocalChange(leaving, progress -> local.leave(), () -> {});
+    leave = Buttons.withId("leave-now", leaving, () -> context.navigation().changeLocal(change));
+    Nodes.collapseIfHidden(here, docker, leave);
+    HBox buttons =
+        new HBox(8, leave, docker, here, button(PageName.SERVICES), button(PageName.SETTINGS));
     buttons.setAlignment(Pos.CENTER);
     hint = LabelFactory.wrapped("", "empty-hint");
     hint.setMaxWidth(460);
@@ -60,7 +69,13 @@ final class ClusterNotAnsweringPanel {
     docker.setVisible(ComposeControl.NAME.equals(chosen));
     boolean refused = state instanceof ConnectionState.Refused;
     waiting.setVisible(!refused);
-    if (refused) {
+    boolean removed =
+        refused && context.connection().address().filter(ClusterAddress::isPersonal).isPresent();
+    leave.setVisible(removed && chosen == null);
+    if (removed) {
+      title.setText(texts.get("people.removed.title"));
+      hint.setText(texts.get("people.removed.means"));
+    } else if (refused) {
       title.setText(texts.get("shell.unanswered.refused"));
       hint.setText(texts.get("shell.unanswered.refusedHint"));
     } else if (state instanceof ConnectionState.Stopping) {
@@ -70,7 +85,7 @@ final class ClusterNotAnsweringPanel {
       String cluster =
           state instanceof ConnectionState.Connecting connecting ? connecting.cluster() : "";
       title.setText(
-          chosen == null
+          context.usesLocalCluster()
               ? texts.get("shell.unanswered.local")
               : texts.get("shell.unanswered.title", cluster));
       hint.setText(texts.get("shell.unanswered.hint"));

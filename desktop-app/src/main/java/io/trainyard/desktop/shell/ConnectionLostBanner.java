@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shell;
 
+import io.trainyard.desktop.cluster.ClusterAddress;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.cluster.LocalComputer;
 import io.trainyard.desktop.context.PageContext;
@@ -30,10 +31,14 @@ record ConnectionLostBanner(PageContext context, LocalComputer local) {
           texts.get("shell.lost.title", subject(lost.cluster()), age),
           texts.get("shell.lost.means"));
     } else if (state instanceof ConnectionState.Refused refused) {
+      String key =
+          context.connection().address().filter(ClusterAddress::isPersonal).isPresent()
+              ? "people.removed"
+              : "shell.refused";
       return box(
           StatusTone.DANGER,
-          texts.get("shell.refused.title", subject(refused.cluster())),
-          texts.get("shell.refused.means"));
+          texts.get(key + ".title", subject(refused.cluster())),
+          texts.get(key + ".means"));
     }
     return List.of();
   }

@@ -34,25 +34,17 @@ final class QuickSearch {
   /** The texts of the buttons on Services that it finds, by their ids. */
   private static final Map<String, String> ACTIONS =
       new TreeMap<>(
-          Map.of(
-              "add-computer",
-              "computers.add",
-              "join-cluster",
-              "computers.join",
-              "stop-sharing",
-              "computers.stopSharing",
-              "leave-cluster",
-              "computers.leave",
-              "back-up",
-              "computers.backup",
-              "restore",
-              "computers.restore",
-              "free-space",
-              "computers.storage.free",
-              "stop-services",
-              "services.stop",
-              "cluster-log",
-              "services.log"));
+          Map.ofEntries(
+              Map.entry("add-computer", "computers.add"),
+              Map.entry("invite-person", "people.invite"),
+              Map.entry("join-cluster", "computers.join"),
+              Map.entry("stop-sharing", "computers.stopSharing"),
+              Map.entry("leave-cluster", "computers.leave"),
+              Map.entry("back-up", "computers.backup"),
+              Map.entry("restore", "computers.restore"),
+              Map.entry("free-space", "computers.storage.free"),
+              Map.entry("stop-services", "services.stop"),
+              Map.entry("cluster-log", "services.log")));
 
   private final PageContext context;
   private final Translations texts;

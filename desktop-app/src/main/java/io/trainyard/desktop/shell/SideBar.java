@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shell;
 
+import io.trainyard.contract.team.Person;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
@@ -101,7 +102,12 @@ final class SideBar extends VBox implements AutoCloseable {
     ClusterCondition condition = ClusterCondition.of(context);
     clusterName.setText(clusterLabel());
     clusterState.show(condition.tone(), condition.word());
-    clusterFacts.setText(condition.facts());
+    Person me = context.snapshot().me();
+    String who =
+        me.submitter() == null
+            ? ""
+            : me.name() + " · " + texts.of("people.role.", me.role()) + "\n";
+    clusterFacts.setText(who + condition.facts());
   }
 
   @Override

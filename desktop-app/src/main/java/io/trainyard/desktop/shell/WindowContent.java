@@ -103,7 +103,9 @@ final class WindowContent implements Navigation, AutoCloseable {
     welcome =
         new WelcomePanel(
             context, session.localCluster(), session.compose(), this::openPageAfterStart);
-    waiting = new ClusterNotAnsweringPanel(context, this::startContainers);
+    waiting =
+        new ClusterNotAnsweringPanel(
+            context, session.localCluster().computer(), this::startContainers);
     lostBanner = new ConnectionLostBanner(context, session.localCluster().computer());
     notifier = new RunEndNotifier(context);
     contentFocus = new ContentFocus(pageArea, this::focusContent);
@@ -374,10 +376,11 @@ final class WindowContent implements Navigation, AutoCloseable {
         state instanceof ConnectionState.Lost
             && currentPage() != PageName.SETTINGS
             && !welcome.isBusy());
-    // A switch of the mode stops the master on purpose.
-    banner.getChildren().setAll(welcome.isBusy() ? List.of() : lostBanner.nodes(state));
-    side.refresh();
     updateContent();
+    // A switch of the mode stops the master on purpose.
+    boolean explained = welcome.isBusy() || content.getChildren().contains(waiting.node(state));
+    banner.getChildren().setAll(explained ? List.of() : lostBanner.nodes(state));
+    side.refresh();
     // A cluster that is starting answers before its workers can train.
     if (!welcome.isBusy()) {
       waitingAction.proceed();

@@ -7,6 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.team.Denial;
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.cluster.ConnectionState.Connected;
 import io.trainyard.desktop.cluster.ConnectionState.Lost;
 import io.trainyard.desktop.cluster.ConnectionState.NoCluster;
@@ -23,6 +27,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -109,6 +114,22 @@ class PollingClusterConnectionTest {
     assertThat(stateAfterPoll()).isInstanceOf(Connected.class);
   }
 
+  @Test
+  void aRemovedPersonSeesNoOldData() throws Exception {
+    Person alice = new Person("alice", Role.VIEWER, null, null, List.of());
+    AtomicReference<Object> me = new AtomicReference<>(alice);
+    master.onEach(Route.ME.path(), me::get);
+    cluster.token = Person.TOKEN_PREFIX + "secret";
+    serve("UP");
+    assertThat(stateAfterPoll()).isInstanceOf(Connected.class);
+    assertThat(connection.snapshot().get().me()).isEqualTo(alice);
+
+    me.set(Denial.NOT_INVITED.of(ErrorCode.UNAUTHORIZED).problem());
+
+    assertThat(stateAfterPoll()).isInstanceOf(ConnectionState.Refused.class);
+    assertThat(connection.snapshot().get()).isEqualTo(ClusterSnapshot.EMPTY);
+  }
+
   private void serve(String health) throws IOException {
     ObjectNode view = (ObjectNode) Json.tree(Golden.answer(Route.CLUSTER).orElseThrow());
     view.withObject("/health").put("status", health);
@@ -130,6 +151,7 @@ class PollingClusterConnectionTest {
   private final class LocalCluster implements ClusterFinder {
     private volatile boolean running = true;
     private volatile boolean stopping;
+    private volatile String token = "token";
     private volatile List<URI> nodes = List.of(master.address());
 
     @Override
@@ -140,7 +162,7 @@ class PollingClusterConnectionTest {
     @Override
     public Optional<ClusterAddress> find(DesktopSettings settings) {
       return running
-          ? Optional.of(new ClusterAddress(NAME, nodes, "token", null))
+          ? Optional.of(new ClusterAddress(NAME, nodes, token, null, null))
           : Optional.empty();
     }
 

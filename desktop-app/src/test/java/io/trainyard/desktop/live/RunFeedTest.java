@@ -15,11 +15,14 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.journal.StreamPosition;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.Role;
 import io.trainyard.contract.telemetry.LiveDataStart;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
+import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.live.FeedStatus.Source;
 import io.trainyard.desktop.live.RunDataReader.Location;
 import io.trainyard.desktop.page.SampleRuns;
@@ -33,6 +36,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -59,6 +63,7 @@ class RunFeedTest {
   private final List<FeedStatus> statuses = new CopyOnWriteArrayList<>();
   private volatile TrainyardClient client = master.client();
   private volatile Object view = "";
+  private volatile Person me = ClusterSnapshot.HOST;
   private final RunFeed feed =
       new RunFeed(
           () -> this.client,
@@ -77,6 +82,7 @@ class RunFeedTest {
         .onEach(RUN + "/metrics", () -> history)
         .on(RUN + "/logs", new LogHistory("r", List.of(), true))
         .on("/api/v1/kafka/client", new KafkaClientSettings(Map.of()))
+        .onEach(Route.ME.path(), () -> me)
         .onEach("/api/v1/cluster", () -> view);
   }
 
@@ -165,6 +171,16 @@ class RunFeedTest {
               assertThat(location.metrics()).isEqualTo(END.metrics());
               assertThat(location.logs()).isEqualTo(END.logs());
             });
+  }
+
+  @Test
+  void aPersonGetsTheMastersStreamAndAsksForNoLoginToTheBrokers() throws Exception {
+    me = new Person("alice", Role.ADMIN, null, null, List.of());
+
+    feed.start();
+
+    assertThat(streams.poll(LIMIT.toSeconds(), TimeUnit.SECONDS)).isNotNull();
+    assertThat(master.requests()).noneMatch(request -> request.contains("kafka"));
   }
 
   @Test

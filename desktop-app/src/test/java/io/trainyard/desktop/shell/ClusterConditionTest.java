@@ -87,7 +87,8 @@ class ClusterConditionTest {
     Health health = new Health(state, "master", "master", "1", 1, List.of(checks));
     ClusterView view = new ClusterView(state.name(), "1", health, workers, List.of(), 0, 0);
     connection.setSnapshot(
-        new ClusterSnapshot(view, null, runs, List.of(), DatasetNames.NONE, Instant.EPOCH));
+        new ClusterSnapshot(
+            view, null, runs, List.of(), DatasetNames.NONE, Instant.EPOCH, ClusterSnapshot.HOST));
     return connection.snapshot().get();
   }
 

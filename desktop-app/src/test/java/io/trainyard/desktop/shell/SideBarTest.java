@@ -49,7 +49,13 @@ class SideBarTest {
       FakeConnection connection = new FakeConnection(master.client());
       connection.setSnapshot(
           new ClusterSnapshot(
-              cluster, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH));
+              cluster,
+              null,
+              List.of(),
+              List.of(),
+              DatasetNames.NONE,
+              Instant.EPOCH,
+              ClusterSnapshot.HOST));
       return WindowThread.get(
           () -> {
             try (SideBar bar =

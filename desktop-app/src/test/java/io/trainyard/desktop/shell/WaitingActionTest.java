@@ -39,7 +39,13 @@ class WaitingActionTest {
           Json.read(Golden.answer(Route.CLUSTER).orElseThrow(), ClusterView.class);
       connection.setSnapshot(
           new ClusterSnapshot(
-              cluster, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH));
+              cluster,
+              null,
+              List.of(),
+              List.of(),
+              DatasetNames.NONE,
+              Instant.EPOCH,
+              ClusterSnapshot.HOST));
       waiting.proceed();
       waiting.proceed();
       assertThat(done).containsExactly("start", "upload");

@@ -4,7 +4,6 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ItemFilter;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.team.Person;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
@@ -23,7 +22,6 @@ import io.trainyard.desktop.shared.change.DatasetChanges;
 import io.trainyard.desktop.shared.change.ItemBrowser;
 import io.trainyard.desktop.shared.change.NewItemsCard;
 import io.trainyard.desktop.shared.change.VersionsCard;
-import io.trainyard.desktop.shared.choice.OnlyMineButton;
 import io.trainyard.desktop.shared.dataset.DataChooser;
 import io.trainyard.desktop.shared.dataset.DatasetApi;
 import io.trainyard.desktop.shared.dataset.DatasetEntry;
@@ -81,7 +79,7 @@ public final class DatasetsPage extends Page {
   private final DatasetChanges changes;
   private final NewItemsCard newItems;
   private final ItemBrowser browser;
-  private final OnlyMineButton mine = new OnlyMineButton(context, this::filter);
+  private final ToggleButton mine = Buttons.toggle("only-mine", texts.get("people.onlyMine"));
   private final CardTabs tabs = new CardTabs();
   private final ToggleButton itemsTab;
   private final ToggleButton addTab;
@@ -185,13 +183,8 @@ public final class DatasetsPage extends Page {
     changes.versions().addListener((o, before, now) -> showSelected());
     changes.limit().addListener((o, before, now) -> showSelected());
     changes.draft().addListener((o, before, now) -> showSelected());
-    viewModel
-        .loaded()
-        .addListener(
-            (o, before, now) -> {
-              filter();
-              showSelected();
-            });
+    viewModel.loaded().addListener((o, before, now) -> showSelected());
+    mine.setOnAction(event -> filter());
     viewModel.samples().addListener((o, before, now) -> showSelected());
     viewModel
         .entries()
@@ -204,17 +197,8 @@ public final class DatasetsPage extends Page {
   }
 
   private void filter() {
-    mine.update(viewModel.hasPeople() || context.snapshot().hasPeople());
-    viewModel.filter(this::isListed);
-  }
-
-  /** What others have not saved yet is theirs to decide about. */
-  private boolean isListed(DatasetEntry entry) {
-    Person me = context.snapshot().me();
-    if (entry instanceof DatasetEntry.Stored stored) {
-      return !mine.isSelected() || me.owns(stored.view().submittedBy());
-    }
-    return !(entry instanceof DatasetEntry.Staged staged) || me.owns(staged.upload().submittedBy());
+    Nodes.setShown(mine, context.snapshot().hasPeople());
+    viewModel.filter(context.snapshot().me(), mine.isSelected());
   }
 
   private void refresh() {

@@ -9,6 +9,7 @@ import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.team.Person;
+import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel;
 import io.trainyard.desktop.shared.dataset.DatasetApi;
 import io.trainyard.desktop.shared.dataset.DatasetEntry;
@@ -29,7 +30,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -59,7 +59,8 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
   private UploadList stagedUploads = new UploadList(List.of());
   private final Selection selection = new Selection();
   private @Nullable String savedId;
-  private Predicate<DatasetEntry> listed = entry -> true;
+  private Person me = ClusterSnapshot.HOST;
+  private boolean onlyMine;
 
   /** {@code failureListener} receives the title and the cause of each failed action. */
   public DatasetsViewModel(
@@ -121,15 +122,11 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
     updateEntries();
   }
 
-  /** Lists only the entries that fit. */
-  void filter(Predicate<DatasetEntry> fits) {
-    listed = fits;
+  /** What others have not saved yet is never listed, because it is theirs to decide about. */
+  void filter(Person user, boolean onlyOwn) {
+    me = user;
+    onlyMine = onlyOwn;
     updateEntries();
-  }
-
-  /** Whether the master has a dataset of somebody else than the host. */
-  boolean hasPeople() {
-    return stored.datasets().stream().anyMatch(dataset -> dataset.submittedBy() != null);
   }
 
   private void updateEntries() {
@@ -139,9 +136,13 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
         .filter(storing -> !isListed(storing.name()))
         .map(DatasetEntry.BeingStored::new)
         .forEach(all::add);
-    stagedUploads.uploads().forEach(upload -> all.add(new DatasetEntry.Staged(upload)));
-    stored.datasets().forEach(view -> all.add(new DatasetEntry.Stored(view)));
-    all.removeIf(listed.negate());
+    stagedUploads.uploads().stream()
+        .filter(upload -> me.owns(upload.submittedBy()))
+        .forEach(upload -> all.add(new DatasetEntry.Staged(upload)));
+    stored.datasets().stream()
+        .filter(view -> !onlyMine || me.owns(view.submittedBy()))
+        .forEach(view -> all.add(new DatasetEntry.Stored(view)));
+
     entries.set(List.copyOf(all));
     if (selectSaved(all)) {
       return;

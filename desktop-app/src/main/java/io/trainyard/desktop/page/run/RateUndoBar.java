@@ -36,22 +36,16 @@ final class RateUndoBar extends HBox {
     getChildren().addAll(text, LabelFactory.spacer(), undo);
     managedProperty().bind(visibleProperty());
     setVisible(false);
-    viewModel
-        .run()
-        .addListener(
-            (property, before, now) ->
-                show(
-                    now != null && commands.refusal(RunCommand.STEER, List.of(now)).isEmpty()
-                        ? now
-                        : null));
+    viewModel.run().addListener((property, before, now) -> show(now, commands));
   }
 
-  private void show(@Nullable RunView run) {
+  private void show(@Nullable RunView run, RunCommandExecutor commands) {
     Optional<RateChange> change = Optional.ofNullable(run).flatMap(RateChange::undoable);
     String key =
         run != null && RateChange.hasDiverged(run) ? "run.rateDiverged" : "run.rateChanged";
     LocalFormats formats = texts.formats();
-    setVisible(change.isPresent());
+    List<RunView> runs = run == null ? List.of() : List.of(run);
+    setVisible(change.isPresent() && commands.refusal(RunCommand.STEER, runs).isEmpty());
     change.ifPresent(
         rateChange ->
             text.setText(

@@ -13,7 +13,6 @@ import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.Page;
-import io.trainyard.desktop.shared.choice.OnlyMineButton;
 import io.trainyard.desktop.shared.command.RunCommand;
 import io.trainyard.desktop.shared.command.RunCommandExecutor;
 import io.trainyard.desktop.shared.model.ModelApi;
@@ -71,7 +70,7 @@ public final class RunsPage extends Page {
   private final Label checkedCount = LabelFactory.muted("");
   private final Button uncheckButton;
   private final ToggleButton tools = Buttons.toggle("runs-tools", texts.get("runs.tools"));
-  private final OnlyMineButton mine = new OnlyMineButton(context, () -> show(context.snapshot()));
+  private final ToggleButton mine = Buttons.toggle("only-mine", texts.get("people.onlyMine"));
   private final Map<String, List<String>> labels = new HashMap<>();
   private final TableWithCharts content;
   private final VBox node = new VBox();
@@ -171,6 +170,7 @@ public final class RunsPage extends Page {
 
   private void bind() {
     Buttons.fillOnShowing(actions, this::actionItems);
+    mine.setOnAction(event -> show(context.snapshot()));
     table.enableRows(this::open, this::rowItems);
     table.addEventHandler(KeyEvent.KEY_PRESSED, this::keyPressed);
     table
@@ -300,7 +300,7 @@ public final class RunsPage extends Page {
 
   private void show(ClusterSnapshot snapshot) {
     boolean wasShort = rows.runs().size() <= LONG_LIST;
-    mine.update(snapshot.hasPeople());
+    Nodes.setShown(mine, snapshot.hasPeople());
     table.showOwners(snapshot.hasPeople());
     rows.show(mine.isSelected() ? snapshot.ownRuns() : snapshot.runs(), snapshot.searches());
     tools.setSelected(tools.isSelected() || (wasShort && rows.runs().size() > LONG_LIST));

@@ -1,50 +1,99 @@
 package io.trainyard.desktop.page.services;
 
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.Role;
+import io.trainyard.desktop.cluster.ComposeControl;
 import io.trainyard.desktop.cluster.LocalChange;
 import io.trainyard.desktop.cluster.LocalClusterControl;
 import io.trainyard.desktop.cluster.LocalComputer;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.ConfirmationDialogs;
+import io.trainyard.desktop.task.BlockingWork;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.localcluster.install.SystemRequirements;
+import io.trainyard.localcluster.join.Inviter;
 import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.sharing.Invitation;
-import java.util.function.Consumer;
+import java.util.List;
+import java.util.function.BiConsumer;
 import javafx.scene.Node;
 
 /**
  * What the user can do with this computer's part in a cluster. For the JavaFX thread.
  *
  * @param over the node over which questions appear
- * @param invited receives a new invitation
+ * @param invited receives a new invitation, and the key of the text that says what it allows
  */
 record ComputerActions(
-    PageContext context, LocalClusterControl control, Node over, Consumer<Invitation> invited) {
+    PageContext context,
+    LocalClusterControl control,
+    Node over,
+    BiConsumer<Invitation, String> invited) {
+  /** Whether the window shows a cluster whose gateway runs, or would run, on this computer. */
+  boolean hosts() {
+    return inContainers() || (context.usesLocalCluster() && !local().topology().isJoined());
+  }
+
+  private boolean inContainers() {
+    return ComposeControl.NAME.equals(context.preferences().get().cluster());
+  }
+
+  private boolean canTakeCores() {
+    return inContainers() || !SystemRequirements.isWindows();
+  }
+
+  private boolean movesForCores() {
+    return !inContainers() && local().topology().isEmbedded();
+  }
+
+  private String lending(String key) {
+    String moves = movesForCores() ? "\n\n" + texts().get("computers.add.moves") : "";
+    return canTakeCores() ? texts().get(key) + moves : texts().get("people.lends.windows");
+  }
+
   /** Shares nothing before the user has read what a guest can do. */
   void add() {
     String title = texts().get("computers.add.title");
-    if (SystemRequirements.isWindows()) {
-      context.inform(title, texts().get("services.toCluster.elsewhere"));
-      return;
-    }
-    boolean moves = local().topology().isEmbedded();
-    String text =
-        texts().get("computers.add.trust")
-            + (moves ? "\n\n" + texts().get("computers.add.moves") : "");
-    if (!ConfirmationDialogs.ask(over, texts(), title, text, texts().get("computers.add.yes"))) {
-      return;
-    }
-    if (context.isConnected() && !moves) {
-      invite();
-    } else {
-      context
-          .navigation()
-          .changeLocal(new LocalChange(title, progress -> local().asCluster(), this::invite));
+    String text = lending("computers.add.trust");
+    String yes = texts().get("computers.add.yes");
+    if (!canTakeCores()) {
+      context.inform(title, text);
+    } else if (ConfirmationDialogs.ask(over, texts(), title, text, yes)) {
+      invite(title, true, progress -> inviter().invite(), "computers.invitation.host");
     }
   }
 
-  private void invite() {
-    context.run(texts().get("computers.add.title"), progress -> local().invite(), invited);
+  void invitePerson() {
+    String title = texts().get("people.invite").replace("…", "");
+    Person usual = new Person("", Role.MEMBER, Person.DEFAULT_MAX_BYTES, null, List.of());
+    new PersonDialog(texts(), usual)
+        .withLending(canTakeCores(), lending("people.lends.trust"))
+        .show(over, title, texts().get("computers.add.yes"), who -> invite(title, who));
+  }
+
+  private void invite(String title, PersonDialog.Answer who) {
+    boolean lends = who.lends();
+    String key = lends ? "people.invitation.lends" : "people.invitation";
+    invite(title, lends, progress -> inviter().invite(who.name(), who.request(), lends), key);
+  }
+
+  /** Starts Trainyard, or moves the data into a cluster, if the invitation needs that. */
+  private void invite(String title, boolean lends, BlockingWork<Invitation> work, String key) {
+    Runnable invite = () -> context.run(title, work, made -> invited.accept(made, key));
+    if (inContainers() || (context.isConnected() && !(lends && movesForCores()))) {
+      invite.run();
+    } else {
+      LocalChange.Work start = progress -> lends ? local().asCluster() : local().asItIs();
+      context.navigation().changeLocal(new LocalChange(title, start, invite));
+    }
+  }
+
+  void remove(String computer) {
+    String title = texts().get("people.remove.title", computer);
+    String text = texts().get("computers.remove.sure");
+    if (ConfirmationDialogs.ask(over, texts(), title, text, title)) {
+      context.perform(title, () -> inviter().removeComputer(computer), () -> {});
+    }
   }
 
   void stopSharing(Runnable then) {
@@ -52,7 +101,8 @@ record ComputerActions(
   }
 
   void leave() {
-    change("computers.leave", progress -> local().leave(), () -> {});
+    String key = local().isRemote() ? "people.leave" : "computers.leave";
+    change(key, progress -> local().leave(), () -> {});
   }
 
   void limit(int cores) {
@@ -69,6 +119,10 @@ record ComputerActions(
     if (ConfirmationDialogs.ask(over, texts(), title, texts().get(key + ".sure"), title)) {
       context.navigation().changeLocal(new LocalChange(title, work, then));
     }
+  }
+
+  private Inviter inviter() {
+    return local().inviter(inContainers());
   }
 
   private Translations texts() {

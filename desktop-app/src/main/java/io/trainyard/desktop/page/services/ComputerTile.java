@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
@@ -41,6 +42,7 @@ final class ComputerTile extends VBox {
   private final Label contribution = LabelFactory.optional("caption");
   private final MenuButton cores = new MenuButton();
   private final Button pause;
+  private final Button remove;
   private final HBox buttons;
 
   ComputerTile(Translations texts, String name, ComputerActions actions, Runnable showLoad) {
@@ -50,7 +52,8 @@ final class ComputerTile extends VBox {
     pause.setId("pause-computer");
     cores.setId("limit-cores");
     cores.getStyleClass().add("small");
-    buttons = LabelFactory.line(8, cores, pause);
+    remove = Buttons.small(texts.get("people.remove"), () -> actions.remove(name));
+    buttons = LabelFactory.line(8, cores, pause, remove);
     buttons.addEventHandler(MouseEvent.MOUSE_CLICKED, MouseEvent::consume);
     buttons.addEventHandler(
         KeyEvent.KEY_PRESSED,
@@ -103,8 +106,10 @@ final class ComputerTile extends VBox {
                 "computers.helped",
                 computer.helpedRuns(),
                 texts.formats().duration(Duration.ofSeconds(Math.round(computer.savedSeconds())))));
-    Nodes.setShown(buttons, own && (computer.cores() > 1 || !computer.hasMaster()));
-    Nodes.setShown(pause, !computer.hasMaster());
+    Nodes.setShown(cores, own && computer.cores() > 1);
+    Nodes.setShown(pause, own && !computer.hasMaster());
+    Nodes.setShown(remove, !own && !computer.hasMaster() && actions.hosts());
+    Nodes.setShown(buttons, buttons.getChildren().stream().anyMatch(Node::isVisible));
     showCores(computer);
   }
 
@@ -127,7 +132,7 @@ final class ComputerTile extends VBox {
   }
 
   private void showCores(ComputerView computer) {
-    Nodes.setShown(cores, computer.cores() > 1);
+
     cores.setText(texts.get("computers.limit"));
     if (cores.getItems().isEmpty()) {
       int step = (computer.cores() + MAX_CHOICES - 1) / MAX_CHOICES;

@@ -37,6 +37,7 @@ final class ComputersCard extends TitledCard {
   private final InvitationBox invitation;
   private final Label hint = LabelFactory.optional("muted");
   private final Button add;
+  private final Button invite;
   private final Button join;
   private final Button leave;
   private final Button stopSharing;
@@ -62,10 +63,11 @@ final class ComputersCard extends TitledCard {
         Buttons.withId(
             "join-cluster",
             texts.get("computers.join"),
-            () -> new JoinDialog(context, local).show(getScene().getWindow()));
+            () -> new JoinDialog(context, control).show(getScene().getWindow()));
     add = Buttons.withId("add-computer", texts.get("computers.add"), actions::add);
-    add.getStyleClass().add("primary");
-    withAction(LabelFactory.line(8, stopSharing, leave, join, add));
+    invite = Buttons.withId("invite-person", texts.get("people.invite"), actions::invitePerson);
+    invite.getStyleClass().add("primary");
+    withAction(LabelFactory.line(8, stopSharing, leave, join, add, invite));
     tiles.managedProperty().bind(Bindings.isNotEmpty(tiles.getChildren()));
     getChildren().addAll(invitation, tiles, hint);
     setMinHeight(USE_PREF_SIZE);
@@ -76,17 +78,22 @@ final class ComputersCard extends TitledCard {
     boolean here = context.usesLocalCluster();
     boolean joined = here && local.topology().isJoined();
     boolean shared = here && !joined && local.isShared();
-    Nodes.setShown(add, here && !joined);
+    Nodes.setShown(add, actions.hosts());
+    Nodes.setShown(invite, actions.hosts());
     Nodes.setShown(join, here && !joined && !shared);
-    Nodes.setShown(leave, joined);
+    Nodes.setShown(leave, joined || context.usesRemoteCluster());
     Nodes.setShown(stopSharing, shared);
     hint.setText(
-        here && !joined && byName.size() < 2 && !invitation.isVisible()
+        here && !joined && !shared && byName.size() < 2 && !invitation.isVisible()
             ? texts.get("computers.hint")
             : "");
     if (!context.isConnected()) {
       show(new Listed(List.of(), Optional.empty()));
     }
+  }
+
+  void hideInvitation() {
+    invitation.hide();
   }
 
   void poll() {
@@ -121,7 +128,7 @@ final class ComputersCard extends TitledCard {
     Nodes.setIfChanged(tiles.getChildren(), names.stream().map(byName::get).toList());
   }
 
-  /** The invitation for the next computer, and what to do with it. */
+  /** The latest invitation, and what to do with it. */
   private static final class InvitationBox extends VBox {
     private final Translations texts;
     private final TextField text = new TextField();
@@ -148,7 +155,7 @@ final class ComputersCard extends TitledCard {
       hide();
     }
 
-    void show(Invitation invitation) {
+    void show(Invitation invitation, String meaningKey) {
       text.setText(invitation.text());
       ClipboardText.copy(text.getText());
       String port = Integer.toString(invitation.gateway().port());
@@ -156,7 +163,8 @@ final class ComputersCard extends TitledCard {
           invitation.gateway().hosts().size() > 1
               ? " " + texts.get("computers.invitation.addresses")
               : "";
-      network.setText(texts.get("computers.invitation.network", port) + several);
+      String meaning = texts.get(meaningKey);
+      network.setText(meaning + " " + texts.get("computers.invitation.network", port) + several);
       Nodes.setShown(this, true);
     }
 

@@ -1,6 +1,6 @@
 package io.trainyard.desktop.page.services;
 
-import io.trainyard.desktop.cluster.LocalComputer;
+import io.trainyard.desktop.cluster.LocalClusterControl;
 import io.trainyard.desktop.cluster.StartIntent;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.ConfirmationDialogs;
@@ -28,13 +28,13 @@ final class JoinDialog {
 
   private final PageContext context;
   private final Translations texts;
-  private final LocalComputer local;
+  private final LocalClusterControl local;
   private final Dialog<ButtonType> dialog = new Dialog<>();
   private final TextField invitation = new TextField();
   private final Label problem = LabelFactory.optional("danger-text");
   private final BooleanProperty busy = new SimpleBooleanProperty();
 
-  JoinDialog(PageContext context, LocalComputer local) {
+  JoinDialog(PageContext context, LocalClusterControl local) {
     this.context = context;
     this.texts = context.texts();
     this.local = local;
@@ -80,8 +80,13 @@ final class JoinDialog {
 
   private void joined(String name) {
     dialog.close();
-    context.succeeded(texts.get("computers.joined", name), texts.get("computers.joined.text"));
-    context.navigation().startLocal(StartIntent.HOME);
+    boolean lends = !local.computer().isRemote();
+    context.succeeded(
+        texts.get("computers.joined", name),
+        texts.get(lends ? "computers.joined.text" : "people.joined"));
+    if (lends) {
+      context.navigation().startLocal(StartIntent.HOME);
+    }
   }
 
   private void failed(Exception failure) {

@@ -52,6 +52,7 @@ public final class ServicesPage extends Page {
   private final StoppedCard stopped;
   private final ModeCard mode;
   private final ComputersCard computers;
+  private final PeopleCard people;
   private final EventsCard events;
   private final StorageCard storage;
   private final ClusterDiagram diagram = new ClusterDiagram();
@@ -89,6 +90,7 @@ public final class ServicesPage extends Page {
     mode = new ModeCard(context);
     computers =
         new ComputersCard(context, localCluster, name -> showLoad(name, /* ofComputer= */ true));
+    people = new PeopleCard(context, computers::hideInvitation);
     events = new EventsCard(context);
     storage = new StorageCard(context, localCluster.computer());
     diagram.setOnClick(name -> showLoad(name, /* ofComputer= */ false));
@@ -126,7 +128,8 @@ public final class ServicesPage extends Page {
     boolean nowhere = state instanceof ConnectionState.NoCluster && status == null;
     buttons.show(
         context.usesLocalCluster() ? status : null,
-        !context.usesLocalCluster() && !(state instanceof ConnectionState.Connected));
+        context.preferences().get().cluster() != null
+            && !(state instanceof ConnectionState.Connected));
     computers.showButtons();
     boolean focused = logs.isFocused();
     logs.setDisable(nowhere);
@@ -147,8 +150,8 @@ public final class ServicesPage extends Page {
       }
       return;
     }
-    if (logs.isSelected()) {
-      Nodes.setIfChanged(body.getChildren(), List.of(log.card()));
+    if (logs.isSelected() || state instanceof ConnectionState.Refused) {
+      Nodes.setIfChanged(body.getChildren(), List.of(logs.isSelected() ? log.card() : computers));
       return;
     }
     // What the master said before it fell silent is not the present state.
@@ -167,7 +170,7 @@ public final class ServicesPage extends Page {
     diagramCard.note().setText(note(snapshot.cluster()));
     boolean embedded = isEmbedded();
     diagramCard.setTitle(texts.get(embedded ? "services.embedded" : "services.picture"));
-    List<Node> cards = new ArrayList<>(List.of(computers, events, diagramCard, faultsCard));
+    List<Node> cards = new ArrayList<>(List.of(computers, people, events, diagramCard, faultsCard));
     if (!embedded) {
       cards.addAll(details.isSelected() ? List.of(details, kafka, chunks) : List.of(details));
     }
@@ -260,6 +263,7 @@ public final class ServicesPage extends Page {
   private void poll() {
     loadLocalStatus();
     computers.poll();
+    people.poll();
     events.poll();
     if (load != null) {
       load.poll();
@@ -286,7 +290,7 @@ public final class ServicesPage extends Page {
 
   private void loadMonitoringFacts() {
     Optional<ClusterAddress> cluster = context.connection().address();
-    if (cluster.isEmpty() || !context.isConnected()) {
+    if (cluster.isEmpty() || !context.isConnected() || context.usesRemoteCluster()) {
       return;
     }
     ClusterAddress at = cluster.get();

@@ -82,7 +82,14 @@ class CompareTableTest {
     List<String> texts =
         texts(
             comparison,
-            new ClusterSnapshot(null, null, runs, List.of(), DatasetNames.NONE, Instant.EPOCH));
+            new ClusterSnapshot(
+                null,
+                null,
+                runs,
+                List.of(),
+                DatasetNames.NONE,
+                Instant.EPOCH,
+                ClusterSnapshot.HOST));
 
     assertThat(texts.subList(2, 4))
         .containsExactly("Erwartet bei neuen Elementen", "90 % (85 bis 94)");
@@ -99,7 +106,8 @@ class CompareTableTest {
             List.of(SampleRuns.run("calm", RunState.SUCCEEDED)),
             List.of(),
             DatasetNames.NONE,
-            Instant.EPOCH);
+            Instant.EPOCH,
+            ClusterSnapshot.HOST);
     Comparison comparison =
         new Comparison(
             List.of(outcome("a"), outcome("b"), outcome("c")),

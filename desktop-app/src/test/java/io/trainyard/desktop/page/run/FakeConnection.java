@@ -42,7 +42,13 @@ public final class FakeConnection implements ClusterConnection {
   public void setRuns(RunView... runs) {
     setSnapshot(
         new ClusterSnapshot(
-            null, null, List.of(runs), List.of(), DatasetNames.NONE, Instant.now()));
+            null,
+            null,
+            List.of(runs),
+            List.of(),
+            DatasetNames.NONE,
+            Instant.now(),
+            ClusterSnapshot.HOST));
   }
 
   public void setSnapshot(ClusterSnapshot snapshot) {

@@ -72,7 +72,13 @@ class SearchOutlookTest {
             texts,
             search,
             new ClusterSnapshot(
-                view, null, List.of(threeMinutes), List.of(), DatasetNames.NONE, Instant.EPOCH),
+                view,
+                null,
+                List.of(threeMinutes),
+                List.of(),
+                DatasetNames.NONE,
+                Instant.EPOCH,
+                ClusterSnapshot.HOST),
             expected)
         .text();
   }

@@ -160,7 +160,14 @@ final class SearchPagePictures {
 
   private void open(int row) {
     cluster.setSnapshot(
-        new ClusterSnapshot(null, null, List.of(), api.searches, DatasetNames.NONE, Instant.EPOCH));
+        new ClusterSnapshot(
+            null,
+            null,
+            List.of(),
+            api.searches,
+            DatasetNames.NONE,
+            Instant.EPOCH,
+            ClusterSnapshot.HOST));
     page.openSearch(api.searches.get(row).searchId());
     window.tasks().doAll();
   }

@@ -214,7 +214,14 @@ class SearchPageTest {
 
   private List<String> openSearch(int row) {
     cluster.setSnapshot(
-        new ClusterSnapshot(null, null, List.of(), api.searches, DatasetNames.NONE, Instant.EPOCH));
+        new ClusterSnapshot(
+            null,
+            null,
+            List.of(),
+            api.searches,
+            DatasetNames.NONE,
+            Instant.EPOCH,
+            ClusterSnapshot.HOST));
     page.openSearch(api.searches.get(row).searchId());
     window.tasks().doAll();
     return words();

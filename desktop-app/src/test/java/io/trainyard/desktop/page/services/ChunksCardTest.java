@@ -32,7 +32,8 @@ class ChunksCardTest {
       FakeConnection connection = new FakeConnection(master.client());
       DatasetNames names = new DatasetNames(Map.of("id", "homes"));
       connection.setSnapshot(
-          new ClusterSnapshot(null, null, List.of(), List.of(), names, Instant.EPOCH));
+          new ClusterSnapshot(
+              null, null, List.of(), List.of(), names, Instant.EPOCH, ClusterSnapshot.HOST));
       ChunksCard card = WindowThread.get(() -> new ChunksCard(window.context(connection, folder)));
 
       WindowThread.get(() -> refreshThreeTimes(card));

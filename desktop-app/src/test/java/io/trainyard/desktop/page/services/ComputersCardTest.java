@@ -59,8 +59,8 @@ class ComputersCardTest {
   void offersToLimitOnlyThisComputerAndSharesNothingUnasked() throws Exception {
     ComputersCard card = cardWith("IDLE", "NO_RUN");
 
-    assertThat(card.lookup("#computer-desk #limit-cores").getParent().isVisible()).isTrue();
-    assertThat(card.lookup("#computer-laptop #limit-cores").getParent().isVisible()).isFalse();
+    assertThat(card.lookup("#computer-desk #limit-cores").isVisible()).isTrue();
+    assertThat(card.lookup("#computer-laptop #limit-cores").isVisible()).isFalse();
     assertThat(
             Stream.of("#add-computer", "#join-cluster", "#stop-sharing", "#leave-cluster")
                 .filter(id -> card.lookup(id).isVisible()))

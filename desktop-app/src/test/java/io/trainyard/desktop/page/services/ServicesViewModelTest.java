@@ -65,7 +65,8 @@ class ServicesViewModelTest {
                             "3f2a", RunState.RUNNING, run -> run.put("worker", "elsewhere"))),
                     List.of(),
                     DatasetNames.NONE,
-                    Instant.EPOCH),
+                    Instant.EPOCH,
+                    ClusterSnapshot.HOST),
                 box,
                 OptionalDouble.empty())
             .workers();
@@ -110,7 +111,14 @@ class ServicesViewModelTest {
     ClusterView view = new ClusterView("UP", "1", health, List.of(), List.of(), 0, 0);
     return new ServicesViewModel(
         new Translations(Language.ENGLISH),
-        new ClusterSnapshot(view, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH),
+        new ClusterSnapshot(
+            view,
+            null,
+            List.of(),
+            List.of(),
+            DatasetNames.NONE,
+            Instant.EPOCH,
+            ClusterSnapshot.HOST),
         null,
         OptionalDouble.empty());
   }
@@ -133,7 +141,8 @@ class ServicesViewModelTest {
                     List.of(),
                     List.of(),
                     DatasetNames.NONE,
-                    Instant.ofEpochSecond(20)),
+                    Instant.ofEpochSecond(20),
+                    ClusterSnapshot.HOST),
                 null,
                 OptionalDouble.empty())
             .workers();
@@ -153,7 +162,13 @@ class ServicesViewModelTest {
             new ServicesViewModel(
                     new Translations(Language.ENGLISH),
                     new ClusterSnapshot(
-                        cluster, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH),
+                        cluster,
+                        null,
+                        List.of(),
+                        List.of(),
+                        DatasetNames.NONE,
+                        Instant.EPOCH,
+                        ClusterSnapshot.HOST),
                     local(worker("worker-1", State.STARTING)),
                     OptionalDouble.empty())
                 .workers())
@@ -193,7 +208,13 @@ class ServicesViewModelTest {
     return new ServicesViewModel(
             new Translations(Language.ENGLISH),
             new ClusterSnapshot(
-                cluster, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH),
+                cluster,
+                null,
+                List.of(),
+                List.of(),
+                DatasetNames.NONE,
+                Instant.EPOCH,
+                ClusterSnapshot.HOST),
             null,
             OptionalDouble.empty())
         .workers().stream().map(ServiceSummary::facts).toList();
@@ -237,7 +258,14 @@ class ServicesViewModelTest {
     ServicesViewModel model =
         new ServicesViewModel(
             new Translations(Language.GERMAN),
-            new ClusterSnapshot(null, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH),
+            new ClusterSnapshot(
+                null,
+                null,
+                List.of(),
+                List.of(),
+                DatasetNames.NONE,
+                Instant.EPOCH,
+                ClusterSnapshot.HOST),
             local(crashed),
             OptionalDouble.empty());
 
@@ -250,7 +278,14 @@ class ServicesViewModelTest {
     Health health = new Health(Health.State.UP, "master-1", "master", "1", 1, List.of());
     ClusterView cluster = new ClusterView("UP", "1", health, List.of(), List.of(), 0, 0);
     ClusterSnapshot last =
-        new ClusterSnapshot(cluster, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH);
+        new ClusterSnapshot(
+            cluster,
+            null,
+            List.of(),
+            List.of(),
+            DatasetNames.NONE,
+            Instant.EPOCH,
+            ClusterSnapshot.HOST);
 
     assertThat(
             new ServicesViewModel(
@@ -269,7 +304,13 @@ class ServicesViewModelTest {
     return new ServicesViewModel(
             new Translations(Language.ENGLISH),
             new ClusterSnapshot(
-                cluster, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH),
+                cluster,
+                null,
+                List.of(),
+                List.of(),
+                DatasetNames.NONE,
+                Instant.EPOCH,
+                ClusterSnapshot.HOST),
             local(services),
             OptionalDouble.empty())
         .stores().stream()

@@ -39,7 +39,8 @@ final class ManyRunsConnection implements ClusterConnection {
     }
     snapshot =
         new ReadOnlyObjectWrapper<>(
-            new ClusterSnapshot(null, null, runs, List.of(), DatasetNames.NONE, BEGAN));
+            new ClusterSnapshot(
+                null, null, runs, List.of(), DatasetNames.NONE, BEGAN, ClusterSnapshot.HOST));
   }
 
   /** Publishes changes of the newest runs, as happens every second. */
@@ -50,7 +51,13 @@ final class ManyRunsConnection implements ClusterConnection {
     }
     snapshot.set(
         new ClusterSnapshot(
-            null, null, runs, List.of(), DatasetNames.NONE, BEGAN.plusSeconds(second)));
+            null,
+            null,
+            runs,
+            List.of(),
+            DatasetNames.NONE,
+            BEGAN.plusSeconds(second),
+            ClusterSnapshot.HOST));
   }
 
   private static RunView run(int number, int second) {
