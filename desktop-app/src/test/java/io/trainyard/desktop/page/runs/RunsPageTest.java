@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.FakeConnection;
@@ -19,11 +21,13 @@ import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.DialogPane;
+import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
@@ -36,6 +40,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
 
@@ -118,6 +124,69 @@ class RunsPageTest {
               .contains("rate", "model")
               .doesNotContain("seed");
         });
+  }
+
+  @Test
+  void showsOwnersOnlyAmongPeopleAndCanListOnlyMine() throws Exception {
+    onWindow(
+        () -> {
+          ToggleButton mine = (ToggleButton) page.node().lookup("#only-mine");
+          assertThat(mine.isVisible()).isFalse();
+          assertThat(table().getVisibleLeafColumns())
+              .extracting(TableColumn::getId)
+              .doesNotContain("owner");
+
+          showTeamTo(Role.MEMBER);
+          mine.fire();
+
+          assertThat(table().getVisibleLeafColumns())
+              .extracting(TableColumn::getId)
+              .contains("owner");
+          assertThat(table().getItems()).containsExactly(row("own"));
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"MEMBER, c, belongs to host", "VIEWER, own, is a viewer"})
+  void saysWhyARunCannotBeDeletedWithoutAskingTheMaster(Role role, String run, String why)
+      throws Exception {
+    onWindow(
+        () -> {
+          showTeamTo(role);
+          table().getSelectionModel().select(row(run));
+          table().fireEvent(press(KeyCode.DELETE));
+        });
+
+    assertThat(window.notifications())
+        .singleElement()
+        .satisfies(shown -> assertThat(shown.text()).contains(why));
+    assertThat(master.requests()).noneMatch(request -> request.startsWith("DELETE"));
+  }
+
+  @Test
+  void anAdminIsToldWhoseRunTheyDelete() throws Exception {
+    onWindow(
+        () -> {
+          showTeamTo(Role.ADMIN);
+          table().getSelectionModel().select(row("c"));
+          table().fireEvent(press(KeyCode.DELETE));
+
+          Window dialog =
+              Window.getWindows().stream()
+                  .filter(shown -> shown.getScene().getRoot() instanceof DialogPane)
+                  .findFirst()
+                  .orElseThrow();
+          Label question = (Label) ((DialogPane) dialog.getScene().getRoot()).getContent();
+          dialog.hide();
+          assertThat(question.getText()).startsWith("This concerns the work of host.");
+        });
+  }
+
+  private void showTeamTo(Role role) {
+    cluster.setRunsFor(
+        new Person("alice", role, null, null, List.of()),
+        SampleRuns.run("c", RunState.SUCCEEDED),
+        SampleRuns.run("own", RunState.SUCCEEDED, run -> run.put("submittedBy", "alice")));
   }
 
   @Test
