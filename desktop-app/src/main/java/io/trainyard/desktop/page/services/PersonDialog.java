@@ -14,7 +14,6 @@ import io.trainyard.desktop.text.Translations;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.event.ActionEvent;
-import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.Alert;
 import javafx.scene.control.CheckBox;
@@ -36,7 +35,7 @@ final class PersonDialog {
   private final ToggleGroup roles = new ToggleGroup();
   private final CheckBox lends = new CheckBox();
   private final Label problem = LabelFactory.optional("danger-text");
-  private final VBox content = new VBox(8);
+  private final VBox content = new VBox(12);
 
   record Answer(String name, PersonRequest request, boolean lends) {}
 
@@ -70,8 +69,11 @@ final class PersonDialog {
     lends.setId("person-lends");
     lends.setDisable(!possible);
     Label reading = LabelFactory.wrapped(texts.get("people.readAll"), "muted");
-    VBox.setMargin(reading, new Insets(0, 0, 12, 0));
-    content.getChildren().addAll(reading, lends, LabelFactory.wrapped(meaning, "muted"));
+
+    Label note = LabelFactory.wrapped(meaning, "muted");
+    Nodes.showWhile(note, lends.selectedProperty().or(lends.disableProperty()));
+    lends.setOnAction(event -> content.getScene().getWindow().sizeToScene());
+    content.getChildren().addAll(reading, lends, note);
     return this;
   }
 
