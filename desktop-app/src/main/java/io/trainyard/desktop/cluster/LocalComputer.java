@@ -4,9 +4,12 @@ import io.trainyard.contract.download.Download;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.certificate.LocalSecrets;
+import io.trainyard.localcluster.compose.ComposeFolder;
+import io.trainyard.localcluster.compose.ComposeTool;
 import io.trainyard.localcluster.control.Downtime;
 import io.trainyard.localcluster.control.SupervisorOptions;
 import io.trainyard.localcluster.home.TrainyardHome;
+import io.trainyard.localcluster.join.ComposeSharing;
 import io.trainyard.localcluster.join.Guest;
 import io.trainyard.localcluster.join.Inviter;
 import io.trainyard.localcluster.launch.ThreadLimit;
@@ -58,7 +61,11 @@ public record LocalComputer(
   }
 
   public Inviter inviter(boolean ofContainers) {
-    return new Inviter(home);
+    if (!ofContainers) {
+      return new Inviter(home);
+    }
+    ComposeFolder folder = ComposeFolder.find(environment, home.composeSecrets());
+    return new Inviter(home, new ComposeSharing(folder, ComposeTool.in(folder, environment)));
   }
 
   public SupervisorOptions leave() throws IOException, InterruptedException {

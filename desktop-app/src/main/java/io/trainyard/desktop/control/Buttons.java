@@ -73,10 +73,11 @@ public final class Buttons {
     menu.setOnShowing(event -> menu.getItems().setAll(items.get()));
   }
 
-  /** Returns a disabled item that says why a menu is empty. */
+  /** Returns a disabled item that says why a menu lacks something. */
   public static MenuItem menuHint(String text) {
     MenuItem item = new MenuItem(text);
     item.setDisable(true);
+    item.getStyleClass().add("hint");
     return item;
   }
 

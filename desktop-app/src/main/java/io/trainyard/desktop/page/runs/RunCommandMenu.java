@@ -37,10 +37,9 @@ record RunCommandMenu(
                 ? title
                 : texts.get("runs.command.some", title, applicable, targets.size());
         String refusal = commands.refusal(command, RunRows.runsOf(applicable(command, targets)));
-        items.add(
-            refusal.isEmpty()
-                ? Buttons.menuItem(text, () -> execute(command, targets))
-                : Buttons.menuHint(text));
+        MenuItem item = Buttons.menuItem(text, () -> execute(command, targets));
+        item.setDisable(!refusal.isEmpty());
+        items.add(item);
         refused = refused.isEmpty() ? refusal : refused;
       }
     }
