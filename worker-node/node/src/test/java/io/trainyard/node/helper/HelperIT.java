@@ -3,6 +3,7 @@ package io.trainyard.node.helper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
@@ -63,6 +64,7 @@ class HelperIT {
   private final InMemorySplitData training = items(800, 1);
   private final InMemorySplitData held = items(100, 2);
   private final List<RunWorkers> reports = new ArrayList<>();
+  private final List<NetworkSample> samples = new ArrayList<>();
 
   @AfterEach
   void endHelper() throws InterruptedException {
@@ -88,6 +90,7 @@ class HelperIT {
         .flatExtracting(RunWorkers::speeds)
         .extracting(WorkerSpeed::worker)
         .contains("worker-2");
+    assertThat(samples).isNotEmpty();
   }
 
   @Test
@@ -148,6 +151,17 @@ class HelperIT {
       throws IOException {
     TrainingListener listener =
         new TrainingListener() {
+          // So the comparisons also show that the statistics of the layers change no bit.
+          @Override
+          public boolean wantsLayerStatistics() {
+            return !runId.equals("alone");
+          }
+
+          @Override
+          public void layersMeasured(NetworkSample sample) {
+            samples.add(sample);
+          }
+
           @Override
           public void checkpointPossible(RunningTraining inspector, boolean epochEnded) {
             if (epochEnded) {
