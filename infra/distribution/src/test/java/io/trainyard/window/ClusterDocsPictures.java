@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.acceptance.OwnCluster;
 import io.trainyard.acceptance.ShellCommand;
 import io.trainyard.acceptance.TestCluster;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,10 +48,10 @@ class ClusterDocsPictures {
     return printed.replaceFirst("(?s).*trainyard (join \\S+ \\S+).*", "$1");
   }
 
-  private static void trainAlone(TestCluster desk, ControlCenterRobot window) throws IOException {
+  private static void trainAlone(TestCluster desk, ControlCenterRobot window) {
     desk.succeed("train", "cnn", "--epochs", "" + EPOCHS, "--gradient", "exact", "--detach");
     window.click(".card.pickable");
-    DocsCamera.take(window, "run", "Training loss", "4 of " + EPOCHS);
+    window.awaitTexts(List.of("Training loss", "4 of " + EPOCHS));
   }
 
   private void laptop(String arguments) {

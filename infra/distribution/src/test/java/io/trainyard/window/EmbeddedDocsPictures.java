@@ -58,6 +58,7 @@ class EmbeddedDocsPictures {
     fruit();
     corrections();
     forecast();
+    liveCharts();
   }
 
   private void firstSteps() throws IOException {
@@ -159,6 +160,13 @@ class EmbeddedDocsPictures {
     window.click("#" + cluster.succeed("show", "last", "--json").json().path("runId").asText());
     window.awaitVerdict();
     take("forecast", "Backtests");
+  }
+
+  private void liveCharts() throws IOException {
+    cluster.succeed("train", "cnn", "--epochs", "14", "--gradient", "exact", "--detach");
+    window.press(KeyCode.CONTROL, KeyCode.DIGIT1);
+    window.click(".card.pickable");
+    take("run", "Training loss", "4 of 14");
   }
 
   private void take(String name, String... texts) throws IOException {
