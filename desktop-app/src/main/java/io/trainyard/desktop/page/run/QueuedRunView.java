@@ -84,7 +84,7 @@ final class QueuedRunView extends HBox {
     Nodes.setShown(place, at > 0 && !turns);
     place.show(texts.get("run.figure.of", at, queued));
     // A paused run waits for no other.
-    others.setVisible(at > 0);
+    Nodes.setShown(others, at > 0);
     // The card above shows the download of weights.
     reason.setText(PreparationProgress.of(run).isPresent() ? "" : ReasonTexts.sentence(texts, run));
     List<RunView> first =

@@ -44,7 +44,7 @@ final class EventsCard extends TitledCard {
     withAction(more);
     getChildren().add(lines);
     setMinHeight(USE_PREF_SIZE);
-    draw();
+    Nodes.setShown(more, false);
   }
 
   void poll() {
@@ -59,7 +59,7 @@ final class EventsCard extends TitledCard {
   }
 
   private void show(List<ClusterEvent> next) {
-    if (!next.equals(events)) {
+    if (!next.equals(events) || lines.getChildren().isEmpty()) {
       events = next;
       draw();
     }
