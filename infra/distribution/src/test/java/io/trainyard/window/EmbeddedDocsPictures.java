@@ -55,10 +55,10 @@ class EmbeddedDocsPictures {
     firstSteps();
     comparison();
     network();
+    liveCharts();
     fruit();
     corrections();
     forecast();
-    liveCharts();
   }
 
   private void firstSteps() throws IOException {
@@ -167,6 +167,7 @@ class EmbeddedDocsPictures {
     window.press(KeyCode.CONTROL, KeyCode.DIGIT1);
     window.click(".card.pickable");
     take("run", "Training loss", "4 of 14");
+    cluster.succeed("cancel", "last");
   }
 
   private void take(String name, String... texts) throws IOException {

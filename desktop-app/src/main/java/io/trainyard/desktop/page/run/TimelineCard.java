@@ -61,7 +61,8 @@ final class TimelineCard extends VBox {
             LabelFactory.spacer());
     TimelineLane.KINDS.forEach(kind -> head.getChildren().add(legend(kind)));
     marks = new TimeMarks(texts);
-    StackPane.setMargin(marks, new Insets(0, 0, TIMES_HEIGHT, NAME_WIDTH));
+    // The head of a mark stands above the lanes, whose orange would hide it.
+    StackPane.setMargin(marks, new Insets(-8, 0, TIMES_HEIGHT, NAME_WIDTH));
     getChildren().addAll(head, new StackPane(lanes, marks));
     getStyleClass().add("run-card");
     setId("timeline");
