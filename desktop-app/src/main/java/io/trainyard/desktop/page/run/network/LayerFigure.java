@@ -27,9 +27,6 @@ enum LayerFigure {
   /** The rule of thumb for the update ratio is a thousandth, give or take a factor of ten. */
   static final AxisRange USUAL_UPDATE = new AxisRange(1e-4, 1e-2);
 
-  /** Muon takes larger steps, while the output layer still learns with AdamW. */
-  private static final AxisRange USUAL_WITH_MUON = new AxisRange(1e-4, 0.1);
-
   private static final AxisRange UPDATES = new AxisRange(1e-6, 1);
 
   /** A shorter scale would make the small differences of a healthy network look alarming. */
@@ -37,9 +34,10 @@ enum LayerFigure {
 
   private static final int MAX_DECADES = 12;
 
+  /** Muon takes larger steps, while the output layer still learns with AdamW. */
   static AxisRange usualUpdate(RunView run) {
     String optimizer = run.hyperparameters().get(HyperparameterCatalog.OPTIMIZER, run.model());
-    return optimizer.equals("muon") ? USUAL_WITH_MUON : USUAL_UPDATE;
+    return optimizer.equals("muon") ? new AxisRange(USUAL_UPDATE.from(), 0.1) : USUAL_UPDATE;
   }
 
   @Nullable Double of(LayerStatistics layer) {
