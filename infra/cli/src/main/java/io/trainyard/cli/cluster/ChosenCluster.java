@@ -2,6 +2,7 @@ package io.trainyard.cli.cluster;
 
 import io.trainyard.cli.command.ClusterAccess;
 import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.compose.ComposeCluster;
 import io.trainyard.cli.compose.ComposeClusterAccess;
 import io.trainyard.cli.terminal.Console;
 import io.trainyard.client.TrainyardClient;
@@ -146,7 +147,7 @@ public final class ChosenCluster implements ClusterAccess {
     if (!isHosted()) {
       throw new LocalClusterException("This works only on the computer that shares the cluster.");
     }
-    return new Inviter(console.home());
+    return new Inviter(console.home(), isCompose() ? new ComposeCluster(console).sharing() : null);
   }
 
   public boolean isHosted() {
