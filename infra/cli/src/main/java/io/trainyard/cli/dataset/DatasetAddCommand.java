@@ -52,7 +52,7 @@ public final class DatasetAddCommand extends ClusterCommand {
 
   private static String nextTraining(StoreAnswer stored) {
     String requested = stored.reference();
-    String name = requested.matches("[\\w.@-]+") ? requested : stored.id();
+    String name = requested.matches("[\\w.@:-]+") ? requested : stored.id();
     return "Train on it with `trainyard train --dataset " + name + "`.";
   }
 }
