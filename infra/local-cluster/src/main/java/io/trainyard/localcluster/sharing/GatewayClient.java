@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -66,11 +67,7 @@ public final class GatewayClient {
 
   /** Returns the secret of an invitation; without a person, it gives the rights of the host. */
   public String invite(String proof, @Nullable Invitee invitee) throws IOException {
-    String secret = send(GatewayRequest.invite(proof, invitee)).secret();
-    if (secret == null) {
-      throw new IOException("the gateway sent no token");
-    }
-    return secret;
+    return required(send(GatewayRequest.invite(proof, invitee)).secret());
   }
 
   public List<JoinedComputer> computers(String proof) throws IOException {
@@ -95,17 +92,16 @@ public final class GatewayClient {
   }
 
   public Membership join(String secret, String computer) throws IOException {
-    Membership membership = send(Action.JOIN, secret, computer).membership();
-    if (membership == null) {
-      throw new IOException("the gateway sent no membership");
-    }
-    return membership;
+    return required(send(Action.JOIN, secret, computer).membership());
+  }
+
+  private static <T> T required(@Nullable T part) throws IOException {
+    return Optional.ofNullable(part).orElseThrow(() -> new IOException("the answer is empty"));
   }
 
   /** Returns the current addresses of the services on the sharing computer. */
   public Map<String, String> ping(String secret) throws IOException {
-    Map<String, String> services = send(Action.PING, secret, null).services();
-    return services == null ? Map.of() : services;
+    return Objects.requireNonNullElse(send(Action.PING, secret, null).services(), Map.of());
   }
 
   /** Keeps a link alive. Returns the address of this computer from which it has got through. */
@@ -143,7 +139,12 @@ public final class GatewayClient {
   private GatewayAnswer send(GatewayRequest message) throws IOException {
     // The request is built before the gateway's time limit starts, because that loads many classes.
     byte[] request = MessageLine.of(message);
-    return exchange(socket -> send(socket, request));
+    return exchange(
+        socket -> {
+          // The gateway may have to wait for a busy master, and a second JOIN would be refused.
+          socket.setSoTimeout(message.action() == Action.PING ? TIMEOUT_MILLIS : 35_000);
+          return send(socket, request);
+        });
   }
 
   private <T> T exchange(Call<Socket, T> exchange) throws IOException {
