@@ -19,10 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the gateway asks of the master. Refusals are {@link TrainyardException}s. Blocking and
- * thread-safe.
- */
+/** What the gateway asks of the master, whose refusals are thrown. Blocking and thread-safe. */
 record GatewayMaster(GatewayConfig config) {
   private static final PortOwners OWNERS = PortOwners.ofThisComputer();
   private static final int TIMEOUT_MILLIS = 15_000;
