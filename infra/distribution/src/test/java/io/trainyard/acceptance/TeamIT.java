@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.stream.EventStream;
 import io.trainyard.client.stream.StreamEvent;
@@ -202,6 +203,15 @@ class TeamIT {
         .containsExactly(tuple(runs.get(1), "alice"));
     assertThatThrownBy(() -> alice.client().models().label("baseline", "baseline"))
         .hasMessageContaining("in use by bob");
+    assertThatThrownBy(() -> alice.client().models().unlabel("\0baseline", "baseline"))
+        .hasMessageContaining("There is no model");
+    String program = host.client().tokens().create(new TokenRequest("program", null)).secret();
+    assertThat(
+            new TrainyardClient(ClientConfig.of(List.of(cluster.master()), program))
+                .models()
+                .inputs("baseline")
+                .runId())
+        .isEqualTo(runs.get(0));
     assertThatThrownBy(() -> alice.client().datasets().remove("bob:fruits"))
         .hasMessageContaining("belongs to bob");
 

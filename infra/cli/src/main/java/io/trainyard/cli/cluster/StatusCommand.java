@@ -81,7 +81,7 @@ public final class StatusCommand extends ProcessCommand {
     } else if (report.isPresent()) {
       print(status.orElseThrow(), report.get());
       if (cluster.token().startsWith(Person.TOKEN_PREFIX)) {
-        console.print(PersonText.you(cluster.client().people().me()));
+        ifAnswered(cluster.client().people()::me).map(PersonText::you).ifPresent(console::print);
       }
       printDetails(report.get());
     } else if (status.isPresent()) {

@@ -3,6 +3,7 @@ package io.trainyard.contract.cluster;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +51,12 @@ public record ClusterEvent(
     DELETION_REFUSED,
     CHANGE_REFUSED,
     STORAGE_REFUSED,
-    REQUEST_REFUSED
+    REQUEST_REFUSED;
+
+    public boolean isRefusal() {
+      return Set.of(DELETION_REFUSED, CHANGE_REFUSED, STORAGE_REFUSED, REQUEST_REFUSED)
+          .contains(this);
+    }
   }
 
   /** Returns whether it is a problem that still lasts. */

@@ -188,7 +188,10 @@ public record ModelService(
   void removeModelOf(Run run) {
     String id = resultOf(run).modelId();
     requireUnlabelled(run);
-    requireUnused(id);
+    if (runsWithModels()
+        .noneMatch(other -> other.hasModel(id) && !other.person().equals(run.person()))) {
+      requireUnused(id);
+    }
     new RunRequestAppender(journal).append(new ModelRemoved(run.id(), id));
     if (runsWithModels().noneMatch(other -> other.hasModel(id))) {
       deleteFile.accept(id);

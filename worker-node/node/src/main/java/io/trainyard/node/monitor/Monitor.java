@@ -31,6 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class Monitor implements Monitoring, Actions, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Monitor.class);
   private static final long INTERVAL_SECONDS = 5;
+  private static final int LATEST_OF_PEOPLE = 60;
 
   private final Optional<Computer> own;
   private final String computer;
@@ -135,7 +136,7 @@ public final class Monitor implements Monitoring, Actions, AutoCloseable {
 
   @Override
   public void record(ClusterEvent.Code code, String person, String subject) {
-    ActionLog log = code.name().endsWith("_REFUSED") ? memory().refusals() : memory().actions();
+    ActionLog log = code.isRefusal() ? memory().refusals() : memory().actions();
     log.add(code, person, subject, clock.instant());
   }
 
@@ -150,23 +151,29 @@ public final class Monitor implements Monitoring, Actions, AutoCloseable {
     return new ComputerViews(own, workers.list().workers(), registry.get()).list();
   }
 
+  /** What people do leaves room for the events of the services. */
   @Override
   public EventList events() {
+    Instant from = clock.instant().minus(Duration.ofHours(EventList.MAX_HOURS));
     return new EventList(
-        events(EventList.MAX_HOURS).events().stream().limit(EventList.LATEST_EVENTS).toList());
+        withPeople(memory().events().list().events(), from, LATEST_OF_PEOPLE)
+            .limit(EventList.LATEST_EVENTS)
+            .toList());
   }
 
   @Override
   public EventList events(int hours) {
     Instant from = clock.instant().minus(Duration.ofHours(hours));
     return new EventList(
-        Stream.of(
-                memory().events().since(from),
-                memory().actions().since(from),
-                memory().refusals().since(from))
-            .flatMap(List::stream)
-            .sorted(EventLog.ORDER)
-            .toList());
+        withPeople(memory().events().since(from), from, ActionLog.MAX_EVENTS).toList());
+  }
+
+  private Stream<ClusterEvent> withPeople(List<ClusterEvent> ofServices, Instant from, int most) {
+    return Stream.concat(
+            ofServices.stream(),
+            Stream.of(memory().actions(), memory().refusals())
+                .flatMap(log -> log.since(from).stream().limit(most)))
+        .sorted(EventLog.ORDER);
   }
 
   @Override

@@ -13,6 +13,10 @@ public record Caller(Person person, boolean lends) {
   public static final Caller HOST =
       new Caller(new Person(Person.HOST, Role.ADMIN, null, null, List.of()), true);
 
+  /** The holder of a predict token, for whom names mean what they mean to the host. */
+  public static final Caller PROGRAM =
+      new Caller(new Person(Person.HOST, Role.VIEWER, null, null, List.of()), false);
+
   public String name() {
     return person.name();
   }

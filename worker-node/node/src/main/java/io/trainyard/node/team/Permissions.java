@@ -16,10 +16,12 @@ import io.trainyard.node.team.References.Thing;
 import io.vertx.core.MultiMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 /** Decides whether a person may call a route, and records what must leave a trace. Thread-safe. */
@@ -77,7 +79,7 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
 
   /** The host of a cluster without people is neither checked nor recorded. */
   public boolean concerns(Route route, Caller caller) {
-    return !caller.isHost() || people().exist() || route == Route.PERSON_SET;
+    return !caller.isHost() || people().exist();
   }
 
   /** Returns whether {@link #admit} asks the store of datasets. */
@@ -106,10 +108,19 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
     String subject = thing.map(Thing::title).orElseGet(() -> titleOf(path));
     refusal(route, caller, thing, path)
         .ifPresent(refusal -> refuse(route, caller, subject, refusal));
+    if (route.caller() == Route.Caller.OWNER
+        && thing.isEmpty()
+        && caller.person().role() != Role.ADMIN) {
+      // The handler might find what was not checked, for example a run that has appeared meanwhile.
+      references.refuseUnknown(path);
+    }
     if (STORING.contains(route)) {
       storage.check(caller.person(), Stream.empty());
     }
-    Optional<Code> event = Optional.ofNullable(EVENTS.get(route));
+    // A new person's first token is the event of the invitation.
+    boolean adds =
+        route == Route.PERSON_SET && people().find(subject.toLowerCase(Locale.ROOT)).isEmpty();
+    Optional<Code> event = Optional.ofNullable(adds ? null : EVENTS.get(route));
     return new Admission(
         caller,
         name -> references.ownDataset(name).map(Thing::reference).orElse(name),
@@ -195,7 +206,12 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
     } else {
       storage
           .actions()
-          .record(Code.REQUEST_REFUSED, caller.name(), route.method() + " " + route.path());
+          .record(
+              Code.REQUEST_REFUSED,
+              caller.name(),
+              route.method()
+                  + " "
+                  + route.path().replaceFirst("\\{\\w+}", Matcher.quoteReplacement(subject)));
     }
     throw refusal;
   }

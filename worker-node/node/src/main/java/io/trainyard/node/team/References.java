@@ -1,6 +1,8 @@
 package io.trainyard.node.team;
 
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.team.Person;
 import io.trainyard.node.master.ModelResolver;
 import io.trainyard.node.master.RunResolver;
@@ -11,6 +13,7 @@ import io.trainyard.node.search.SearchLookup;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.NotFound;
 import io.trainyard.node.service.Uploads;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -22,6 +25,17 @@ import org.jspecify.annotations.Nullable;
  * can redirect another's commands by choosing the same name or label.
  */
 record References(Person person, RunRegistry registry, Datasets datasets, Uploads uploads) {
+  private static final Map<String, ErrorCode> UNKNOWN =
+      Map.of(
+          "run",
+          ErrorCode.RUN_NOT_FOUND,
+          "model",
+          ErrorCode.MODEL_NOT_FOUND,
+          "search",
+          ErrorCode.SEARCH_NOT_FOUND,
+          "dataset",
+          ErrorCode.DATASET_NOT_FOUND);
+
   /**
    * A run, model, search, dataset or upload.
    *
@@ -44,6 +58,21 @@ record References(Person person, RunRegistry registry, Datasets datasets, Upload
       case "upload" -> upload(reference);
       default -> Optional.empty();
     };
+  }
+
+  /**
+   * Throws for the unknown thing in a path, unless the request repeats a run's deletion or is for
+   * an upload.
+   */
+  void refuseUnknown(Map<String, String> path) {
+    path.forEach(
+        (kind, reference) -> {
+          ErrorCode code = UNKNOWN.get(kind);
+          if (code != null && !(kind.equals("run") && registry.removed().contains(reference))) {
+            throw new TrainyardException(
+                code, "There is no " + kind + " " + Words.printable(reference) + ".");
+          }
+        });
   }
 
   private Optional<Thing> run(Function<Predicate<Run>, Optional<Run>> among) {

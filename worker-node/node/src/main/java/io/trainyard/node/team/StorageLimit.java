@@ -27,7 +27,7 @@ public record StorageLimit(
 
   /** Returns all people with the bytes that they use. */
   public List<Person> usage() {
-    List<DatasetView> stored = datasets.get();
+    List<DatasetView> stored = people.exist() ? datasets.get() : List.of();
     return people.list().stream()
         .map(
             person ->

@@ -13,9 +13,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The predict tokens, by the hashes of their secrets. They are few, so all are in one partition. A
- * revoked token keeps its row, so that a Cassandra node that has missed the change cannot bring it
- * back. Blocking; safe for use by any thread.
+ * The predict tokens and the people, by the hashes of their secrets. They are few, so all are in
+ * one partition. A revoked token keeps its row, so that a Cassandra node that has missed the change
+ * cannot bring it back. Blocking; safe for use by any thread.
  */
 public record TokenTable(CassandraSession session) implements TokenStore {
   private static final String PARTITION = "all";

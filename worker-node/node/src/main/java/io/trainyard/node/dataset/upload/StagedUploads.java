@@ -87,7 +87,11 @@ public final class StagedUploads implements Uploads {
     String hashes = UploadDigest.ofFiles(upload.content());
     Optional<StagedUpload> staged = Optional.empty();
     for (int copy = 0; staged.isEmpty(); copy++) {
-      String id = idOf(UploadDigest.of(hashes, upload.options()), name, copy);
+      String id =
+          idOf(
+              UploadDigest.of(hashes, upload.options()) + Objects.toString(given.submittedBy(), ""),
+              name,
+              copy);
       staged = locks.withLock(id, () -> stageAs(id, upload, hashes));
     }
     return staged.get();

@@ -109,6 +109,7 @@ public final class AccessFilter implements Handler<RoutingContext> {
       context.put(CALLER, Caller.HOST);
     } else if (PredictTokenCheck.appliesTo(request)) {
       predictTokens.check(context).ifPresent(label -> context.put(LABEL, label));
+      context.put(CALLER, Caller.PROGRAM);
     } else if (PersonCheck.secretOf(request).isPresent()) {
       people
           .check(request)
@@ -121,7 +122,7 @@ public final class AccessFilter implements Handler<RoutingContext> {
     }
   }
 
-  /** Returns empty for an open route and for a predict token. */
+  /** Returns empty for an open route. */
   static Optional<Caller> caller(RoutingContext context) {
     return Optional.ofNullable(context.get(CALLER));
   }

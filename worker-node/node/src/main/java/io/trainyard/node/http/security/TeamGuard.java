@@ -92,11 +92,14 @@ public final class TeamGuard {
     routing.addEndHandler(end -> open.remove(routing));
   }
 
-  /** A deletion gets its answer, also that with which people revoke their own token. */
+  /**
+   * A deletion that has arrived gets its answer, also that with which people revoke their own
+   * token.
+   */
   private void endRevoked() {
     for (RoutingContext routing : open.keySet()) {
       HttpServerRequest request = routing.request();
-      if (!request.method().equals(HttpMethod.DELETE)
+      if (!(request.method().equals(HttpMethod.DELETE) && request.isEnded())
           && PersonCheck.secretOf(request).flatMap(permissions.people()::withSecret).isEmpty()) {
         ConnectionAbort.abort(request.connection());
       }
