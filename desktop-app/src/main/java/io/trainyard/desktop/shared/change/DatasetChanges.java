@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.kind.ItemDrawing;
@@ -59,6 +60,7 @@ public final class DatasetChanges implements AutoCloseable {
   private Optional<String> runId = Optional.empty();
   private List<DatasetView> lastLoaded = List.of();
   private boolean loadFailed;
+  private Role loadedAs = Role.ADMIN;
 
   /** What waits for the versions; null once it is known whether there are any. */
   private @Nullable List<Runnable> waiting;
@@ -181,6 +183,7 @@ public final class DatasetChanges implements AutoCloseable {
   void load(Runnable then) {
     String asked = datasetId;
     loadFailed = false;
+    loadedAs = context.snapshot().me().role();
     if (!asked.isEmpty()) {
       context.start(
           selection.guard(
@@ -253,7 +256,7 @@ public final class DatasetChanges implements AutoCloseable {
   }
 
   private void loadAgain() {
-    if (loadFailed) {
+    if (loadedAs != context.snapshot().me().role() || loadFailed) {
       load(() -> {});
     }
   }

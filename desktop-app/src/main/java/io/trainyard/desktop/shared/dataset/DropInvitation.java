@@ -47,16 +47,12 @@ public final class DropInvitation extends VBox {
     Node icon = new FontIcon(Material2OutlinedMZ.SAVE_ALT);
     Node examples = centred(LabelFactory.caption(texts.get("datasets.examples")), table, digits);
     Label hint = LabelFactory.wrapped(texts.get("datasets.inviteHint"), "muted");
+    Label title = LabelFactory.wrapped(texts.get("datasets.invite"), "big-title");
     forNewcomers = List.of(icon, examples);
-    getChildren()
-        .addAll(
-            icon,
-            LabelFactory.wrapped(texts.get("datasets.invite"), "big-title"),
-            hint,
-            centred(file, folder),
-            examples);
+    getChildren().addAll(icon, title, hint, centred(file, folder), examples);
     BooleanBinding refused = context.access().allows(Route.UPLOAD_STAGE).not();
     List.of(file, folder, examples).forEach(part -> part.disableProperty().bind(refused));
+    Nodes.showWhile(title, refused.not());
     hint.textProperty()
         .bind(
             Bindings.when(refused).then(texts.get("people.viewerHint")).otherwise(hint.getText()));

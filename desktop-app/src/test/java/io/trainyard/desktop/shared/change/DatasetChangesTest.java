@@ -14,6 +14,8 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.FakeConnection;
@@ -70,6 +72,17 @@ class DatasetChangesTest {
     own.act(() -> ((Button) own.page.lookup("#undo-change")).fire());
 
     assertThat(own.texts()).contains("Not saved yet: 2 labels corrected · 2 confirmed");
+  }
+
+  @Test
+  void aMemberCannotChangeTheDatasetOfAnotherFromTheMomentOfTheNewRole() throws Exception {
+    Person alice = new Person("alice", Role.MEMBER, null, null, List.of());
+    assertThat(own.changes.takesItems()).isTrue();
+
+    own.act(() -> ((FakeConnection) own.changes.context().connection()).setRunsFor(alice));
+
+    assertThat(own.changes.refusesAll()).isTrue();
+    assertThat(own.changes.limit().get().orElseThrow()).contains("belongs to host");
   }
 
   @Test
