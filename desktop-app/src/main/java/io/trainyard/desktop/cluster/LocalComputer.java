@@ -61,11 +61,20 @@ public record LocalComputer(
   }
 
   public Inviter inviter(boolean ofContainers) {
-    if (!ofContainers) {
-      return new Inviter(home);
-    }
-    ComposeFolder folder = ComposeFolder.find(environment, home.composeSecrets());
-    return new Inviter(home, new ComposeSharing(folder, ComposeTool.in(folder, environment)));
+    return new Inviter(home, ofContainers ? containers() : null);
+  }
+
+  public ComposeSharing containers() {
+    return new ComposeSharing(composeFolder(), ComposeTool.in(composeFolder(), environment));
+  }
+
+  /** Looks only at files. */
+  public boolean sharesContainers() {
+    return composeFolder().isShared();
+  }
+
+  private ComposeFolder composeFolder() {
+    return ComposeFolder.find(environment, home.composeSecrets());
   }
 
   public SupervisorOptions leave() throws IOException, InterruptedException {

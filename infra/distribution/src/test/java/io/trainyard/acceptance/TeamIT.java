@@ -190,6 +190,7 @@ class TeamIT {
             .toList();
     runs.forEach(cluster::awaitSuccess);
     bob.client().models().label("baseline", "baseline");
+    assertThat(bob.client().datasets().find("host:fruits").submittedBy()).isNull();
 
     assertThat(runs).doesNotHaveDuplicates();
     assertThat(all)

@@ -3,6 +3,7 @@ package io.trainyard.node;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.download.Downloader;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.engine.encoder.Chronos;
 import io.trainyard.engine.encoder.WeightsSource;
@@ -51,7 +52,9 @@ import io.trainyard.store.blob.Checksums;
 import io.trainyard.store.blob.DroppedCheckpoints;
 import io.trainyard.store.blob.UnreferencedBlobCounter;
 import io.trainyard.store.table.RunHistory;
+import java.io.File;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -60,6 +63,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /** Creates the parts of a master that use its stores: datasets, models, history and maintenance. */
 final class MasterStores {
@@ -157,8 +161,21 @@ final class MasterStores {
     ScheduledExecutorService thread = nodeResources.scheduler("tokens");
     var unused =
         thread.scheduleWithFixedDelay(
-            tokens::refresh, 0, TokenRows.REFRESH_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            () -> refresh(tokens), 0, TokenRows.REFRESH_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     return tokens;
+  }
+
+  /** {@code unshare} leaves a file, because it may find no running master. */
+  private void refresh(TokenRows tokens) {
+    tokens.refresh();
+    File ended = config.home().resolve("sharing-ended").toFile();
+    try {
+      // This time is 0 without the file.
+      new People(tokens).endSharing(Instant.ofEpochMilli(ended.lastModified()));
+    } catch (TrainyardException e) {
+      LoggerFactory.getLogger(MasterStores.class)
+          .warn("The tokens of people cannot be revoked yet: {}", e.getMessage());
+    }
   }
 
   private WeightsSource weights() {

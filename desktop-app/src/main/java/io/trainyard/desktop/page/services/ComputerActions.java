@@ -1,7 +1,9 @@
 package io.trainyard.desktop.page.services;
 
 import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.PersonRequest;
 import io.trainyard.contract.team.Role;
+import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.cluster.ComposeControl;
 import io.trainyard.desktop.cluster.LocalChange;
 import io.trainyard.desktop.cluster.LocalClusterControl;
@@ -68,7 +70,27 @@ record ComputerActions(
     Person usual = new Person("", Role.MEMBER, Person.DEFAULT_MAX_BYTES, null, List.of());
     new PersonDialog(texts(), usual)
         .withLending(canTakeCores(), lending("people.lends.trust"))
-        .show(over, title, texts().get("computers.add.yes"), who -> invite(title, who));
+        .show(over, title, texts().get("computers.add.yes"), who -> inviteUnlessKnown(title, who));
+  }
+
+  /**
+   * A further invitation must not change a role by accident, nor give a namesake another's work.
+   */
+  private void inviteUnlessKnown(String title, PersonDialog.Answer who) {
+    ClusterApi api = context.isConnected() ? context.clusterApi() : null;
+    context.run(
+        title,
+        progress -> api == null ? List.<Person>of() : api.people(),
+        people -> {
+          if (people.stream().noneMatch(known -> known.name().equals(who.name()))) {
+            invite(title, who);
+          } else if (ConfirmationDialogs.ask(
+              over, texts(), title, texts().get("people.known", who.name()), title)) {
+            invite(
+                title,
+                new PersonDialog.Answer(who.name(), new PersonRequest(null, null), who.lends()));
+          }
+        });
   }
 
   private void invite(String title, PersonDialog.Answer who) {
@@ -96,8 +118,18 @@ record ComputerActions(
     }
   }
 
+  boolean sharesContainers() {
+    return inContainers() && local().sharesContainers();
+  }
+
   void stopSharing(Runnable then) {
-    change("computers.stopSharing", progress -> local().stopSharing(), then);
+    String title = texts().get("computers.stopSharing").replace("…", "");
+    if (!inContainers()) {
+      change("computers.stopSharing", progress -> local().stopSharing(), then);
+    } else if (ConfirmationDialogs.ask(
+        over, texts(), title, texts().get("people.unshareContainers"), title)) {
+      context.perform(title, () -> local().containers().end(/* newSecrets= */ false), then);
+    }
   }
 
   void leave() {

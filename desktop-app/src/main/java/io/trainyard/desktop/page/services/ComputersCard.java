@@ -82,7 +82,7 @@ final class ComputersCard extends TitledCard {
     Nodes.setShown(invite, actions.hosts());
     Nodes.setShown(join, here && !joined && !shared);
     Nodes.setShown(leave, joined || context.usesRemoteCluster());
-    Nodes.setShown(stopSharing, shared);
+    Nodes.setShown(stopSharing, shared || actions.sharesContainers());
     hint.setText(
         here && !joined && !shared && byName.size() < 2 && !invitation.isVisible()
             ? texts.get("computers.hint")

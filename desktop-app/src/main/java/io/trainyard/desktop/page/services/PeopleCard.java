@@ -46,7 +46,7 @@ final class PeopleCard extends TitledCard {
     context.start(
         BackgroundTask.unlisted(texts.get("people.title"), progress -> api.people())
             .onSuccess(this::show)
-            .onFailure(failure -> show(List.of())));
+            .orLog("The master lists no people"));
   }
 
   private void show(List<Person> people) {

@@ -32,7 +32,7 @@ public record InterruptedWorkStrategy(Console console, ChosenCluster cluster)
 
   /** These commands need the processes, files or services of a cluster. */
   private static final String LOCAL =
-      "trainyard (up|down|unshare|rotate|doctor|recover|storage|backup|restore|worker (add|remove)|bench|soak)( .*)?";
+      "trainyard (up|rotate|doctor|recover|storage|backup|restore|worker (add|remove)|bench|soak)( .*)?";
 
   @Override
   public int execute(ParseResult parsed) {

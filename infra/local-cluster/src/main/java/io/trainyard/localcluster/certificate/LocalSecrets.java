@@ -18,8 +18,8 @@ public record LocalSecrets(TrainyardHome home) {
   }
 
   /**
-   * Forgets the invitations and the computers that have joined. The tokens of people are revoked
-   * before the next sharing begins, because no master may run now.
+   * Forgets the invitations and the computers that have joined. The master, or else the next
+   * gateway, then revokes the tokens of people.
    */
   public void endSharing() throws IOException {
     PrivateFile.write(home.sharingEndedFile(), "");

@@ -121,7 +121,10 @@ final class Supervisor {
     excuseWorkersWhileAMasterStarts();
     services.forEach(SupervisedService::tick);
     if (embedded) {
-      services.forEach(SupervisedService::killIfFrozen);
+      // The gateway's answer can wait behind the connections of strangers.
+      services.stream()
+          .filter(one -> one.service().kind().isNode())
+          .forEach(SupervisedService::killIfFrozen);
     }
     services.removeIf(SupervisedService::reportIfRetired);
     switch (phase) {

@@ -10,6 +10,7 @@ import io.trainyard.contract.team.PersonToken;
 import io.trainyard.contract.team.Role;
 import io.trainyard.contract.token.NewToken;
 import io.trainyard.contract.token.TokenView;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -119,6 +120,11 @@ public record People(TokenRows rows) {
     String name = require(given).name();
     rows.revoke(row -> row.grant() != null && !isPerson(row) && row.name().equals(name));
     rows.revoke(row -> isPerson(row) && row.name().equals(name));
+  }
+
+  /** Revokes the tokens of people that were created before the sharing ended. Blocking. */
+  public synchronized void endSharing(Instant ended) {
+    rows.revoke(row -> row.grant() != null && !isPerson(row) && row.createdAt().isBefore(ended));
   }
 
   private Person require(String name) {

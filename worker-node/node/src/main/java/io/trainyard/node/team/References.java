@@ -117,7 +117,16 @@ record References(Person person, RunRegistry registry, Datasets datasets, Upload
     return ownDataset(reference).or(() -> datasetCalled(reference));
   }
 
+  /**
+   * Also takes {@code host:photos}, with which a person reaches the host's dataset of the same name
+   * as theirs.
+   */
   Optional<Thing> ownDataset(String name) {
+    String ofHost = Person.HOST + Person.SEPARATOR;
+    if (person.submitter() != null && name.startsWith(ofHost)) {
+      return datasetCalled(name.substring(ofHost.length()))
+          .filter(found -> found.submittedBy() == null);
+    }
     return person.submitter() == null
         ? Optional.empty()
         : datasetCalled(person.name() + Person.SEPARATOR + name)

@@ -10,6 +10,7 @@ import io.trainyard.contract.team.Role;
 import io.trainyard.contract.token.TokenRequest;
 import io.trainyard.contract.token.TokenView;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -97,6 +98,19 @@ class PeopleTest {
     assertThat(people.withSecret(secret)).isPresent();
 
     tokens.revoke(people.list().get(0).tokens().get(0).id());
+    assertThat(people.withSecret(secret)).isEmpty();
+    assertThat(people.list()).hasSize(1);
+  }
+
+  @Test
+  void theEndOfTheSharingRevokesOnlyOlderTokensAndKeepsThePeople() {
+    String secret = invite("alice");
+    Instant created = people.list().get(0).tokens().get(0).createdAt();
+    people.endSharing(created);
+    assertThat(people.withSecret(secret)).isPresent();
+
+    people.endSharing(created.plusMillis(1));
+
     assertThat(people.withSecret(secret)).isEmpty();
     assertThat(people.list()).hasSize(1);
   }
