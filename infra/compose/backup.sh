@@ -40,8 +40,8 @@ restore() {
   fi
   # On another computer, the user can have another number.
   chown -R --reference=../secrets secrets/*
-  # The restored cluster is shared only if it was shared then.
-  rm -rf ../secrets/certificate
+  # Without a certificate, the sharing ends. Otherwise everyone who was removed since the backup would get in again.
+  rm -rf ../secrets/certificate secrets/certificate
   mv secrets/* ../secrets/
 }
 

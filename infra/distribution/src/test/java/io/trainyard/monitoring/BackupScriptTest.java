@@ -57,13 +57,13 @@ class BackupScriptTest {
   }
 
   @Test
-  void theCertificateOfASharedClusterIsReplacedByThatOfTheBackup() throws IOException {
+  void aRestoreEndsTheSharingSoThatRemovedPeopleStayOut() throws IOException {
     Path key = write("new/secrets/certificate/key.p12", "new");
     write("old/secrets/certificate/key.p12", "old");
     assertThat(backup("old", "save >").exitCode()).isZero();
 
     assertThat(backup("new", "restore <").exitCode()).isZero();
-    assertThat(key).hasContent("old");
+    assertThat(key).doesNotExist();
   }
 
   @Test
