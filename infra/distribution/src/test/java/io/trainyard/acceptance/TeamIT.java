@@ -213,6 +213,8 @@ class TeamIT {
                 .inputs("baseline")
                 .runId())
         .isEqualTo(runs.get(0));
+    assertThatThrownBy(() -> alice.client().runs().remove(runs.get(0)))
+        .hasMessageContaining("belongs to host");
     assertThatThrownBy(() -> alice.client().datasets().remove("bob:fruits"))
         .hasMessageContaining("belongs to bob");
 
@@ -230,7 +232,8 @@ class TeamIT {
     assertThat(cluster.get("/api/v1/cluster/events").body())
         .contains(
             "host invited alice",
-            "alice was not allowed to delete bob:fruits",
+            "alice was not allowed to delete bob:fruits at",
+            "alice was not allowed to delete baseline (host) at",
             "alice deleted the dataset alice:fruits",
             "alice deleted the model of baseline");
   }

@@ -24,7 +24,7 @@ public final class LeaveCommand implements Callable<Integer> {
     if (Files.exists(console.ownHome().remoteClusterFile())) {
       guest.leaveRemote();
       console.print(
-          "You have left the cluster. Your runs and datasets stay there, and your invitation works again.");
+          "You have left the cluster. Your runs and datasets stay there, and your invitation works until it is revoked.");
       return ExitCode.OK;
     }
     JoinedCluster cluster = guest.cluster().orElse(null);

@@ -105,7 +105,8 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
       given.forEach(
           one -> query.add(kind, references.find(kind, one).map(Thing::reference).orElse(one)));
     }
-    String subject = thing.map(Thing::title).orElseGet(() -> titleOf(path));
+    String subject =
+        thing.map(found -> found.titleFor(caller.person())).orElseGet(() -> titleOf(path));
     refusal(route, caller, thing, path)
         .ifPresent(refusal -> refuse(route, caller, subject, refusal));
     if (route.caller() == Route.Caller.OWNER

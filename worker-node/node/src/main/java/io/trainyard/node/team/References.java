@@ -42,7 +42,18 @@ record References(Person person, RunRegistry registry, Datasets datasets, Upload
    * @param reference means this thing to everyone
    * @param title its name for people
    */
-  record Thing(String reference, String title, @Nullable String submittedBy) {}
+  record Thing(String reference, String title, @Nullable String submittedBy) {
+    /**
+     * Names can be equal, so that of another's thing is followed by its owner, unless it begins
+     * with that.
+     */
+    String titleFor(Person reader) {
+      String owner = Person.nameOf(submittedBy);
+      return reader.owns(submittedBy) || title.startsWith(owner + Person.SEPARATOR)
+          ? title
+          : title + " (" + owner + ")";
+    }
+  }
 
   /**
    * Returns empty if there is no such thing. Blocks only for a dataset.
