@@ -129,6 +129,7 @@ class BackupSourceTest {
     TrainyardHome home = new Homes(folder).with("second");
     assertThat(new Restore(home, backup).check().createdAt()).isEqualTo(NOW);
     restore(home, backup);
+    assertThat(home.sharingEndedFile()).exists();
     assertThat(filesIn(home.folder())).isEqualTo(filesIn(folder.resolve("first")));
     assertThat(Files.getLastModifiedTime(home.folder().resolve(BLOB)).toInstant())
         .isBeforeOrEqualTo(NOW);

@@ -45,13 +45,16 @@ public record Homes(Path folder) {
     }
   }
 
-  /** The content of all files by their paths, without locks and the access token. */
+  /**
+   * The content of all files by their paths, without locks, the access token and the mark of an
+   * ended sharing.
+   */
   public static Map<String, String> filesIn(Path root) throws IOException {
     Map<String, String> files = new TreeMap<>();
     try (Stream<Path> paths = Files.walk(root)) {
       for (Path path : paths.filter(Files::isRegularFile).toList()) {
         String name = root.relativize(path).toString().replace('\\', '/');
-        if (!name.matches(".*\\.lock|token|auth-header")) {
+        if (!name.matches(".*\\.lock|token|auth-header|sharing-ended")) {
           files.put(name, Files.readString(path));
         }
       }

@@ -167,6 +167,8 @@ public final class RequestJsonReader {
       case "run", "additional" -> "an object with settings";
       case "runs" -> "a whole number from 1 to " + SearchRequest.MAX_RUNS;
       case "minutes" -> "a whole number from 1 to " + SearchRequest.MAX_MINUTES;
+      case "role" -> "VIEWER, MEMBER or ADMIN";
+      case "maxBytes" -> "a whole number from 0";
       case "method" -> "ASHA, RANDOM or GRID";
       default ->
           HyperparameterCatalog.find(field).map(known -> known.type().allowed()).orElse("a text");
