@@ -10,7 +10,8 @@ routes:
     summary: Search for good hyperparameters
     description: >-
       Submits a search. Its trials are ordinary runs; the master starts one whenever a worker is
-      free and no other run waits. `space` has the hyperparameters to vary: a range such as
+      free and no other run waits, or in turn with the waiting runs of other people.
+      `space` has the hyperparameters to vary: a range such as
       `0.0001..0.01`, which is logarithmic if its ends differ by a factor of 10 or more, or options
       such as `0,0.2,0.5`; options that are lists are separated by a slash, such as `64,32/128`.
       `run` has what all trials have in common. With `auto` as `model`, the master chooses it as for
