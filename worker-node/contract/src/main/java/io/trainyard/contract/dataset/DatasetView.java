@@ -1,6 +1,7 @@
 package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.run.RunFieldLimits;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param version null for the first version
  * @param allowedChanges only in the list of a dataset's versions, and not from older masters
  * @param submittedBy the name of a person; null for the host
+ * @param boxLabel null unless the label is boxes
  */
 public record DatasetView(
     String id,
@@ -62,7 +64,8 @@ public record DatasetView(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TagLabel tagLabel,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable VersionInfo version,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable AllowedChanges allowedChanges,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String submittedBy) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String submittedBy,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BoxLabel boxLabel) {
   public DatasetView {
     itemShape = List.copyOf(itemShape);
     labels = List.copyOf(labels);
@@ -71,6 +74,66 @@ public record DatasetView(
     classItems = classItems == null ? List.of() : List.copyOf(classItems);
     otherNames = otherNames == null ? List.of() : List.copyOf(otherNames);
     textColumns = textColumns == null ? List.of() : List.copyOf(textColumns);
+  }
+
+  /** Creates the view of a dataset without boxes. */
+  public DatasetView(
+      String id,
+      String name,
+      String source,
+      boolean synthetic,
+      Instant storedAt,
+      List<Integer> itemShape,
+      int classes,
+      List<String> labels,
+      long trainingItems,
+      long validationItems,
+      long testItems,
+      int chunks,
+      long rawBytes,
+      long storedBytes,
+      int copies,
+      List<String> warnings,
+      String kind,
+      List<Long> classItems,
+      List<String> otherNames,
+      List<String> textColumns,
+      @Nullable NumberLabel numberLabel,
+      @Nullable Integer learnedColumns,
+      @Nullable Boolean foldsLearnAll,
+      @Nullable TagLabel tagLabel,
+      @Nullable VersionInfo version,
+      @Nullable AllowedChanges allowedChanges,
+      @Nullable String submittedBy) {
+    this(
+        id,
+        name,
+        source,
+        synthetic,
+        storedAt,
+        itemShape,
+        classes,
+        labels,
+        trainingItems,
+        validationItems,
+        testItems,
+        chunks,
+        rawBytes,
+        storedBytes,
+        copies,
+        warnings,
+        kind,
+        classItems,
+        otherNames,
+        textColumns,
+        numberLabel,
+        learnedColumns,
+        foldsLearnAll,
+        tagLabel,
+        version,
+        allowedChanges,
+        submittedBy,
+        null);
   }
 
   /** Creates the view of a dataset of the host. */
@@ -328,6 +391,7 @@ public record DatasetView(
         tagLabel,
         version,
         allowed,
-        submittedBy);
+        submittedBy,
+        boxLabel);
   }
 }

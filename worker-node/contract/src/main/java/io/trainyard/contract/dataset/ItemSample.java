@@ -1,6 +1,7 @@
 package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.detection.ObjectBox;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  *     line, they are restored from the item: rounded, and with gaps filled
  * @param recording set for a recording, whose values are the range of each channel
  * @param wav a clip of sound as a WAV file in base64: 16 bits, mono, 16 kHz
+ * @param boxes the objects of a picture, in fractions of its width and height; null unless the
+ *     label is boxes
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ItemSample(
@@ -36,11 +39,26 @@ public record ItemSample(
     @Nullable Long line,
     @Nullable Map<String, String> cells,
     @Nullable RecordingSample recording,
-    @Nullable String wav) {
+    @Nullable String wav,
+    @Nullable List<ObjectBox> boxes) {
   public ItemSample {
     cells = cells == null ? null : Collections.unmodifiableMap(new LinkedHashMap<>(cells));
     values = values == null ? null : List.copyOf(values);
     texts = texts == null ? null : Collections.unmodifiableMap(new LinkedHashMap<>(texts));
+  }
+
+  /** Creates an item without boxes. */
+  public ItemSample(
+      String label,
+      @Nullable String png,
+      @Nullable List<String> values,
+      @Nullable Map<String, String> texts,
+      @Nullable String file,
+      @Nullable Long line,
+      @Nullable Map<String, String> cells,
+      @Nullable RecordingSample recording,
+      @Nullable String wav) {
+    this(label, png, values, texts, file, line, cells, recording, wav, null);
   }
 
   /** Creates an item that is no clip. */

@@ -1,5 +1,6 @@
 package io.trainyard.contract.dataset;
 
+import io.trainyard.contract.detection.BoxLabel;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -8,10 +9,15 @@ public enum LabelKind {
   CLASSES,
   NUMBER,
   /** Released clients cannot read this constant, so no answer of the master has it. */
-  TAGS;
+  TAGS,
+  /** Like {@link #TAGS}, it is in no answer. */
+  BOXES;
 
   /** What data with this preparation predicts. Data without one has classes. */
   public static LabelKind of(@Nullable Preparation preparation) {
+    if (BoxLabel.of(preparation) != null) {
+      return BOXES;
+    }
     if (TagLabel.of(preparation) != null) {
       return TAGS;
     }

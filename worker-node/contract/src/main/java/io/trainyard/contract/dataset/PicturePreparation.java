@@ -3,6 +3,7 @@ package io.trainyard.contract.dataset;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.Preparation.FolderUse;
 import io.trainyard.contract.dataset.picture.PictureStyle;
+import io.trainyard.contract.detection.BoxLabel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param table null unless the pictures were the rows of a table
  * @param style null unless the pictures show drawings or objects on a plain background, and in
  *     older datasets
+ * @param boxLabel null unless the label is boxes
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PicturePreparation(
@@ -23,12 +25,24 @@ public record PicturePreparation(
     @Nullable NumberLabel numberLabel,
     @Nullable TagLabel tagLabel,
     @Nullable PictureColumns table,
-    @Nullable PictureStyle style)
+    @Nullable PictureStyle style,
+    @Nullable BoxLabel boxLabel)
     implements Preparation {
   public PicturePreparation {
     if (white != null && white < 1) {
       throw new IllegalArgumentException("white must be positive, not " + white);
     }
+  }
+
+  /** Creates a preparation for pictures without boxes. */
+  public PicturePreparation(
+      Fit fit,
+      @Nullable Integer white,
+      @Nullable NumberLabel numberLabel,
+      @Nullable TagLabel tagLabel,
+      @Nullable PictureColumns table,
+      @Nullable PictureStyle style) {
+    this(fit, white, numberLabel, tagLabel, table, style, null);
   }
 
   /** Creates a preparation for pictures that are files. */
@@ -57,11 +71,11 @@ public record PicturePreparation(
 
   /** Returns a copy for pictures that came from these columns. */
   public PicturePreparation from(@Nullable PictureColumns columns) {
-    return new PicturePreparation(fit, white, numberLabel, tagLabel, columns, style);
+    return new PicturePreparation(fit, white, numberLabel, tagLabel, columns, style, boxLabel);
   }
 
   public PicturePreparation with(PictureStyle measured) {
-    return new PicturePreparation(fit, white, numberLabel, tagLabel, table, measured);
+    return new PicturePreparation(fit, white, numberLabel, tagLabel, table, measured, boxLabel);
   }
 
   /** How a picture of another size or shape is fitted. */

@@ -2,6 +2,7 @@ package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.forecast.Horizon;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +53,11 @@ public sealed interface Preparation
 
   /** Returns null unless the label is tags. */
   default @Nullable TagLabel tagLabel() {
+    return null;
+  }
+
+  /** Returns null unless the label is boxes. */
+  default @Nullable BoxLabel boxLabel() {
     return null;
   }
 

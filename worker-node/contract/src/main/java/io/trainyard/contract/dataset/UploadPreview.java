@@ -1,6 +1,7 @@
 package io.trainyard.contract.dataset;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.forecast.Horizon;
 import io.trainyard.contract.forecast.SeriesPreview;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param foldsLearnAll as in {@link DatasetView}
  * @param horizon set for a forecast, whose items are the examples for its network and not the rows
  * @param series set for a forecast
+ * @param boxLabel null unless the label is boxes
  */
 public record UploadPreview(
     String kind,
@@ -46,7 +48,8 @@ public record UploadPreview(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean foldsLearnAll,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Horizon horizon,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TagLabel tagLabel,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SeriesPreview series) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SeriesPreview series,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BoxLabel boxLabel) {
   public static final int FAULTS_SHOWN = 20;
 
   /** Creates the preview of an upload without a table. */
@@ -86,6 +89,46 @@ public record UploadPreview(
     // Older JSON lacks these two.
     tableColumns = tableColumns == null ? List.of() : List.copyOf(tableColumns);
     dataWarnings = dataWarnings == null ? List.of() : List.copyOf(dataWarnings);
+  }
+
+  /** Creates the preview of an upload without boxes. */
+  public UploadPreview(
+      String kind,
+      List<Integer> itemShape,
+      List<String> columns,
+      long items,
+      long testItems,
+      List<ClassCount> balance,
+      long faults,
+      List<DatasetFault> firstFaults,
+      List<String> warnings,
+      List<ItemSample> samples,
+      List<ColumnPreview> tableColumns,
+      @Nullable NumberLabel numberLabel,
+      List<DataWarning> dataWarnings,
+      @Nullable Boolean foldsLearnAll,
+      @Nullable Horizon horizon,
+      @Nullable TagLabel tagLabel,
+      @Nullable SeriesPreview series) {
+    this(
+        kind,
+        itemShape,
+        columns,
+        items,
+        testItems,
+        balance,
+        faults,
+        firstFaults,
+        warnings,
+        samples,
+        tableColumns,
+        numberLabel,
+        dataWarnings,
+        foldsLearnAll,
+        horizon,
+        tagLabel,
+        series,
+        null);
   }
 
   /** Creates a preview without a sample of series. */

@@ -202,6 +202,7 @@ public enum ReasonCode {
   SETTING_NEEDS_NUMBER,
   /** The label is tags (key). */
   SETTING_NOT_WITH_TAGS,
+  SETTING_NOT_WITH_BOXES,
   /** A search varies the hyperparameter, but has fewer than two values for it (its key). */
   SETTING_NEEDS_VALUES,
   /** A search has a range for a hyperparameter that needs single values (its key). */

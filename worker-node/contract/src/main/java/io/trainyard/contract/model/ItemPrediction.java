@@ -1,6 +1,7 @@
 package io.trainyard.contract.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.detection.PredictedObjects;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param notes about cells of this row that were unreadable or filled, one sentence each; null if
  *     there are none
  * @param tags set if the label is tags; {@code classes} then has all tags, the given ones first
+ * @param objects set if the label is boxes; {@code classes} is then empty
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ItemPrediction(
@@ -29,11 +31,26 @@ public record ItemPrediction(
     @Nullable Boolean unfamiliar,
     @Nullable List<UnfamiliarCell> unfamiliarCells,
     @Nullable List<String> notes,
-    @Nullable PredictedTags tags) {
+    @Nullable PredictedTags tags,
+    @Nullable PredictedObjects objects) {
   public ItemPrediction {
     classes = List.copyOf(classes);
     unfamiliarCells = Remarks.unlessEmpty(unfamiliarCells);
     notes = Remarks.unlessEmpty(notes);
+  }
+
+  /** A prediction without boxes. */
+  public ItemPrediction(
+      String item,
+      List<ClassProbability> classes,
+      @Nullable PictureUse picture,
+      @Nullable String error,
+      @Nullable PredictedNumber number,
+      @Nullable Boolean unfamiliar,
+      @Nullable List<UnfamiliarCell> unfamiliarCells,
+      @Nullable List<String> notes,
+      @Nullable PredictedTags tags) {
+    this(item, classes, picture, error, number, unfamiliar, unfamiliarCells, notes, tags, null);
   }
 
   /** The prediction of a class or a number. */

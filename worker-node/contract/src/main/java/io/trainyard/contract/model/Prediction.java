@@ -1,6 +1,7 @@
 package io.trainyard.contract.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.run.ModelType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param unfamiliar whether the item is unlike the training data; null if the model cannot tell
  * @param unfamiliarCells the first few cells that make a row unfamiliar; null if there are none
  * @param tags set if the label is tags; {@code classes} then has all tags, the given ones first
+ * @param objects set if the label is boxes; {@code classes} is then empty
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Prediction(
@@ -42,11 +44,50 @@ public record Prediction(
     @Nullable PredictedNumber number,
     @Nullable Boolean unfamiliar,
     @Nullable List<UnfamiliarCell> unfamiliarCells,
-    @Nullable PredictedTags tags) {
+    @Nullable PredictedTags tags,
+    @Nullable PredictedObjects objects) {
   public Prediction {
     classes = List.copyOf(classes);
     notes = Remarks.unlessEmpty(notes);
     unfamiliarCells = Remarks.unlessEmpty(unfamiliarCells);
+  }
+
+  /** A prediction without boxes. */
+  public Prediction(
+      String runId,
+      @Nullable String runName,
+      ModelType model,
+      Stage stage,
+      String blobId,
+      int epoch,
+      long iteration,
+      List<ClassProbability> classes,
+      @Nullable PictureUse picture,
+      double milliseconds,
+      boolean loaded,
+      @Nullable List<String> notes,
+      @Nullable PredictedNumber number,
+      @Nullable Boolean unfamiliar,
+      @Nullable List<UnfamiliarCell> unfamiliarCells,
+      @Nullable PredictedTags tags) {
+    this(
+        runId,
+        runName,
+        model,
+        stage,
+        blobId,
+        epoch,
+        iteration,
+        classes,
+        picture,
+        milliseconds,
+        loaded,
+        notes,
+        number,
+        unfamiliar,
+        unfamiliarCells,
+        tags,
+        null);
   }
 
   /** The prediction of a class or a number. */

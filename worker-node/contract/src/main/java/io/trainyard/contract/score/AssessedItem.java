@@ -2,6 +2,7 @@ package io.trainyard.contract.score;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.detection.ObjectBox;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param probability of the predicted class; null for a number and for tags
  * @param similar for a picture, the training pictures that are most like it; only the first {@value
  *     Assessment#DEFAULT_ITEMS} items of a list have them
+ * @param boxes the found, missed and invented objects, in fractions of the item's width and height;
+ *     null unless the label is boxes
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AssessedItem(
@@ -21,11 +24,22 @@ public record AssessedItem(
     String actual,
     String predicted,
     @Nullable Double probability,
-    List<Place> similar) {
+    List<Place> similar,
+    @Nullable List<ObjectBox> boxes) {
 
   public AssessedItem {
     Objects.requireNonNull(place);
     similar = List.copyOf(similar);
+  }
+
+  /** Creates an item without boxes. */
+  public AssessedItem(
+      Place place,
+      String actual,
+      String predicted,
+      @Nullable Double probability,
+      List<Place> similar) {
+    this(place, actual, predicted, probability, similar, null);
   }
 
   /**

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param threshold for a tag: the lowest probability at which it is predicted
  * @param sureness for a tag that was given: its mean probability there. Well calibrated, that is
  *     near the precision
+ * @param ap50 for objects: the average precision at an IoU of 0.5. The items are then objects
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ClassFigures(
@@ -25,7 +26,21 @@ public record ClassFigures(
     @Nullable Double precision,
     @Nullable Double recall,
     @Nullable Double threshold,
-    @Nullable Double sureness) {
+    @Nullable Double sureness,
+    @Nullable Double ap50) {
+
+  /** The figures of a class or tag. */
+  public ClassFigures(
+      String name,
+      long items,
+      long correct,
+      long predicted,
+      @Nullable Double precision,
+      @Nullable Double recall,
+      @Nullable Double threshold,
+      @Nullable Double sureness) {
+    this(name, items, correct, predicted, precision, recall, threshold, sureness, null);
+  }
 
   /** The figures of a class. */
   public ClassFigures(

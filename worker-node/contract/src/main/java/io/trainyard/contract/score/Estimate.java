@@ -2,6 +2,7 @@ package io.trainyard.contract.score;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.detection.DetectionRates;
 import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.internal.text.VerdictSentences;
 import java.util.List;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  *     guesses the mean
  * @param atThreshold only for a run or model with a stored threshold. The other fields are those
  *     without it, by which runs are ranked
+ * @param boxes only for boxes. The value and its interval are then the mAP50, although the metric
+ *     is named {@code accuracy} for released clients; the items are pictures
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Estimate(
@@ -48,7 +51,8 @@ public record Estimate(
     @Nullable ChangedScore changed,
     @Nullable RareClass rare,
     @Nullable Sums sums,
-    @Nullable Estimate atThreshold) {
+    @Nullable Estimate atThreshold,
+    @Nullable DetectionRates boxes) {
 
   public Estimate {
     if (metric == null
@@ -57,6 +61,40 @@ public record Estimate(
       throw new IllegalArgumentException(
           "an estimate of " + value + " from " + low + " to " + high);
     }
+  }
+
+  /** An estimate that is not of boxes. */
+  public Estimate(
+      String metric,
+      double value,
+      double low,
+      double high,
+      double baseline,
+      long items,
+      @Nullable Double rmse,
+      @Nullable Double r2,
+      @Nullable ForecastSpan span,
+      @Nullable TagRates tags,
+      @Nullable ChangedScore changed,
+      @Nullable RareClass rare,
+      @Nullable Sums sums,
+      @Nullable Estimate atThreshold) {
+    this(
+        metric,
+        value,
+        low,
+        high,
+        baseline,
+        items,
+        rmse,
+        r2,
+        span,
+        tags,
+        changed,
+        rare,
+        sums,
+        atThreshold,
+        null);
   }
 
   /** An estimate that is not of a skewed amount. */
@@ -282,8 +320,8 @@ public record Estimate(
 
   /** Throws an IllegalArgumentException for a metric that this version does not know. */
   public Score score() {
-    if (tags != null) {
-      return ScoreMetric.F1.of(value);
+    if (tags != null || boxes != null) {
+      return shareOf(this).of(value);
     }
     return Stream.of(ScoreMetric.values())
         .filter(known -> known.word().equals(metric))
@@ -295,6 +333,9 @@ public record Estimate(
 
   /** What the fields for the accuracy measure in a record that has this estimate. */
   public static ScoreMetric shareOf(@Nullable Estimate estimate) {
+    if (estimate != null && estimate.boxes != null) {
+      return ScoreMetric.MAP50;
+    }
     return estimate == null || estimate.tags == null ? ScoreMetric.ACCURACY : ScoreMetric.F1;
   }
 

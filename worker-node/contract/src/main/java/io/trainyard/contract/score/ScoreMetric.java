@@ -16,7 +16,9 @@ public enum ScoreMetric {
    * The micro F1 of tags. Released clients know no other share than the accuracy, so records store
    * it in the fields for that; see {@link Score#as}.
    */
-  F1(Comparator.reverseOrder(), true);
+  F1(Comparator.reverseOrder(), true),
+  /** The mean average precision of boxes at an IoU of 0.5. Records store it like {@link #F1}. */
+  MAP50(Comparator.reverseOrder(), true);
 
   @SuppressWarnings("ImmutableEnumChecker") // Both comparators have no state.
   private final Comparator<Double> bestFirst;

@@ -19,6 +19,8 @@ public sealed interface LabelCodec {
     return switch (LabelKind.of(manifest.preparation())) {
       case CLASSES -> new ClassIndex(manifest.classes());
       case TAGS -> new Tags(manifest.classes());
+      case BOXES ->
+          throw new IllegalArgumentException("a dataset with boxes lacks the size of its labels");
       case NUMBER ->
           new Level(Objects.requireNonNull(NumberLabel.of(manifest.preparation())).levels());
     };

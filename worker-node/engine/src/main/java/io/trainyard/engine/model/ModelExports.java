@@ -24,6 +24,7 @@ public final class ModelExports {
   public static LabelExport label(ModelProvenance model, @Nullable Double threshold) {
     return switch (LabelKind.of(model.preparation())) {
       case CLASSES -> new ClassificationExport(model.labels(), threshold);
+      case BOXES -> throw new UnsupportedOperationException("SKELETON");
       case TAGS -> new MultiLabelExport(model.labels(), model.calibration());
       case NUMBER ->
           new RegressionExport(

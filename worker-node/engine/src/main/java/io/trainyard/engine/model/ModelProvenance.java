@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  *     of 1 / temperature, and then they are normalised; null if they are not calibrated
  * @param tags the calibration and threshold of each tag; null for other labels, and in checkpoints
  * @param shift see {@link Calibration#shift}
+ * @param boxThreshold see {@link Calibration#boxThreshold}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ModelProvenance(
@@ -61,7 +62,8 @@ public record ModelProvenance(
     @Nullable Integer networks,
     @Nullable Double temperature,
     @Nullable List<PlattScaling> tags,
-    @Nullable Double shift) {
+    @Nullable Double shift,
+    @Nullable Double boxThreshold) {
   /** This limit for files is above the number of folds that any run can have. */
   public static final int MAX_NETWORKS = 32;
 
@@ -87,6 +89,9 @@ public record ModelProvenance(
     if (shift != null
         && !(Double.isFinite(shift) && LabelKind.of(preparation) == LabelKind.NUMBER)) {
       throw new IllegalArgumentException("a shift of " + shift);
+    }
+    if (boxThreshold != null && !(boxThreshold > 0 && boxThreshold < 1)) {
+      throw new IllegalArgumentException("a threshold of " + boxThreshold);
     }
     if (labels.size() != classes) {
       throw new IllegalArgumentException(labels.size() + " labels for " + classes + " classes");
@@ -122,7 +127,8 @@ public record ModelProvenance(
         /* networks= */ null,
         /* temperature= */ null,
         /* tags= */ null,
-        /* shift= */ null);
+        /* shift= */ null,
+        /* boxThreshold= */ null);
   }
 
   public ModelProvenance withProgress(Hyperparameters effective, int epochs, int iterations) {
@@ -149,7 +155,7 @@ public record ModelProvenance(
   }
 
   public ModelProvenance withMargin(@Nullable Double measured) {
-    return with(new Calibration(temperature, measured, tags, shift));
+    return with(new Calibration(temperature, measured, tags, shift, boxThreshold));
   }
 
   public ModelProvenance withNetworks(int count) {
@@ -162,7 +168,7 @@ public record ModelProvenance(
   }
 
   public Calibration calibration() {
-    return new Calibration(temperature, margin, tags, shift);
+    return new Calibration(temperature, margin, tags, shift, boxThreshold);
   }
 
   public int networkCount() {
@@ -213,7 +219,8 @@ public record ModelProvenance(
         networks,
         calibration.temperature(),
         calibration.tags(),
-        calibration.shift());
+        calibration.shift(),
+        calibration.boxThreshold());
   }
 
   /** Returns the target of a regression model, without the cost of building its {@link #layout}. */

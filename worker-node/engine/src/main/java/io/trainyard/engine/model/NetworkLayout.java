@@ -102,6 +102,7 @@ public record NetworkLayout(
                   labelSmoothing(
                       architecture,
                       hyperparameters.get(HyperparameterCatalog.LABEL_SMOOTHING, model)));
+          case BOXES -> throw new UnsupportedOperationException("SKELETON");
           case TAGS -> new MultiLabelTarget(classes);
           case NUMBER ->
               RegressionTarget.of(

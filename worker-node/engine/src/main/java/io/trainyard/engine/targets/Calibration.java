@@ -14,12 +14,24 @@ import org.jspecify.annotations.Nullable;
  * @param tags the Platt scaling of each tag; null unless the model is multi-label
  * @param shift the bias correction that is added to a regression output, so that the predictions
  *     add up to the total of the labels; null if there is none
+ * @param boxThreshold the lowest probability of a predicted box; null unless the model detects
+ *     objects
  */
 public record Calibration(
     @Nullable Double temperature,
     @Nullable Double margin,
     @Nullable List<PlattScaling> tags,
-    @Nullable Double shift) {
+    @Nullable Double shift,
+    @Nullable Double boxThreshold) {
+
+  /** Creates a calibration that is not for boxes. */
+  public Calibration(
+      @Nullable Double temperature,
+      @Nullable Double margin,
+      @Nullable List<PlattScaling> tags,
+      @Nullable Double shift) {
+    this(temperature, margin, tags, shift, null);
+  }
 
   public static final Calibration NONE =
       new Calibration(/* temperature= */ null, /* margin= */ null, /* tags= */ null);

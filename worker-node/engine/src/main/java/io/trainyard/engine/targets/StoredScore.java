@@ -11,6 +11,7 @@ import io.trainyard.contract.score.ScoreMetric;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Stores a score in the JSON field "accuracy", as released checkpoints do. An accuracy is a plain
@@ -28,7 +29,7 @@ public @interface StoredScore {
     public Object convert(Score score) {
       return switch (score.metric()) {
         case ACCURACY -> score.value();
-        case ERROR, F1 -> Map.of(score.metric().word(), score.value());
+        case ERROR, F1, MAP50 -> Map.of(score.metric().word(), score.value());
         case LOSS -> throw new IllegalArgumentException("checkpoints have no field for " + score);
       };
     }
@@ -39,7 +40,10 @@ public @interface StoredScore {
     @Override
     public Score convert(JsonNode stored) {
       ScoreMetric namedMetric =
-          stored.has(ScoreMetric.F1.word()) ? ScoreMetric.F1 : ScoreMetric.ERROR;
+          Stream.of(ScoreMetric.F1, ScoreMetric.MAP50)
+              .filter(share -> stored.has(share.word()))
+              .findFirst()
+              .orElse(ScoreMetric.ERROR);
       ScoreMetric metric = stored.isObject() ? namedMetric : ScoreMetric.ACCURACY;
       JsonNode number = stored.isObject() ? stored.path(metric.word()) : stored;
       double value = number.isNumber() ? number.doubleValue() : Double.NaN;

@@ -193,6 +193,7 @@ final class AssessmentBenchmark {
             null,
             null,
             null,
+            null,
             null);
     Function<String, SplitData> data =
         splits.andThen(items -> AssessedTraining.split(items, model));

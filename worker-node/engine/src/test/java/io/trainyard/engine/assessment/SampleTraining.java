@@ -157,6 +157,7 @@ final class SampleTraining {
         null,
         null,
         null,
+        null,
         null);
   }
 

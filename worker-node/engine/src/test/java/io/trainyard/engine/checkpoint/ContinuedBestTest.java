@@ -171,6 +171,7 @@ class ContinuedBestTest {
             null,
             null,
             null,
+            null,
             null);
     try {
       TrainingCheckpoint checkpoint = TrainingCheckpoint.of("run-1", 1, provenance, state);

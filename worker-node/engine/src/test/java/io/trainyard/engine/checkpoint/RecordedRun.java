@@ -104,6 +104,7 @@ final class RecordedRun {
         null,
         null,
         null,
+        null,
         null);
   }
 

@@ -130,6 +130,7 @@ class ChosenNetworksTest {
         null,
         null,
         null,
+        null,
         null);
   }
 }

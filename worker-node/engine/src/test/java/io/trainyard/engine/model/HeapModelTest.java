@@ -72,6 +72,7 @@ class HeapModelTest {
             null,
             null,
             null,
+            null,
             null);
     List<Network> networks =
         Stream.generate(() -> Network.initialise(provenance.layout(), settings))

@@ -101,6 +101,7 @@ class ModelFileTest {
         null,
         null,
         null,
+        null,
         null);
   }
 

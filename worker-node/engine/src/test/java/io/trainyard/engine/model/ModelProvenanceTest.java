@@ -57,6 +57,7 @@ class ModelProvenanceTest {
             null,
             null,
             null,
+            null,
             null);
 
     assertThatIllegalArgumentException().isThrownBy(provenance::layout);

@@ -112,6 +112,7 @@ final class TrainedSamples {
         null,
         null,
         null,
+        null,
         null);
   }
 }

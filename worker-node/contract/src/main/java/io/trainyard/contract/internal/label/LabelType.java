@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.run.HyperparameterDefinition;
@@ -17,10 +18,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What a dataset or model predicts, and how its labels and answers are written. Immutable. */
-public sealed interface LabelType permits OneClass, OneNumber, TagSet {
+public sealed interface LabelType permits BoxSet, OneClass, OneNumber, TagSet {
   /** Data without a preparation has classes. The only name of a number is that of its column. */
   static LabelType of(@Nullable Preparation preparation, List<String> names) {
-    return of(NumberLabel.of(preparation), TagLabel.of(preparation), names);
+    return of(
+        NumberLabel.of(preparation), TagLabel.of(preparation), BoxLabel.of(preparation), names);
   }
 
   static LabelType of(DatasetManifest dataset) {
@@ -28,13 +30,14 @@ public sealed interface LabelType permits OneClass, OneNumber, TagSet {
   }
 
   static LabelType of(DatasetView dataset) {
-    return of(dataset.numberLabel(), dataset.tagLabel(), dataset.labels());
+    return of(dataset.numberLabel(), dataset.tagLabel(), dataset.boxLabel(), dataset.labels());
   }
 
   static LabelType of(UploadPreview upload) {
     return of(
         upload.numberLabel(),
         upload.tagLabel(),
+        upload.boxLabel(),
         upload.balance().stream().map(ClassCount::name).toList());
   }
 
@@ -43,7 +46,13 @@ public sealed interface LabelType permits OneClass, OneNumber, TagSet {
   }
 
   private static LabelType of(
-      @Nullable NumberLabel number, @Nullable TagLabel tags, List<String> names) {
+      @Nullable NumberLabel number,
+      @Nullable TagLabel tags,
+      @Nullable BoxLabel boxes,
+      List<String> names) {
+    if (boxes != null) {
+      return new BoxSet(names, boxes);
+    }
     if (number != null) {
       return new OneNumber(String.join("", names), number);
     }

@@ -61,7 +61,7 @@ public class NumberFormats {
   /** Shows a measured score: "98.71 %" for an accuracy, "12,412" for an error. */
   public String score(Score score) {
     return switch (score.metric()) {
-      case ACCURACY, F1 -> percent(score.value(), 2);
+      case ACCURACY, F1, MAP50 -> percent(score.value(), 2);
       case LOSS -> loss(score.value());
       case ERROR -> amount(score.value());
     };

@@ -73,6 +73,7 @@ final class FoldContents {
             null,
             null,
             null,
+            null,
             null);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     CheckpointFile.write(TrainingCheckpoint.of("run", 1, submitted, state), bytes);

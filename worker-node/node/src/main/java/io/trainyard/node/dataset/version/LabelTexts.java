@@ -35,6 +35,7 @@ public record LabelTexts(DatasetManifest manifest) {
     return switch (kind()) {
       case CLASSES -> manifest.labels().get(chunk.label(item));
       case NUMBER -> Double.toString(chunk.labelValue(item, 0));
+      case BOXES -> throw new UnsupportedOperationException("SKELETON");
       case TAGS ->
           joined(
               IntStream.range(0, manifest.classes())
@@ -48,6 +49,7 @@ public record LabelTexts(DatasetManifest manifest) {
     return switch (kind()) {
       case CLASSES -> List.of(label);
       case NUMBER -> manifest.labels();
+      case BOXES -> throw new UnsupportedOperationException("SKELETON");
       case TAGS -> TagCells.split(label);
     };
   }

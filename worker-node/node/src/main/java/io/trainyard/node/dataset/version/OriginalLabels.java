@@ -97,6 +97,7 @@ public final class OriginalLabels {
         switch (texts.kind()) {
           case NUMBER -> Optional.of(label);
           case CLASSES -> kept.findFirst();
+          case BOXES -> throw new UnsupportedOperationException("SKELETON");
           case TAGS -> Optional.of(kept.collect(Collectors.joining(TagLabel.JOINER)));
         };
     return present.map(text -> texts.values(text, indices));

@@ -146,6 +146,7 @@ final class VersionLayout implements IndexedItems {
   public LabelCodec labelCodec() {
     return switch (texts.kind()) {
       case CLASSES -> new LabelCodec.ClassIndex(classes());
+      case BOXES -> throw new UnsupportedOperationException("SKELETON");
       case TAGS -> new LabelCodec.Tags(classes());
       case NUMBER -> LabelCodec.of(before);
     };

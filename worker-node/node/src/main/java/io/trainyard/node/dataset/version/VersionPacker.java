@@ -202,6 +202,7 @@ record VersionPacker(
     Target target =
         switch (texts.kind()) {
           case CLASSES -> new ClassificationTarget(first.classes(), 0);
+          case BOXES -> throw new UnsupportedOperationException("SKELETON");
           case TAGS -> new MultiLabelTarget(first.classes());
           case NUMBER ->
               new RegressionTarget(Objects.requireNonNull(NumberLabel.of(first.preparation())));

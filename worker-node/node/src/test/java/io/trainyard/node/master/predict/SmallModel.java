@@ -67,6 +67,7 @@ public final class SmallModel {
             null,
             null,
             null,
+            null,
             null);
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     ModelFile.write(
@@ -114,6 +115,7 @@ public final class SmallModel {
         10,
         SoftwareVersions.current(),
         preparation,
+        null,
         null,
         null,
         null,

@@ -64,6 +64,7 @@ public final class LargeNetworkMain implements TrainingListener {
           null,
           null,
           null,
+          null,
           null);
 
   private LargeNetworkMain(Path folder) {

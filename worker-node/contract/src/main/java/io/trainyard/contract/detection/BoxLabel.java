@@ -1,0 +1,22 @@
+package io.trainyard.contract.detection;
+
+import io.trainyard.contract.dataset.Preparation;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A label that is any number of boxes, each with a class. The labels of the dataset are the names
+ * of the classes, and the items of a class are its boxes. For splits, all items count as class 0.
+ *
+ * @param format how the boxes were written, such as "COCO" or "YOLO"
+ */
+public record BoxLabel(String format) {
+  public BoxLabel {
+    Objects.requireNonNull(format);
+  }
+
+  /** The label of data with this preparation; null unless it is boxes. */
+  public static @Nullable BoxLabel of(@Nullable Preparation preparation) {
+    return preparation == null ? null : preparation.boxLabel();
+  }
+}
