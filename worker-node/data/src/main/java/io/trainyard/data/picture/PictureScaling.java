@@ -17,16 +17,10 @@ final class PictureScaling {
   }
 
   private static RgbPixels pad(PictureSize size, RgbPixels picture) {
-    double scale =
-        Math.min(
-            (double) size.rows() / picture.rows(), (double) size.columns() / picture.columns());
-    int rows = Math.max(1, Math.min(size.rows(), (int) Math.round(picture.rows() * scale)));
-    int columns =
-        Math.max(1, Math.min(size.columns(), (int) Math.round(picture.columns() * scale)));
-    RgbPixels scaled = resize(new PictureSize(rows, columns), picture);
-    return rows == size.rows() && columns == size.columns()
-        ? scaled
-        : scaled.centredIn(size.rows(), size.columns());
+    PictureSize inner =
+        PaddedPicture.scaledSize(new PictureSize(picture.rows(), picture.columns()), size);
+    RgbPixels scaled = resize(inner, picture);
+    return inner.equals(size) ? scaled : scaled.centredIn(size.rows(), size.columns());
   }
 
   /** Scales width and height independently, so the proportions may change. */
