@@ -7,6 +7,7 @@ import io.trainyard.client.http.Multipart;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.SampleList;
+import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.HeardClip;
@@ -53,19 +54,19 @@ public final class ModelsClient {
   private final Calls calls;
 
   /** Query parameters of predictions. */
-  private final Map<String, Boolean> options;
+  private final Map<String, Object> options;
 
   ModelsClient(Calls calls) {
     this(calls, Map.of());
   }
 
-  private ModelsClient(Calls calls, Map<String, Boolean> options) {
+  private ModelsClient(Calls calls, Map<String, Object> options) {
     this.calls = calls;
     this.options = options;
   }
 
-  private ModelsClient with(String option, @Nullable Boolean value) {
-    Map<String, Boolean> all = new HashMap<>(options);
+  private ModelsClient with(String option, @Nullable Object value) {
+    Map<String, Object> all = new HashMap<>(options);
     all.compute(option, (name, before) -> value);
     return new ModelsClient(calls, all);
   }
@@ -101,6 +102,16 @@ public final class ModelsClient {
   /** A client to which a forecast answers with the total of each series, in place of its steps. */
   public ModelsClient totals() {
     return with("totals", true);
+  }
+
+  /**
+   * Returns a client to which a detector answers with the boxes of at least this probability. Other
+   * models refuse its predictions.
+   *
+   * @param threshold from {@value PredictedObjects#MIN_THRESHOLD} to 1
+   */
+  public ModelsClient withThreshold(double threshold) {
+    return with("threshold", threshold);
   }
 
   public ModelList list() {
@@ -307,7 +318,7 @@ public final class ModelsClient {
 
   private Call predictions(String model) {
     Call call = Call.of(Route.MODEL_PREDICTIONS, model).asRepeatable().within(MANY_PREDICTIONS);
-    return withOptions(call, "totals", "remarks", PROBABILITIES, "strict", "dayFirst");
+    return withOptions(call, "totals", "remarks", PROBABILITIES, "strict", "dayFirst", "threshold");
   }
 
   private Call withOptions(Call call, String... names) {
@@ -329,7 +340,7 @@ public final class ModelsClient {
 
   private Prediction sendPrediction(Call call) {
     return calls.json(
-        withOptions(call, "strict", "dayFirst").within(PREDICTION).asRepeatable(),
+        withOptions(call, "strict", "dayFirst", "threshold").within(PREDICTION).asRepeatable(),
         Prediction.class);
   }
 

@@ -1,6 +1,8 @@
 package io.trainyard.contract.detection;
 
 import io.trainyard.contract.internal.label.BoxSet;
+import io.trainyard.contract.model.ClassProbability;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -23,6 +25,26 @@ public record PredictedObjects(List<ObjectBox> boxes, double threshold, double m
 
   public PredictedObjects {
     boxes = List.copyOf(boxes);
+  }
+
+  /**
+   * Returns the cells of {@link #COLUMNS} for each box, or one row of empty cells without boxes.
+   */
+  public List<List<String>> rows() {
+    return boxes.isEmpty()
+        ? List.of(Collections.nCopies(COLUMNS.size(), ""))
+        : boxes.stream().map(PredictedObjects::cells).toList();
+  }
+
+  private static List<String> cells(ObjectBox box) {
+    Double probability = box.probability();
+    return List.of(
+        box.label(),
+        probability == null ? "" : new ClassProbability(0, box.label(), probability).shortText(),
+        Double.toString(box.xmin()),
+        Double.toString(box.ymin()),
+        Double.toString(box.xmax()),
+        Double.toString(box.ymax()));
   }
 
   /** Returns the answer for a higher threshold. */

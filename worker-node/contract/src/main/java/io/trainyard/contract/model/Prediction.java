@@ -218,7 +218,8 @@ public record Prediction(
         number,
         unfamiliar,
         unfamiliarCells,
-        tags);
+        tags,
+        objects);
   }
 
   public enum Stage {

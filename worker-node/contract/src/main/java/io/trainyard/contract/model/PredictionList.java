@@ -114,6 +114,7 @@ public record PredictionList(
         item.number(),
         item.unfamiliar(),
         item.unfamiliarCells(),
-        item.tags());
+        item.tags(),
+        item.objects());
   }
 }
