@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param predictsTags true if the label is tags, otherwise null. Released clients could not read
  *     that in {@code predict}
  * @param submittedBy the name of a person; null for the host
+ * @param predictsBoxes true if the label is boxes, otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunSpec(
@@ -32,7 +33,8 @@ public record RunSpec(
     @Nullable LabelKind predict,
     @Nullable Boolean newerDataset,
     @Nullable Boolean predictsTags,
-    @Nullable String submittedBy) {
+    @Nullable String submittedBy,
+    @Nullable Boolean predictsBoxes) {
   public RunSpec {
     tags = List.copyOf(tags);
   }
@@ -60,6 +62,7 @@ public record RunSpec(
         predict,
         newerDataset,
         predictsTags,
+        null,
         null);
   }
 
@@ -138,18 +141,20 @@ public record RunSpec(
 
   /** Returns a copy that records what is predicted. */
   public RunSpec withPredict(@Nullable LabelKind kind) {
-    boolean ofTags = kind == LabelKind.TAGS;
-    return withData(ofTags ? null : kind, newerDataset, ofTags ? true : null);
+    return withData(kind, newerDataset);
   }
 
   /** What {@link #withPredict} was given. */
   public @Nullable LabelKind labelKind() {
+    if (predictsBoxes != null) {
+      return LabelKind.BOXES;
+    }
     return predictsTags == null ? predict : LabelKind.TAGS;
   }
 
   /** Returns a copy that records whether older workers would misread its dataset. */
   public RunSpec withNewerDataset(@Nullable Boolean has) {
-    return withData(predict, has, predictsTags);
+    return withData(labelKind(), has);
   }
 
   /** Returns a copy that belongs to this person; null stands for the host. */
@@ -165,7 +170,8 @@ public record RunSpec(
         predict,
         newerDataset,
         predictsTags,
-        person);
+        person,
+        predictsBoxes);
   }
 
   private RunSpec with(@Nullable String title, String ref, @Nullable ModelChoice why) {
@@ -180,11 +186,13 @@ public record RunSpec(
         predict,
         newerDataset,
         predictsTags,
-        submittedBy);
+        submittedBy,
+        predictsBoxes);
   }
 
-  private RunSpec withData(
-      @Nullable LabelKind kind, @Nullable Boolean newer, @Nullable Boolean ofTags) {
+  private RunSpec withData(@Nullable LabelKind kind, @Nullable Boolean newer) {
+    boolean ofTags = kind == LabelKind.TAGS;
+    boolean ofBoxes = kind == LabelKind.BOXES;
     return new RunSpec(
         model,
         dataset,
@@ -193,9 +201,10 @@ public record RunSpec(
         tags,
         workers,
         choice,
-        kind,
+        ofTags || ofBoxes ? null : kind,
         newer,
-        ofTags,
-        submittedBy);
+        ofTags ? true : null,
+        submittedBy,
+        ofBoxes ? true : null);
   }
 }

@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param predictsTags true if the label is tags, otherwise null. Released clients could not read
  *     that in {@code predict}
  * @param submittedBy the name of a person; null for the host
+ * @param predictsBoxes true if the label is boxes, otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunView(
@@ -77,7 +78,8 @@ public record RunView(
     @Nullable ModelChoice choice,
     @Nullable LabelKind predict,
     @Nullable Boolean predictsTags,
-    @Nullable String submittedBy) {
+    @Nullable String submittedBy,
+    @Nullable Boolean predictsBoxes) {
   public RunView {
     // An empty name or note removes the old one.
     name = name == null || name.isEmpty() ? null : name;
@@ -127,7 +129,7 @@ public record RunView(
         runId, name, state, since, reason, model, dataset, datasetId, settings, tags, notes,
         archived, priority, parent, attempt, losses, worker, submitted, startedAt, endedAt, saved,
         steering, progress, result, error, attempts, origin, trial, coded, workers, limit, choice,
-        predict, ofTags, null);
+        predict, ofTags, null, null);
   }
 
   /** A run with classes or a number. */
@@ -174,6 +176,9 @@ public record RunView(
 
   /** What the scores of this run measure. */
   public ScoreMetric scoreMetric() {
+    if (predictsBoxes != null) {
+      return ScoreMetric.MAP50;
+    }
     if (predictsTags != null) {
       return ScoreMetric.F1;
     }

@@ -143,7 +143,8 @@ public record SearchRequest(
         spec.predict(),
         spec.newerDataset(),
         spec.predictsTags(),
-        spec.submittedBy());
+        spec.submittedBy(),
+        spec.predictsBoxes());
   }
 
   private static void checkMethod(SearchMethod method, SearchSpace space) {

@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param predictsTags true if the label is tags, otherwise null. Released clients could not read
  *     that in {@code predict}
  * @param submittedBy the name of a person; null for the host
+ * @param predictsBoxes true if the label is boxes, otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SearchView(
@@ -76,7 +77,8 @@ public record SearchView(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> finalRunIds,
     @Nullable SearchConclusion conclusion,
     @Nullable Boolean predictsTags,
-    @Nullable String submittedBy) {
+    @Nullable String submittedBy,
+    @Nullable Boolean predictsBoxes) {
 
   public SearchView {
     withinNoise = withinNoise == null ? List.of() : List.copyOf(withinNoise);
@@ -120,7 +122,7 @@ public record SearchView(
     this(
         searchId, name, state, reason, model, dataset, method, space, runs, minutes, epochs,
         submitted, endedAt, begun, ended, trained, seconds, bestRunId, accuracy, label, command,
-        trials, encoder, choice, bestError, tied, predict, finalists, outcome, ofTags, null);
+        trials, encoder, choice, bestError, tied, predict, finalists, outcome, ofTags, null, null);
   }
 
   /** A search without a final. */
@@ -248,6 +250,9 @@ public record SearchView(
 
   /** What the search optimises. */
   public ScoreMetric scoreMetric() {
+    if (predictsBoxes != null) {
+      return ScoreMetric.MAP50;
+    }
     if (predictsTags != null) {
       return ScoreMetric.F1;
     }

@@ -84,7 +84,7 @@ final class ImportRules {
     return new RunSpec(view.model(), view.dataset(), settings, view.name(), view.tags())
         .withChoice(view.choice())
         .by(view.submittedBy())
-        .withPredict(view.predictsTags() == null ? view.predict() : LabelKind.TAGS);
+        .withPredict(labelKind(view));
   }
 
   /** Returns the checkpoint to continue from, if the bundle contained it. */
@@ -133,5 +133,12 @@ final class ImportRules {
       all = all.containsKey(label) ? all : all.plus(label, run.id());
     }
     return all;
+  }
+
+  private static @Nullable LabelKind labelKind(RunView view) {
+    if (view.predictsBoxes() != null) {
+      return LabelKind.BOXES;
+    }
+    return view.predictsTags() == null ? view.predict() : LabelKind.TAGS;
   }
 }

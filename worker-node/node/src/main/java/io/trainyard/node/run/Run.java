@@ -133,10 +133,11 @@ public record Run(
     return with(annotations.with(JournalEvent.Annotated.ofThreshold(id(), Threshold.EVEN)));
   }
 
-  /** Returns the oldest format whose workers and imports know its hyperparameters; 0 if all do. */
+  /** Returns the oldest format whose workers and imports know its settings; 0 if all do. */
   public int formatOfSettings() {
     Map<String, Object> settings = spec().hyperparameters().additional();
-    if (Stream.of(LAYERS, LABEL_SMOOTHING, CLIP_NORM)
+    if (spec().predictsBoxes() != null
+        || Stream.of(LAYERS, LABEL_SMOOTHING, CLIP_NORM)
             .anyMatch(set -> settings.containsKey(set.key()))
         || "muon".equals(settings.get(OPTIMIZER.key()))
         || "linear".equals(settings.get(SCHEDULE.key()))) {

@@ -96,7 +96,8 @@ public final class RunViews {
         run.spec().choice(),
         run.spec().predict(),
         run.spec().predictsTags(),
-        run.spec().submittedBy());
+        run.spec().submittedBy(),
+        run.spec().predictsBoxes());
   }
 
   private static @Nullable Integer workers(

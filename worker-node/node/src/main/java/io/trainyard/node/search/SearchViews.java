@@ -95,7 +95,8 @@ public final class SearchViews {
         new FinalRuns(registry, search).runs().stream().map(Run::id).toList(),
         end == null ? null : end.event().conclusion(),
         spec.run().predictsTags(),
-        spec.run().submittedBy());
+        spec.run().submittedBy(),
+        spec.run().predictsBoxes());
   }
 
   private static List<Integer> withinNoise(Run best, List<TrialView> trials, RunRegistry registry) {
