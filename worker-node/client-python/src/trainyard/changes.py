@@ -14,7 +14,6 @@ import pandas as pd
 
 from . import edited, frames, mp4, uploads
 from .errors import DataWarning, TrainyardError
-from .predictions import PICTURES
 from .rest import Json, Rest, path
 
 Added = uploads.Given | Sequence[str | os.PathLike[str]]
@@ -32,7 +31,7 @@ _SPLIT = re.compile(r"(?i)train(ing)?|val(id(ation)?)?|test(ing)?")
 def is_medium(file: Path) -> bool:
     if file.suffix.lower() == ".mp4":
         return file.is_file() and mp4.is_only_sound(file)
-    return file.suffix.lower() in PICTURES or bool(_SOUND.fullmatch(file.suffix.lower()))
+    return file.suffix.lower() in uploads.PICTURES or bool(_SOUND.fullmatch(file.suffix.lower()))
 
 
 def items_in(folder: Path) -> list[Path]:

@@ -71,6 +71,7 @@ class Model:
         strict: bool = False,
         totals: bool = False,
         day_first: bool | None = None,
+        threshold: float | None = None,
     ) -> pd.DataFrame:
         """Answers a frame, a table file, pictures, sounds or texts, as `trainyard predict -o` does.
 
@@ -85,8 +86,14 @@ class Model:
 
         `day_first` says whether 03/04/2026 is in April. `attrs["notes"]` of the result has the
         notes about a table as a whole, such as how its dates were read.
+
+        A detector gives a row for each box whose probability reaches `threshold`, by default the
+        model's own, with `xmin`, `ymin`, `xmax` and `ymax` in pixels of the upright picture. A
+        picture without objects has one row of missing values.
         """
-        return predictions.predict(self._rest, self._route, items, strict, totals, day_first)
+        return predictions.predict(
+            self._rest, self._route, items, strict, totals, day_first, threshold
+        )
 
     def propose(self, items: rows.Given) -> pd.DataFrame:
         """Proposes labels, the most doubtful first, for `Cluster.change`.

@@ -11,17 +11,16 @@ from typing import Any
 
 import pandas as pd
 
-from . import arrays, frames, images, uploads
+from . import arrays, detections, frames, images, uploads
 from .errors import DataWarning, TrainyardError
 from .rest import Json, Rest
 from .rows import Given, Items, as_items, is_row, takes_pictures
+from .uploads import PICTURES
 
 _ROW = "trainyard-row"
 FILES_IN_A_REQUEST = 100
 _PARQUET = (".parquet", ".parq", ".pq")
 _TABLES = (".csv", ".tsv", ".xlsx", ".jsonl")
-PICTURES = {".png", ".jpg", ".jpeg", ".jfif", ".gif", ".bmp", ".webp", ".tif", ".tiff"}
-PICTURES |= {".heic", ".heif", ".hif", ".avif"}
 
 
 def predict(
@@ -31,14 +30,18 @@ def predict(
     strict: bool,
     totals: bool = False,
     day_first: bool | None = None,
+    threshold: float | None = None,
 ) -> pd.DataFrame:
     inputs = rest.get(f"{route}/inputs")
     other = inputs.get("other", {})
     tags = "tagLabel" in (inputs.get("preparation") or other)
     query = {"remarks": True, "strict": strict} | ({"totals": True} if totals else {})
     query |= {} if day_first is None else {"dayFirst": day_first}
+    query |= {} if threshold is None else {"threshold": threshold}
     asker = _Asker(rest, f"{route}/predictions", query, inputs["labels"], tags)
     new = list(new) if isinstance(new, Iterator) else new
+    if "boxLabel" in inputs.get("preparation", {}):
+        return detections.detect(rest, f"{route}/predictions", query, new)
     named = [new] if isinstance(new, pd.Series) else new if isinstance(new, list) else []
     has_rows = any(isinstance(row, pd.Series) and is_row(row, inputs) for row in named[:1])
     if takes_pictures(inputs) and not has_rows and (answers := _in_memory(asker, new)) is not None:
@@ -63,7 +66,7 @@ def predict(
         return asker.table(paths[0])
     if len(paths) == 1 and (listed := _listed(asker, paths[0])) is not None:
         return listed
-    return asker.files([file for path in paths for file in _pictures(path)])
+    return asker.files([file for path in paths for file in uploads.pictures_in(path)])
 
 
 def _in_memory(asker: "_Asker", new: object) -> pd.DataFrame | None:
@@ -119,12 +122,6 @@ def _forecast(
 def _has_parts(path: Path) -> bool:
     endings = {file.suffix.lower() for file in uploads.files_in(path)} if path.is_dir() else set()
     return not endings.isdisjoint(_PARQUET) and endings.isdisjoint(PICTURES)
-
-
-def _pictures(path: Path) -> list[Path]:
-    if not path.is_dir():
-        return [path]
-    return [file for file in uploads.files_in(path) if file.suffix.lower() in PICTURES]
 
 
 class _Asker:

@@ -23,6 +23,8 @@ Data = pd.DataFrame | str | os.PathLike[str]
 Given = Data | frames.Convertible
 
 _FEW_NUMBERS = 5
+PICTURES = {".png", ".jpg", ".jpeg", ".jfif", ".gif", ".bmp", ".webp", ".tif", ".tiff"}
+PICTURES |= {".heic", ".heif", ".hif", ".avif"}
 _PLAIN = ["label", "predict", "merge_classes", "header", "delimiter", "resize", "grey"]
 _PLAIN += ["test_share", "group", "split", "as_", "id_column", "time_column", "window", "stride"]
 _FORECAST = ["horizon", "every", "combine", "missing", "holidays", "keep_partial", "keep_far_times"]
@@ -174,6 +176,12 @@ def _part(file: Path) -> str:
     with zipfile.ZipFile(file) as archive:
         names = [name for name in archive.namelist() if not name.startswith("__MACOSX/")]
     return "pictures" if sum(not name.endswith("/") for name in names) > 1 else "table"
+
+
+def pictures_in(path: Path) -> list[Path]:
+    if not path.is_dir():
+        return [path]
+    return [file for file in files_in(path) if file.suffix.lower() in PICTURES]
 
 
 def files_in(folder: Path, above: tuple[Path, ...] = ()) -> list[Path]:

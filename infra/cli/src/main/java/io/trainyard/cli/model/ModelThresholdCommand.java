@@ -8,6 +8,7 @@ import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.detection.DetectorRefusal;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.ModelView;
@@ -59,6 +60,9 @@ public final class ModelThresholdCommand extends ClusterCommand {
     ModelsClient models = context.client().models();
     ModelView found = ModelLookup.find(context.client(), model);
     Assessment assessment = models.assessment(found.runId(), 0, 0);
+    if (assessment.estimate() != null && assessment.estimate().boxes() != null) {
+      throw DetectorRefusal.DETECTOR_STORES_NO_THRESHOLD.exception();
+    }
     if (assessment.classes().size() != 2) {
       throw new TrainyardException(
           ErrorCode.INVALID_REQUEST, "Only a model of two classes has a threshold.");

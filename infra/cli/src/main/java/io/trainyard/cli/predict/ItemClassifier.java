@@ -25,6 +25,9 @@ final class ItemClassifier {
   /** Requests are this small so that a person sees the first predictions soon. */
   static final int PICTURES_PER_REQUEST = 100;
 
+  /** A detector takes about half a second for a picture. */
+  static final int PICTURES_PER_DETECTION = 8;
+
   private static final long MAX_ITEM_BYTES = 10_000_000;
 
   private final ModelsClient models;
@@ -32,12 +35,20 @@ final class ItemClassifier {
   private final int top;
   private final Invert invert;
   private final Fit fit;
+  private final int perRequest;
   private final PredictionView view;
   private final List<Path> pictures = new ArrayList<>();
   private int failures;
 
   ItemClassifier(
-      ModelsClient models, String run, int top, Invert invert, Fit fit, PredictionView view) {
+      ModelsClient models,
+      String run,
+      int top,
+      Invert invert,
+      Fit fit,
+      int perRequest,
+      PredictionView view) {
+    this.perRequest = perRequest;
     this.models = models;
     this.run = run;
     this.top = top;
@@ -57,7 +68,7 @@ final class ItemClassifier {
       return;
     }
     pictures.add(file.path());
-    if (pictures.size() == PICTURES_PER_REQUEST) {
+    if (pictures.size() == perRequest) {
       flush();
     }
   }

@@ -10,7 +10,9 @@ import io.trainyard.client.FileToClassify;
 import io.trainyard.client.FileToClassify.Kind;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.internal.label.CocoFile;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
@@ -61,6 +63,9 @@ public final class PredictCommand extends JsonLinesCommand {
   @Option(names = "--totals")
   private boolean totals;
 
+  @Option(names = "--threshold", paramLabel = "PROBABILITY")
+  private @Nullable Double threshold;
+
   @Option(names = "--top", paramLabel = "N")
   private int top = USUAL_TOP;
 
@@ -99,12 +104,18 @@ public final class PredictCommand extends JsonLinesCommand {
     top = output == null ? Math.min(top, MAX_TOP) : USUAL_TOP;
     TrainyardClient client = context.client();
     String run = ModelLookup.runId(client, model);
+    ModelsClient models = withOptions(client.models());
+    ModelInputs inputs = client.models().inputs(run);
+    if (LabelKind.of(inputs.anyPreparation()) == LabelKind.BOXES) {
+      return detect(models, run, inputs.labels(), given);
+    }
+    if (output != null && CocoFile.matches(output)) {
+      throw new UsageException("Only a model that detects objects can write COCO.");
+    }
     PredictionView view = view();
-    ModelsClient asked = totals ? client.models().totals() : client.models();
-    ModelsClient dated =
-        dates == null ? asked : asked.dayFirst(dates.equalsIgnoreCase("day-first"));
-    ModelsClient models = strict ? dated.strict() : dated;
-    ItemClassifier items = new ItemClassifier(models, run, top, invert, fit, view);
+    ItemClassifier items =
+        new ItemClassifier(
+            models, run, top, invert, fit, ItemClassifier.PICTURES_PER_REQUEST, view);
     TableClassifier tables = new TableClassifier(models, run, context.terminal(), json, strict);
     OptionalInt listed =
         mayBeListed(given) ? tables.listed(files, top, output) : OptionalInt.empty();
@@ -112,7 +123,7 @@ public final class PredictCommand extends JsonLinesCommand {
       return listed.getAsInt() == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
     }
     if (!texts.isEmpty()) {
-      String column = textColumn(client.models().inputs(run));
+      String column = textColumn(inputs);
       texts.forEach(text -> items.addText(column, text));
     }
     int failedRows = files.isEmpty() && texts.isEmpty() ? tables.forecast(top, output) : 0;
@@ -127,6 +138,34 @@ public final class PredictCommand extends JsonLinesCommand {
     items.flush();
     view.close();
     return items.failures() + failedRows == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
+  }
+
+  private ModelsClient withOptions(ModelsClient plain) {
+    ModelsClient models = totals ? plain.totals() : plain;
+    models = dates == null ? models : models.dayFirst(dates.equalsIgnoreCase("day-first"));
+    models = threshold == null ? models : models.withThreshold(threshold);
+    return strict ? models.strict() : models;
+  }
+
+  /** A folder stands only for its pictures here, because its tables are annotations. */
+  private int detect(
+      ModelsClient models, String run, List<String> classes, List<FileToClassify> given) {
+    if (given.isEmpty()
+        || !texts.isEmpty()
+        || given.stream().anyMatch(file -> file.kind() != Kind.PICTURE)) {
+      throw new UsageException("This model detects objects: give pictures, or folders of them.");
+    }
+    PredictionView view =
+        output == null
+            ? view()
+            : new DetectionFile(output, classes, given.size(), context.terminal());
+    ItemClassifier items =
+        new ItemClassifier(
+            models, run, top, invert, fit, ItemClassifier.PICTURES_PER_DETECTION, view);
+    given.forEach(items::add);
+    items.flush();
+    view.close();
+    return items.failures() == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
   }
 
   /**

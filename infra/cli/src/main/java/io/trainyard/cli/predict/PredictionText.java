@@ -16,6 +16,7 @@ final class PredictionText implements PredictionView {
   private final TerminalOutput terminal;
   private final int top;
   private final FailedFiles failed = new FailedFiles();
+  private final ObjectTotals totals = new ObjectTotals();
   private String lastModel = "";
 
   PredictionText(TerminalOutput terminal, int top) {
@@ -39,7 +40,16 @@ final class PredictionText implements PredictionView {
       terminal.print(terminal.style().dim(model));
       lastModel = model;
     }
-    terminal.print(name + "  " + answer(prediction));
+    terminal.print(
+        name
+            + "  "
+            + answer(prediction)
+            + terminal
+                .style()
+                .dim(String.format(Locale.ROOT, "  %.1f ms", prediction.milliseconds())));
+    if (prediction.objects() != null) {
+      totals.add(prediction.objects());
+    }
     ItemSentences.PLAIN
         .picture(prediction.picture())
         .ifPresent(done -> terminal.print(terminal.style().dim("  " + done)));
@@ -47,6 +57,9 @@ final class PredictionText implements PredictionView {
   }
 
   private String answer(Prediction prediction) {
+    if (prediction.objects() != null) {
+      return ObjectTotals.text(prediction.objects().text());
+    }
     PredictedNumber number = prediction.number();
     PredictedTags tags = prediction.tags();
     String answer =
@@ -64,8 +77,7 @@ final class PredictionText implements PredictionView {
       answer =
           (tags.given().isEmpty() ? "no tags" : Words.safe(tags.text())) + "  (" + answer + ")";
     }
-    return answer
-        + terminal.style().dim(String.format(Locale.ROOT, "  %.1f ms", prediction.milliseconds()));
+    return answer;
   }
 
   @Override
@@ -75,6 +87,9 @@ final class PredictionText implements PredictionView {
 
   @Override
   public void close() {
+    if (totals.pictures() > 1) {
+      terminal.print(totals.sentence());
+    }
     failed.print(terminal);
   }
 }

@@ -12,6 +12,7 @@ import io.trainyard.client.ModelsClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.detection.DetectorRefusal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,9 @@ public final class ProposeCommand extends ClusterCommand {
     Preparation preparation = models.inputs(run).anyPreparation();
     if (preparation != null && preparation.containsHistory()) {
       throw new UsageException("A forecast has no labels to propose.");
+    }
+    if (LabelKind.of(preparation) == LabelKind.BOXES) {
+      throw DetectorRefusal.DETECTOR_WITHOUT_PROPOSALS.exception();
     }
     ProposalTable table = new ProposalTable(models, run, output);
     table.addFiles(

@@ -166,6 +166,7 @@ class PredictCommandTest {
 
     assertThat(asked)
         .containsExactly(
+            "inputs",
             "predictions?top=2&invert=auto&fit=auto",
             "predict",
             "{\"item\":[[1,2],[3,4]]}",
@@ -338,7 +339,7 @@ class PredictCommandTest {
 
     assertThat(cluster.run("predict", "last", table, "--json", "--top", "1")).isZero();
 
-    assertThat(asked).containsExactly("predictions?top=1");
+    assertThat(asked).containsExactly("inputs", "predictions?top=1");
     assertThat(cluster.lines()).hasSize(1);
     assertThat(cluster.out()).contains("\"row\":1", "\"label\":\"cat\"");
     assertThat(cluster.err()).contains("Column age is missing.");

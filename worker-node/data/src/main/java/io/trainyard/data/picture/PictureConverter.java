@@ -61,7 +61,10 @@ record PictureConverter(ItemShape shape, PicturePreparation trained, Invert inve
 
   private boolean stays(PredictionItem whole) {
     PictureStyle style = trained.style();
-    if (fit == Fit.WHOLE || (style == null && shape.pictureChannels() > 1)) {
+    // Boxes are mapped back from the whole picture.
+    if (fit == Fit.WHOLE
+        || trained.boxLabel() != null
+        || (style == null && shape.pictureChannels() > 1)) {
       return true;
     }
     if (fit == Fit.INK) {

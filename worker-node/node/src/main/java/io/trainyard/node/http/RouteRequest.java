@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.team.Person;
 import io.trainyard.data.table.cell.DateOrder;
@@ -120,12 +121,22 @@ public record RouteRequest(
     return text.equals("true");
   }
 
-  /** Reads the query parameters that say how the rows of a prediction are parsed. */
+  /** Reads the query parameters that say how the items of a prediction are read and answered. */
   public Predictor.RowOptions rowOptions() {
     DateOrder given = booleanParameter("dayFirst") ? DateOrder.DAY_FIRST : DateOrder.MONTH_FIRST;
     return new Predictor.RowOptions(
         booleanParameter("strict"),
-        queryParameter("dayFirst").isPresent() ? given : DateOrder.AS_TRAINED);
+        queryParameter("dayFirst").isPresent() ? given : DateOrder.AS_TRAINED,
+        queryParameter("threshold").map(RouteRequest::parseThreshold).orElse(null));
+  }
+
+  private static double parseThreshold(String text) {
+    double number = text.matches("\\d*\\.?\\d+([eE]-?\\d+)?") ? Double.parseDouble(text) : -1;
+    if (number < PredictedObjects.MIN_THRESHOLD || number > 1) {
+      throw outOfBounds(
+          "threshold", text, "a number from " + PredictedObjects.MIN_THRESHOLD + " to 1", null);
+    }
+    return number;
   }
 
   /** A query parameter that must be the name of an enum constant, in upper or lower case. */

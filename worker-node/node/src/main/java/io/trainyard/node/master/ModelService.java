@@ -1,5 +1,6 @@
 package io.trainyard.node.master;
 
+import io.trainyard.contract.detection.DetectorRefusal;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
@@ -139,6 +140,9 @@ public record ModelService(
   @Override
   public synchronized ModelView setThreshold(String model, Threshold threshold) {
     Run run = new ModelResolver(journal.registry()).runWithModel(model);
+    if (run.spec().predictsBoxes() != null) {
+      throw DetectorRefusal.DETECTOR_STORES_NO_THRESHOLD.exception();
+    }
     if (resultOf(run).confusion().size() != 2) {
       throw TrainyardException.ofField(
           ErrorCode.INVALID_REQUEST, "threshold", "Only a model of two classes has a threshold.");

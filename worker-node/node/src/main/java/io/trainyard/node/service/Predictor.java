@@ -34,8 +34,16 @@ public interface Predictor {
    */
   Prediction predict(String model, Item item);
 
-  /** How rows are read. In strict mode, each row that would have notes is refused. */
-  record RowOptions(boolean strict, DateOrder dates) {}
+  /**
+   * How items are read and answered. In strict mode, each row that would have notes is refused.
+   *
+   * @param threshold the lowest probability of a detector's boxes; null for the model's own
+   */
+  record RowOptions(boolean strict, DateOrder dates, @Nullable Double threshold) {
+    public RowOptions(boolean strict, DateOrder dates) {
+      this(strict, dates, null);
+    }
+  }
 
   Predictor reading(RowOptions options);
 

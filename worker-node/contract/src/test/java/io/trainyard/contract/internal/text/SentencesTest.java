@@ -3,6 +3,7 @@ package io.trainyard.contract.internal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.detection.DetectorRefusal;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.layers.LayerFault;
@@ -51,7 +52,8 @@ class SentencesTest {
     assertKeysAre(
         "reason.",
         Stream.concat(
-            Stream.concat(Stream.of(ReasonCode.values()), Stream.of(Denial.values()))
+            Stream.<Enum<?>[]>of(ReasonCode.values(), Denial.values(), DetectorRefusal.values())
+                .flatMap(Stream::of)
                 .map(Enum::name),
             Stream.of(LayerFault.values()).map(LayerFault::code)));
     assertKeysAre("error.", ErrorCode.values());

@@ -3,7 +3,6 @@ package io.trainyard.node.http.predict;
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.internal.label.ClassColumns;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.Remarks;
 import io.trainyard.node.service.Predictor.Delivery;
@@ -15,6 +14,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes items with their original columns, the predicted class and its probability, or the
@@ -55,7 +56,7 @@ final class CsvPredictions implements PredictionReceiver {
     }
     ofClasses = probabilities ? ClassColumns.names(label) : List.of();
     ofClasses.forEach(name -> header.add(unused(name, header)));
-    out.write(bytes(header));
+    out.write(Csv.lineWithoutFormulas(header).getBytes(StandardCharsets.UTF_8));
   }
 
   /** Returns the name, or the name with a number if a column of the table has it. */
@@ -74,22 +75,39 @@ final class CsvPredictions implements PredictionReceiver {
 
   @Override
   public Delivery format(List<String> cells, ItemPrediction prediction) {
+    String lines =
+        answerRows(prediction).stream()
+            .map(answer -> line(cells, answer, prediction))
+            .collect(Collectors.joining());
+    byte[] bytes = lines.getBytes(StandardCharsets.UTF_8);
+    return () -> out.write(bytes);
+  }
+
+  /** Only a detector answers an item with several rows. */
+  private List<List<String>> answerRows(ItemPrediction prediction) {
+    if (prediction.objects() != null) {
+      return prediction.objects().rows();
+    }
+    if (prediction.number() != null) {
+      return List.of(prediction.number().cells());
+    }
+    if (prediction.tags() != null) {
+      return List.of(prediction.tags().cells(prediction.classes()));
+    }
+    return List.of(
+        prediction.classes().isEmpty()
+            ? Collections.nCopies(answers.size(), "")
+            : prediction.classes().stream()
+                .flatMap(likely -> Stream.of(likely.label(), likely.shortText()))
+                .toList());
+  }
+
+  private String line(List<String> cells, List<String> answer, ItemPrediction prediction) {
     List<String> line = new ArrayList<>(cells.subList(0, Math.min(columns, cells.size())));
     while (line.size() < columns) {
       line.add("");
     }
-    if (prediction.number() != null) {
-      line.addAll(prediction.number().cells());
-    } else if (prediction.tags() != null) {
-      line.addAll(prediction.tags().cells(prediction.classes()));
-    } else if (prediction.classes().isEmpty()) {
-      line.addAll(Collections.nCopies(answers.size(), ""));
-    } else {
-      for (ClassProbability likely : prediction.classes()) {
-        line.add(likely.label());
-        line.add(likely.shortText());
-      }
-    }
+    line.addAll(answer);
     if (remarks) {
       line.add(Remarks.cell(prediction.unfamiliar()));
       line.add(
@@ -99,11 +117,6 @@ final class CsvPredictions implements PredictionReceiver {
     if (!ofClasses.isEmpty()) {
       line.addAll(ClassColumns.cells(prediction.classes()));
     }
-    byte[] bytes = bytes(line);
-    return () -> out.write(bytes);
-  }
-
-  private static byte[] bytes(List<String> cells) {
-    return Csv.lineWithoutFormulas(cells).getBytes(StandardCharsets.UTF_8);
+    return Csv.lineWithoutFormulas(line);
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.node.master.predict;
 
+import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.OneClass;
 import io.trainyard.contract.internal.label.OneNumber;
@@ -12,14 +13,24 @@ import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.tags.MultiLabelTarget;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Turns what a network answers into predictions. */
 final class Answers {
   private Answers() {}
 
-  /** The prediction has an error if the answer is not finite. */
+  /**
+   * The prediction has an error if the answer is not finite.
+   *
+   * @param boxThreshold null for the model's own
+   */
   static ItemPrediction of(
-      OpenModel open, String name, PreparedItem item, StoredNetworks.Answer given, int top) {
+      OpenModel open,
+      String name,
+      PreparedItem item,
+      StoredNetworks.Answer given,
+      int top,
+      @Nullable Double boxThreshold) {
     float[] answer = given.numbers();
     NoveltyDetector.Novelty judgement = given.judgement();
     ModelProvenance model = open.provenance();
@@ -47,6 +58,9 @@ final class Answers {
         judgement == null ? null : judgement.unfamiliar(),
         judgement == null ? null : judgement.cells(),
         item.notes(judgement != null && judgement.unfamiliar()),
-        tags);
+        tags,
+        label instanceof BoxSet
+            ? DetectedObjects.of(model, answer, item.picture(), boxThreshold)
+            : null);
   }
 }

@@ -3,6 +3,7 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.contract.detection.DetectorRefusal;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -64,6 +65,9 @@ final class Explainer {
       @Nullable String label,
       int wantedStep)
       throws IOException {
+    if (model.detectsObjects()) {
+      throw DetectorRefusal.DETECTOR_WITHOUT_HEAT_MAP.exception();
+    }
     double gigaflops = gigaflops(model, item.content());
     Occlusion occlusion = occlusion(model.provenance(), item.content(), gigaflops);
     int ofStep =
@@ -131,7 +135,7 @@ final class Explainer {
   private static int output(
       OpenModel model, PreparedItem item, float[] whole, @Nullable String label) {
     ItemPrediction answer =
-        Answers.of(model, "1", item, new StoredNetworks.Answer(whole, null), whole.length);
+        Answers.of(model, "1", item, new StoredNetworks.Answer(whole, null), whole.length, null);
     if (answer.error() != null) {
       throw new TrainyardException(ErrorCode.INVALID_ITEM, answer.error());
     }

@@ -1,5 +1,6 @@
 package io.trainyard.node.master.predict;
 
+import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
@@ -34,6 +35,10 @@ record OpenModel(
     return provenance
         .embedding()
         .map(frozen -> adapters == null ? frozen : new AdaptedEmbedding(frozen, adapters));
+  }
+
+  boolean detectsObjects() {
+    return provenance.label() instanceof BoxSet;
   }
 
   /** Returns null if the more probable class wins. */

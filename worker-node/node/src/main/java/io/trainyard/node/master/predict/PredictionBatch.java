@@ -11,6 +11,7 @@ import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.kind.ItemSink;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.node.service.Predictor;
 import io.trainyard.node.service.Predictor.Delivery;
 import io.trainyard.node.service.Predictor.PredictionReceiver;
 import java.io.IOException;
@@ -32,7 +33,7 @@ final class PredictionBatch implements ItemSink {
   private final StoredNetworks networks;
   private final OpenModel model;
   private final int top;
-  private final boolean strict;
+  private final Predictor.RowOptions options;
   private final PredictionReceiver receiver;
   private final List<Entry> entries = new ArrayList<>();
   private final List<Waiting> waiting = new ArrayList<>();
@@ -47,12 +48,12 @@ final class PredictionBatch implements ItemSink {
       StoredNetworks networks,
       OpenModel model,
       int top,
-      boolean strict,
+      Predictor.RowOptions options,
       PredictionReceiver receiver) {
     this.networks = networks;
     this.model = model;
     this.top = top;
-    this.strict = strict;
+    this.options = options;
     this.receiver = receiver;
   }
 
@@ -67,7 +68,7 @@ final class PredictionBatch implements ItemSink {
   @Override
   public void begin(List<String> columns, @Nullable LabelColumn column) throws IOException {
     LabelType label = model.provenance().label();
-    if (column != null) {
+    if (column != null && !model.detectsObjects()) {
       agreement =
           label instanceof TagSet tags
               ? new TagAgreement(tags.names(), tags.source().separator(), column)
@@ -76,9 +77,10 @@ final class PredictionBatch implements ItemSink {
     receiver.begin(columns, label);
   }
 
+  /** A table beside the pictures of a detector lists boxes, so it has no row for each file. */
   @Override
   public boolean takesListings() {
-    return true;
+    return !model.detectsObjects();
   }
 
   @Override
@@ -133,7 +135,7 @@ final class PredictionBatch implements ItemSink {
     items++;
     try {
       PreparedItem item = pending.prepare();
-      entries.add(new Entry(name, cells, strict ? item.strictly() : item, null));
+      entries.add(new Entry(name, cells, options.strict() ? item.strictly() : item, null));
     } catch (TrainyardException e) {
       if (e.code().type() != ErrorType.USER) {
         throw e;
@@ -180,7 +182,7 @@ final class PredictionBatch implements ItemSink {
     ItemPrediction prediction =
         item == null || answer == null
             ? new ItemPrediction(entry.name(), List.of(), null, entry.error())
-            : Answers.of(model, entry.name(), item, answer, top);
+            : Answers.of(model, entry.name(), item, answer, top, options.threshold());
     return new Formatted(prediction, receiver.format(entry.cells(), prediction));
   }
 

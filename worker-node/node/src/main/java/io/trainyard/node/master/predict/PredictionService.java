@@ -2,9 +2,11 @@ package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.SampleList;
+import io.trainyard.contract.detection.DetectorRefusal;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.OneClass;
 import io.trainyard.contract.internal.label.TagSet;
@@ -110,7 +112,8 @@ public final class PredictionService implements Predictor {
     OpenModel open = open(model);
     PreparedItem prepared = prepare(open, item);
     StoredNetworks.Answer answer = networks.predict(open, List.of(prepared.content())).get(0);
-    ItemPrediction prediction = Answers.of(open, "1", prepared, answer, answer.numbers().length);
+    ItemPrediction prediction =
+        Answers.of(open, "1", prepared, answer, answer.numbers().length, rows.threshold());
     if (prediction.error() != null) {
       throw new TrainyardException(ErrorCode.INVALID_ITEM, prediction.error());
     }
@@ -122,7 +125,7 @@ public final class PredictionService implements Predictor {
     OpenModel open = open(model);
     ModelProvenance trained = open.provenance();
     Embedding embedding = trained.embedding().orElse(null);
-    if (embedding == null || !trained.kind().showsNearestItems()) {
+    if (embedding == null || open.detectsObjects() || !trained.kind().showsNearestItems()) {
       return new SimilarPictures(trained.datasetId(), List.of());
     }
     DatasetManifest manifest = manifests.apply(trained.datasetId());
@@ -158,7 +161,8 @@ public final class PredictionService implements Predictor {
   public LayerImages filters(String model) {
     OpenModel open = open(model);
     ModelProvenance trained = open.provenance();
-    return trained.kind().offers(Encoder.Input.PICTURES, trained.layout().itemShape())
+    return !open.detectsObjects()
+            && trained.kind().offers(Encoder.Input.PICTURES, trained.layout().itemShape())
         ? networks.use(
             open, loaded -> new FilterImages(trained.layout(), loaded.firstParameters()).images())
         : new LayerImages(List.of());
@@ -182,6 +186,9 @@ public final class PredictionService implements Predictor {
   @Override
   public SampleList testItems(String model, int actual, int predicted) throws IOException {
     OpenModel open = open(model);
+    if (open.detectsObjects()) {
+      throw DetectorRefusal.DETECTOR_WITHOUT_CONFUSION.exception();
+    }
     LabelType label = open.provenance().label();
     if (!(label instanceof OneClass)) {
       throw new TrainyardException(
@@ -209,7 +216,7 @@ public final class PredictionService implements Predictor {
     if (receiver.onlyTotals()) {
       throw WholeTablePredictor.withoutTotals();
     }
-    PredictionBatch batch = new PredictionBatch(networks, open, top, rows.strict(), receiver);
+    PredictionBatch batch = new PredictionBatch(networks, open, top, rows, receiver);
     List<String> notes = new ArrayList<>(read(items, preparer, open.provenance().labels(), batch));
     batch.flush();
     notes.addAll(batch.notes());
@@ -243,7 +250,7 @@ public final class PredictionService implements Predictor {
 
   private ItemPreparer preparerOf(ModelProvenance model) {
     ItemShape shape = new ItemShape(model.itemShape());
-    if (shape.size() > MAX_ITEM_SIZE) {
+    if (shape.size() > MAX_ITEM_SIZE && !(model.label() instanceof BoxSet)) {
       throw new TrainyardException(
           ErrorCode.MODEL_TOO_LARGE,
           "The master accepts items of up to " + MAX_ITEM_SIZE + " numbers, not " + shape + ".");
@@ -254,8 +261,12 @@ public final class PredictionService implements Predictor {
   }
 
   private OpenModel open(String model) {
-    return networks.open(
-        () -> ModelFileReference.of(new ModelResolver(registry.get()).anyRun(model)));
+    OpenModel open =
+        networks.open(() -> ModelFileReference.of(new ModelResolver(registry.get()).anyRun(model)));
+    if (rows.threshold() != null && !open.detectsObjects()) {
+      throw DetectorRefusal.THRESHOLD_NEEDS_DETECTOR.exception();
+    }
+    return open;
   }
 
   private double millisecondsSince(long start) {

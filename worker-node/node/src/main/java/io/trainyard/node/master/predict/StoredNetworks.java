@@ -3,6 +3,7 @@ package io.trainyard.node.master.predict;
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.kind.InferenceModel;
 import io.trainyard.engine.model.HeapModel;
@@ -131,7 +132,9 @@ final class StoredNetworks {
     int fitting = Math.max(1, MAX_ENCODED_NUMBERS / new ItemShape(provenance.itemShape()).size());
     return provenance
         .embedding()
-        .map(embedding -> Math.min(fitting, embedding.itemsPerJob()))
+        // A job of a detector can be one picture, which would leave all threads but one idle.
+        .map(embedding -> Math.max(embedding.itemsPerJob(), ComputeThreads.shared().limit()))
+        .map(wanted -> Math.min(fitting, wanted))
         .orElseGet(model::batchSize);
   }
 

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.detection.BoxLabel;
+import io.trainyard.contract.detection.ObjectBox;
+import io.trainyard.contract.detection.PredictedObjects;
+import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.OneClass;
 import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.contract.internal.label.TagSet;
@@ -66,6 +70,33 @@ class CsvPredictionsTest {
     assertThat(out.toString(StandardCharsets.UTF_8).lines())
         .containsExactly(
             "x,prediction,probability,prediction2,probability2", "1,,,,", "2,b,0.75,a,0.25");
+  }
+
+  @Test
+  void aDetectorHasARowForEachBox() throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    CsvPredictions csv = new CsvPredictions(out, false, 1, false);
+    List<ObjectBox> two =
+        List.of(
+            new ObjectBox("=a", 0.75, 0, 1.5, 20, 30, null),
+            new ObjectBox("b", 0.5, 1, 2, 3, 4, null));
+
+    csv.begin(List.of("item"), new BoxSet(List.of("=a", "b"), new BoxLabel("COCO")));
+    for (List<ObjectBox> boxes : List.of(two, List.<ObjectBox>of())) {
+      PredictedObjects objects = new PredictedObjects(boxes, 0.4, 0.4);
+      csv.add(
+          List.of("has " + boxes.size()),
+          new ItemPrediction("1", List.of(), null, null, null, null, null, null, null, objects));
+    }
+    csv.add(List.of("broken"), new ItemPrediction("3", List.of(), null, "Refused."));
+
+    assertThat(out.toString(StandardCharsets.UTF_8).lines())
+        .containsExactly(
+            "item,prediction,probability,xmin,ymin,xmax,ymax",
+            "has 2,'=a,0.75,0.0,1.5,20.0,30.0",
+            "has 2,b,0.5,1.0,2.0,3.0,4.0",
+            "has 0,,,,,,",
+            "broken,,,,,,");
   }
 
   @Test

@@ -78,7 +78,8 @@ routes:
   MODEL_PREDICT:
     summary: Predict for an item
     description: >-
-      Predicts the class, number or tags of one item, given as JSON or as a picture. For a model of
+      Predicts the class, number, tags or objects of one item, given as JSON or as a picture. Boxes
+      are in pixels of the upright picture. For a model of
       sounds, `item` has the samples from -1 to 1 at 16 kHz. For a model of a
       table, `row` has the cells by column name, or `item` one value for each column that the model
       learned from; a missing value is a gap, as in the training. For a model of pictures, `item`
@@ -237,7 +238,8 @@ routes:
       own `error`. `notes` say what was missing or unknown in a table. With `Accept: text/csv`, the
       answer has the original columns, then `prediction` and `probability` or, for a number, `low`
       and `high`. For tags, `prediction` has them joined by `|`, after a column `probability_TAG`
-      for each. The header `{{predictionListHeader}}` has everything else as JSON. JSON answers
+      for each. A detector has a row for each box, with `xmin`, `ymin`, `xmax` and `ymax`.
+      The header `{{predictionListHeader}}` has everything else as JSON. JSON answers
       have at most 100,000 predictions.
       {{> model-reference}}
     query:

@@ -4,3 +4,6 @@
 - name: strict
   description: Whether to refuse a row with a cell that is missing, cannot be read or has another unit.
   schema: {type: boolean, default: false}
+- name: threshold
+  description: For a model that detects objects, the lowest probability of a box. By default, the model's own.
+  schema: {type: number, minimum: 0.01, maximum: 1}
