@@ -27,7 +27,6 @@ public enum ReasonCode {
   MNIST_MISSING,
   /** The dataset cannot be used for another reason (dataset, a sentence in English). */
   DATASET_UNAVAILABLE,
-
   /** The master looks whether the weights that a run needs are stored (encoder). */
   WEIGHTS_LOOKUP,
   /** The master fetches them (encoder, megabytes so far, all megabytes). */
@@ -58,7 +57,6 @@ public enum ReasonCode {
   /** The trial was cancelled because the time of its search was over. */
   SEARCH_TIME_USED_UP,
   SUCCEEDED,
-
   /**
    * The run has failed, because its loss is NaN, infinite or has exploded (loss, iteration and,
    * only if its best network was kept, the iteration of that).
@@ -101,24 +99,23 @@ public enum ReasonCode {
   SERVICE_SLOW,
   /** The journal has a record of a newer version. */
   UPGRADE_NEEDED,
-
   /** Only one worker can train the run, because the dataset does not fit into its memory. */
   ONE_WORKER_STREAMED,
   /** Only one worker can train the run, because its network is too large (most parameters). */
   ONE_WORKER_LARGE_NETWORK,
-
   /** A model type cannot train on a dataset (most classes, classes of the dataset). */
   MODEL_CLASSES,
   MODEL_NEEDS_PICTURES,
+  MODEL_NOT_FOR_BOXES,
   /** The model type reads items row by row, and these have only one. */
   MODEL_NEEDS_ROWS,
   /** The pictures are too small for the convolutions (filters, fewest rows and columns). */
   MODEL_PICTURES_TOO_SMALL,
   /** The network would be too large (parameters, most parameters). */
   MODEL_TOO_LARGE,
-
-  /** The master has chosen an encoder for photos (encoder). */
+  /** The master has chosen an encoder for photos, or for boxes (encoder). */
   CHOSE_PHOTO_ENCODER,
+  CHOSE_DETECTOR,
   /** The accurate encoder would take too long (fast encoder, accurate one, its minutes). */
   CHOSE_FAST_ENCODER,
   /** The master has chosen an encoder for texts (encoder, 1 if they are in English or else 0). */
@@ -267,9 +264,9 @@ public enum ReasonCode {
   UPLOAD_TOO_LARGE,
   /** The disk is too full (free megabytes, needed megabytes). */
   DISK_FULL,
+  DISK_FULL_FOR_ENCODING,
   /** The file for an import is no complete export. */
   NO_EXPORT,
-
   /** This and the next six say why a file is no dataset (file). It may also not exist. */
   FILE_UNREADABLE,
   FILE_EMPTY,

@@ -86,14 +86,19 @@ public record Hyperparameters(
    * items. The master has better ones for some datasets: see {@link DatasetDefaultsView}.
    */
   public static Hyperparameters defaultsOf(ModelType model, DatasetView dataset) {
-    return KindDefaults.of(dataset).defaults().apply(model, dataset);
+    return model == ModelType.MLP && dataset.boxLabel() != null
+        ? DetectionDefaults.of(dataset.trainingItems())
+        : KindDefaults.of(dataset).defaults().apply(model, dataset);
   }
 
   /** The default hyperparameters of an MLP with this encoder, which they name. */
   public static Hyperparameters defaultsOf(Encoder encoder, DatasetView dataset) {
     Hyperparameters usual =
         switch (encoder.input()) {
-          case PICTURES, TEXTS -> HeadDefaults.of(dataset);
+          case PICTURES, TEXTS ->
+              dataset.boxLabel() == null
+                  ? HeadDefaults.of(dataset)
+                  : defaultsOf(ModelType.MLP, dataset);
           case SERIES, SOUNDS -> defaultsOf(ModelType.MLP, dataset);
         };
     return usual.with(HyperparameterCatalog.ENCODER, encoder.key());

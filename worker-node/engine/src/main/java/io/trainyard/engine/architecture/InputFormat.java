@@ -15,12 +15,14 @@ public enum InputFormat {
   /** The shape (feature, time step), in which each row of the item is one time step. */
   ROWS_AS_STEPS,
   /** The shape (channel, time step) of a recording, in the order of the stored item. */
-  CHANNELS_BY_STEPS;
+  CHANNELS_BY_STEPS,
+  /** The shape (channel, row, column) of a map of tokens, in the order of the stored item. */
+  TOKEN_MAP;
 
   /** Returns why an item cannot have this format, or empty if it can. */
   Optional<ShapeObstacle> obstacle(ItemShape item) {
     return switch (this) {
-      case FLAT, CHANNELS_BY_STEPS -> Optional.empty();
+      case FLAT, CHANNELS_BY_STEPS, TOKEN_MAP -> Optional.empty();
       case CHANNELS_FIRST ->
           item.rank() == 2 || item.rank() == 3
               ? Optional.empty()
@@ -41,7 +43,7 @@ public enum InputFormat {
   public List<Integer> shape(ItemShape item) {
     return switch (this) {
       case FLAT -> List.of(item.size());
-      case CHANNELS_BY_STEPS -> item.dimensions();
+      case CHANNELS_BY_STEPS, TOKEN_MAP -> item.dimensions();
       case CHANNELS_FIRST ->
           List.of(item.rank() == 3 ? item.length(2) : 1, item.length(0), item.length(1));
       case ROWS_AS_STEPS -> List.of(item.size() / item.length(0), item.length(0));
@@ -50,7 +52,7 @@ public enum InputFormat {
 
   /** Returns, for each input of the network, the index of its value in the stored item. */
   public int[] order(ItemShape item) {
-    int columns = this == FLAT || this == CHANNELS_BY_STEPS ? 1 : shape(item).get(0);
+    int columns = this == CHANNELS_FIRST || this == ROWS_AS_STEPS ? shape(item).get(0) : 1;
     int rows = item.size() / columns;
     return IntStream.range(0, item.size()).map(i -> (i % rows) * columns + i / rows).toArray();
   }

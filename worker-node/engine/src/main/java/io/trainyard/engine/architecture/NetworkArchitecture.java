@@ -60,6 +60,12 @@ public interface NetworkArchitecture {
     return usual.map(sizes -> OwnLayersArchitecture.orElse(sizes, model, hyperparameters));
   }
 
+  /** Returns the head of a detector, which receives a map of tokens. */
+  static NetworkArchitecture forDetection(ModelType model, Hyperparameters hyperparameters) {
+    return OwnLayersArchitecture.orElse(
+        new DetectionHeadArchitecture(hyperparameters.get(UNITS, model)), model, hyperparameters);
+  }
+
   InputFormat inputFormat();
 
   /** Returns why the network cannot take items of this shape, or empty if it can. */
@@ -84,7 +90,9 @@ public interface NetworkArchitecture {
     addFrontLayers(layers, item);
     layers.beginHiddenLayers();
     addHiddenLayers(layers, item);
-    return layers.build(outputSize, outputTraining());
+    return inputFormat() == InputFormat.TOKEN_MAP
+        ? layers.buildConvolutional(outputSize)
+        : layers.build(outputSize, outputTraining());
   }
 
   /** Returns whether the first layers are initialised from the training items. */

@@ -12,11 +12,14 @@ import org.deeplearning4j.nn.conf.WorkspaceMode;
 import org.deeplearning4j.nn.conf.graph.ElementWiseVertex;
 import org.deeplearning4j.nn.conf.graph.ScaleVertex;
 import org.deeplearning4j.nn.conf.inputs.InputType;
+import org.deeplearning4j.nn.conf.layers.LossLayer;
+import org.deeplearning4j.nn.conf.preprocessor.CnnToFeedForwardPreProcessor;
 import org.deeplearning4j.nn.graph.ComputationGraph;
 import org.deeplearning4j.nn.multilayer.MultiLayerNetwork;
 import org.deeplearning4j.nn.weights.WeightInit;
 import org.nd4j.linalg.activations.Activation;
 import org.nd4j.linalg.api.buffer.DataType;
+import org.nd4j.linalg.lossfunctions.impl.LossL2;
 
 /**
  * DL4J's configuration of a network: a {@code ComputationGraph} if it has residual blocks, and
@@ -27,6 +30,7 @@ import org.nd4j.linalg.api.buffer.DataType;
 public record Dl4jConfiguration(
     NetworkDescription network, Dl4jSettings settings, boolean forOutputs) {
   private static final String INPUT = "input";
+  private static final String LOSS = "loss";
 
   public static boolean isGraph(NetworkDescription network) {
     return network.has(LayerSpec.Residual.class);
@@ -85,15 +89,33 @@ public record Dl4jConfiguration(
           .ifPresent(reshaping -> list.inputPreProcessor(list.getLayerwise().size(), reshaping));
       list.layer(layer.build(settings));
     }
+    if (network.output().isPicture()) {
+      list.inputPreProcessor(list.getLayerwise().size(), flattening()).layer(lossLayer());
+    }
     return list.setInputType(inputType()).build();
   }
 
   ComputationGraphConfiguration graph() {
     ComputationGraphConfiguration.GraphBuilder builder = defaults().graphBuilder().addInputs(INPUT);
-    return builder
-        .setOutputs(add(network.layers(), INPUT, builder))
-        .setInputTypes(inputType())
-        .build();
+    String last = add(network.layers(), INPUT, builder);
+    if (network.output().isPicture()) {
+      builder.addLayer(LOSS, lossLayer(), flattening(), last);
+      last = LOSS;
+    }
+    return builder.setOutputs(last).setInputTypes(inputType()).build();
+  }
+
+  /**
+   * DL4J's convolutions have no loss, so this layer follows one that is the output layer. It passes
+   * the logits on.
+   */
+  private static LossLayer lossLayer() {
+    return new LossLayer.Builder(new LossL2()).activation(Activation.IDENTITY).build();
+  }
+
+  private CnnToFeedForwardPreProcessor flattening() {
+    TensorShape output = network.output();
+    return new CnnToFeedForwardPreProcessor(output.height(), output.width(), output.channels());
   }
 
   /** Returns the name of the last vertex. */

@@ -100,7 +100,7 @@ record Dl4jLayer(NetworkLayer layer, double dropout, LayerSpec.@Nullable Activat
   Layer build(Dl4jSettings settings) {
     LayerSpec spec = layer.spec();
     int outputs = layer.output().channels();
-    if (layer.isOutput()) {
+    if (layer.isOutput() && spec instanceof LayerSpec.Dense) {
       return trained(settings.outputLayer(), settings).build();
     } else if (spec instanceof LayerSpec.Dense) {
       return trained(new DenseLayer.Builder(), settings)

@@ -4,6 +4,9 @@ import io.trainyard.engine.encoder.EncoderArchitecture.ForPictures;
 import io.trainyard.engine.encoder.EncoderLayers.Tokens;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -40,6 +43,9 @@ final class Dinov2Graph {
   static final float EPSILON = 1e-6f;
   private static final String POSITIONS = "embeddings.position_embeddings";
 
+  /** As the number of tokens in a picture: all rows belong to one picture. */
+  private static final int ONE_PICTURE = -1;
+
   private final GraphWeights weights;
   private final OnnxGraph graph;
   private final EncoderLayers layers;
@@ -73,10 +79,34 @@ final class Dinov2Graph {
     return blocks(pictures, FROZEN_BLOCKS);
   }
 
+  /**
+   * Returns the hidden states of one picture after each of these blocks, with a row for the class
+   * token and for each kept token.
+   *
+   * @param kept a boolean for each patch; the others take no part
+   */
+  List<String> hiddenStates(String picture, String kept, List<Integer> blocks) {
+    String classToken = graph.cast(graph.integers(1), TensorType.BOOL);
+    String states =
+        graph.add(
+            "Compress",
+            List.of(
+                graph.reshape(embeddings(picture), -1, width), graph.concat(0, classToken, kept)),
+            OnnxAttribute.of("axis", 0));
+    List<String> afterBlock = new ArrayList<>();
+    for (int layer = 0; layer < Collections.max(blocks); layer++) {
+      states =
+          hasLayer(layer) ? block("encoder.layer." + layer, states, ONE_PICTURE, false) : states;
+      afterBlock.add(states);
+    }
+    return blocks.stream().map(block -> afterBlock.get(block - 1)).toList();
+  }
+
   private String blocks(String pictures, int end) {
     String hiddenStates = graph.reshape(embeddings(pictures), -1, width);
     for (int layer = 0; layer < end && hasLayer(layer); layer++) {
-      hiddenStates = block("encoder.layer." + layer, hiddenStates, !hasLayer(layer + 1));
+      hiddenStates =
+          block("encoder.layer." + layer, hiddenStates, tokenCount, !hasLayer(layer + 1));
     }
     return hiddenStates;
   }
@@ -117,9 +147,9 @@ final class Dinov2Graph {
   }
 
   /** The last block computes only the class token, which saves most of its work. */
-  private String block(String layer, String hiddenStates, boolean last) {
+  private String block(String layer, String hiddenStates, int tokens, boolean last) {
     String normalized = layers.layerNorm(layer + ".norm1", hiddenStates, EPSILON);
-    Tokens allTokens = withHeadShape(normalized, tokenCount);
+    Tokens allTokens = withHeadShape(normalized, tokens);
     Tokens queryTokens = last ? withHeadShape(classTokens(normalized), 1) : allTokens;
     String context =
         layers.attention(layer + ".attention.attention", HEADS, queryTokens, allTokens, null);
@@ -138,7 +168,8 @@ final class Dinov2Graph {
   }
 
   private Tokens withHeadShape(String hiddenStates, int count) {
-    return new Tokens(hiddenStates, graph.integers(-1, count, HEADS, width / HEADS));
+    return new Tokens(
+        hiddenStates, graph.integers(count == ONE_PICTURE ? 1 : -1, count, HEADS, width / HEADS));
   }
 
   private String classTokens(String hiddenStates) {

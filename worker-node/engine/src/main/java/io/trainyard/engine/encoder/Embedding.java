@@ -1,5 +1,6 @@
 package io.trainyard.engine.encoder;
 
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.data.item.ItemShape;
 import java.io.IOException;
 
@@ -16,6 +17,16 @@ public interface Embedding {
 
   /** Returns the number of floats that the network receives for an item. */
   int size();
+
+  /** Returns the shape of these floats. */
+  default ItemShape shape() {
+    return ItemShape.of(size());
+  }
+
+  /** Returns how they are stored. Bytes hold the floats from 0 to 1 that are multiples of 1/255. */
+  default NumberFormat format() {
+    return NumberFormat.FLOAT;
+  }
 
   /** Returns a key that two steps share only if they give the same results for the same chunk. */
   String id();

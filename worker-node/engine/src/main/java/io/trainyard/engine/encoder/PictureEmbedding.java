@@ -94,9 +94,12 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
   String normalised(OnnxGraph graph, String pixels) {
     String rows =
         graph.reshape(pixels, -1, picture.length(0), picture.length(1), picture.pictureChannels());
-    String resized = resized(graph, graph.transpose(rows, 0, 3, 1, 2));
-    // This also gives a grey picture three channels.
-    String centred = graph.apply("Sub", resized, graph.floats(List.of(3, 1, 1), MEANS));
+    return standardized(graph, resized(graph, graph.transpose(rows, 0, 3, 1, 2)));
+  }
+
+  /** Takes pictures with their channels first. It also gives a grey picture three channels. */
+  static String standardized(OnnxGraph graph, String pictures) {
+    String centred = graph.apply("Sub", pictures, graph.floats(List.of(3, 1, 1), MEANS));
     return graph.apply("Div", centred, graph.floats(List.of(3, 1, 1), DEVIATIONS));
   }
 

@@ -145,4 +145,12 @@ public interface ModelKind {
   default Optional<Encoder> helpfulEncoder(ItemShape input, long trainingItems, long items) {
     return Optional.empty();
   }
+
+  /**
+   * The encoder without which no model of this kind exists. It can be neither replaced nor
+   * fine-tuned.
+   */
+  default Optional<Encoder> requiredEncoder() {
+    return Optional.empty();
+  }
 }

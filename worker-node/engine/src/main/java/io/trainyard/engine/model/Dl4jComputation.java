@@ -5,6 +5,8 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
+import io.trainyard.engine.detection.DetectionTarget;
+import io.trainyard.engine.detection.Dl4jDetectionLoss;
 import io.trainyard.engine.dl4j.Dl4jLayerOutputs;
 import io.trainyard.engine.dl4j.Dl4jModel;
 import io.trainyard.engine.dl4j.Dl4jUpdate;
@@ -22,6 +24,7 @@ import java.nio.FloatBuffer;
 import java.util.List;
 import java.util.Objects;
 import org.deeplearning4j.nn.conf.layers.BatchNormalization;
+import org.deeplearning4j.nn.conf.layers.LossLayer;
 import org.jspecify.annotations.Nullable;
 import org.nd4j.linalg.api.ndarray.INDArray;
 import org.nd4j.linalg.factory.Nd4j;
@@ -67,6 +70,9 @@ final class Dl4jComputation implements Computation {
     for (var layer : network.layers()) {
       if (layer.conf().getLayer() instanceof BatchNormalization norm) {
         norm.setDecay(0);
+      } else if (layer.conf().getLayer() instanceof LossLayer last
+          && target instanceof DetectionTarget boxes) {
+        last.setLossFn(new Dl4jDetectionLoss(boxes.grid()));
       }
     }
     target.deviance().ifPresent(loss -> network.outputLayer().setLossFn(new Dl4jTweedieLoss(loss)));
@@ -84,7 +90,12 @@ final class Dl4jComputation implements Computation {
 
   @Override
   public float[] predict(Batch batch) {
-    return network.output(arrays.features(batch)).dup('c').data().asFloat();
+    float[] outputs = network.output(arrays.features(batch)).dup('c').data().asFloat();
+    // DL4J applies the activation only in a dense output layer.
+    for (int item = 0; layout.description().output().isPicture() && item < batch.items(); item++) {
+      target.activate(outputs, item * target.outputSize());
+    }
+    return outputs;
   }
 
   @Override

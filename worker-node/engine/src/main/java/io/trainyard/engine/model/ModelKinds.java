@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.engine.detection.DetectionKind;
 import io.trainyard.engine.forecast.ForecastKind;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.picture.PictureKind;
@@ -39,7 +40,7 @@ public final class ModelKinds implements Preparation.Cases<ModelKind> {
 
   @Override
   public ModelKind picture(PicturePreparation picture) {
-    return new PictureKind(picture);
+    return picture.boxLabel() == null ? new PictureKind(picture) : new DetectionKind(picture);
   }
 
   @Override

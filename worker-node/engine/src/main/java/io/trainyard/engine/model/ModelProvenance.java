@@ -146,7 +146,7 @@ public record ModelProvenance(
     ItemShape item = new ItemShape(itemShape);
     Optional<Embedding> embedding = embedding();
     embedding.ifPresent(step -> step.check(item));
-    ItemShape input = embedding.map(step -> ItemShape.of(step.size())).orElse(item);
+    ItemShape input = embedding.map(Embedding::shape).orElse(item);
     return NetworkLayout.of(model, input, classes, preparation, hyperparameters);
   }
 

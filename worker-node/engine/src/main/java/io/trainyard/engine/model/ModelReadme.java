@@ -78,6 +78,8 @@ public final class ModelReadme {
     return switch (layout.architecture().inputFormat()) {
       case FLAT -> ".reshape(1, %d)".formatted(item.size());
       case CHANNELS_BY_STEPS -> ".reshape(1, %d, %d)".formatted(network.get(0), network.get(1));
+      case TOKEN_MAP ->
+          ".reshape(1, %d, %d, %d)".formatted(network.get(0), network.get(1), network.get(2));
       case CHANNELS_FIRST ->
           ".reshape(%d, %d, %d).permute(2, 0, 1).dup('c').reshape(1, %d, %d, %d)"
               .formatted(

@@ -56,7 +56,7 @@ final class NetworkConfiguration {
       NetworkLayer layer, NamedParameter parameter, boolean muon) {
     boolean weight = parameter.role() == NamedParameter.Role.WEIGHT;
     boolean hiddenMatrix =
-        layer.spec() instanceof LayerSpec.Dense ? !layer.isOutput() : layer.input().isPicture();
+        !layer.isOutput() && (layer.spec() instanceof LayerSpec.Dense || layer.input().isPicture());
     ParameterTensor.Update update =
         !muon || !weight || !hiddenMatrix || parameter.size() > MAX_MUON_WEIGHTS
             ? ParameterTensor.Update.RULE

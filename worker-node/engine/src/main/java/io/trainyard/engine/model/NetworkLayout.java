@@ -14,6 +14,7 @@ import io.trainyard.engine.architecture.InputFormat;
 import io.trainyard.engine.architecture.NetworkArchitecture;
 import io.trainyard.engine.architecture.OwnLayersArchitecture;
 import io.trainyard.engine.architecture.ShapeObstacle;
+import io.trainyard.engine.detection.DetectionTarget;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.network.LayerMemory;
 import io.trainyard.engine.network.NetworkDescription;
@@ -102,7 +103,7 @@ public record NetworkLayout(
                   labelSmoothing(
                       architecture,
                       hyperparameters.get(HyperparameterCatalog.LABEL_SMOOTHING, model)));
-          case BOXES -> throw new UnsupportedOperationException("SKELETON");
+          case BOXES -> DetectionTarget.of(classes, item);
           case TAGS -> new MultiLabelTarget(classes);
           case NUMBER ->
               RegressionTarget.of(
@@ -110,7 +111,7 @@ public record NetworkLayout(
                   hyperparameters.get(HyperparameterCatalog.ANSWER, model));
         };
     NetworkLayout layout = new NetworkLayout(model, item, target, architecture);
-    if (layout.hasOwnLayers()) {
+    if (layout.hasLargeLayers()) {
       // A file must not describe layers that would fill the heap of a master either.
       layout.checkTrainable();
     } else if (layout.parameterCount() > MAX_PARAMETERS) {
@@ -147,7 +148,7 @@ public record NetworkLayout(
    *     {@link LayerFault} instead
    */
   public void checkTrainable() {
-    if (hasOwnLayers()) {
+    if (hasLargeLayers()) {
       LayerMemory.check(description, MAX_TRAINABLE_PARAMETERS);
     }
     if (parameterCount() <= MAX_TRAINABLE_PARAMETERS) {
@@ -216,6 +217,11 @@ public record NetworkLayout(
   public LayerRows rows(Hyperparameters settings) {
     return new LayerRows(
         description, settings.fineTunes() ? Encoder.of(settings).orElse(null) : null);
+  }
+
+  /** Returns whether the memory of the layers has no bound but {@link LayerMemory#check}. */
+  public boolean hasLargeLayers() {
+    return hasOwnLayers() || target instanceof DetectionTarget;
   }
 
   public boolean hasOwnLayers() {

@@ -75,7 +75,7 @@ final class SimdComputation implements Computation {
       Dl4jModel network, NetworkLayout layout, Hyperparameters settings) {
     SimdComputation computation = new SimdComputation(network, layout, settings);
     return SimdAvailability.isAvailable()
-            && (layout.hasOwnLayers() || computation.newLayers().fitsIntoHeap())
+            && (layout.hasLargeLayers() || computation.newLayers().fitsIntoHeap())
         ? Optional.of(computation)
         : Optional.empty();
   }

@@ -59,6 +59,7 @@ final class SimdLayers {
             /* fuses= */ true,
             layers.subList(3 * blocks.size(), layers.size()))
         .addAll();
+    builder.flatten();
     return builder;
   }
 
@@ -69,6 +70,7 @@ final class SimdLayers {
     boolean fuses = ProbeSize.of(network, 1).fuses();
     new SimdLayers(builder, LayerMemory.normalizedItems(network), observer, fuses, network.layers())
         .addAll();
+    builder.flatten();
     return builder.build(SharedThreads.INSTANCE);
   }
 

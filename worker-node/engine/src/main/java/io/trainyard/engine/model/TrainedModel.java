@@ -10,7 +10,6 @@ import io.trainyard.engine.probe.LayerObserver;
 import io.trainyard.engine.trees.BlendedTrees;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -233,13 +232,12 @@ public final class TrainedModel implements PredictingModel {
       }
     }
     float[][] predictions = new float[items.size()][];
-    int outputSize = layout.target().outputSize();
+
     for (int first = 0; first < items.size(); first += batchSize(layout)) {
       int count = Math.min(batchSize(layout), items.size() - first);
       float[] flat = meanOutputs.apply(items.subList(first, first + count));
       for (int i = 0; i < count; i++) {
-        predictions[first + i] =
-            provenance.calibrated(Arrays.copyOfRange(flat, i * outputSize, (i + 1) * outputSize));
+        predictions[first + i] = provenance.calibrated(layout.target().prediction(flat, i));
       }
     }
     return predictions;

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * does not fit its input throws the {@link LayerFault} that says why.
  */
 public final class DescriptionBuilder {
+  /** Small weights let every position start with the same outputs. */
+  private static final double CONVOLUTIONAL_OUTPUT_DEVIATION = 0.01;
+
   private final TensorShape input;
   private final double dropout;
   private final Map<String, Integer> countsByKeyword = new HashMap<>();
@@ -78,6 +81,30 @@ public final class DescriptionBuilder {
     LayerSpec output = new LayerSpec.Dense(outputSize);
     dropBefore(output);
     layers.add(placed(NetworkLayer.OUTPUT, output, null, training, List.of()));
+    return new NetworkDescription(input, layers);
+  }
+
+  /**
+   * Adds a 1x1 convolution as the output layer, which has an equal share of the outputs at each
+   * position of the input.
+   */
+  public NetworkDescription buildConvolutional(int outputSize) {
+    if (!shape.isPicture() || shape.height() != input.height() || shape.width() != input.width()) {
+      throw LayerFault.NEEDS_TOKEN_GRID.at(
+          numbered + 1, NetworkLayer.OUTPUT, shape.toString(), input.height(), input.width());
+    }
+    editable = false;
+    if (dropout > 0) {
+      add(new LayerSpec.Dropout(dropout));
+    }
+    LayerSpec output = new LayerSpec.Conv(outputSize / (input.height() * input.width()), 1, 1, 0);
+    layers.add(
+        placed(
+            NetworkLayer.OUTPUT,
+            output,
+            null,
+            LayerTraining.normal(CONVOLUTIONAL_OUTPUT_DEVIATION),
+            List.of()));
     return new NetworkDescription(input, layers);
   }
 

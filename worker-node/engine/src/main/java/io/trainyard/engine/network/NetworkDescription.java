@@ -59,6 +59,11 @@ public record NetworkDescription(TensorShape input, List<NetworkLayer> layers) {
     }
   }
 
+  /** Returns the output layer's shape, which is a picture only for a detector. */
+  public TensorShape output() {
+    return layers.get(layers.size() - 1).output();
+  }
+
   public boolean has(Class<? extends LayerSpec> kind) {
     return allLayers().anyMatch(layer -> kind.isInstance(layer.spec()));
   }

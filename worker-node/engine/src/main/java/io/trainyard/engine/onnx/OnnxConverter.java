@@ -54,6 +54,7 @@ final class OnnxConverter {
     return switch (layout.architecture().inputFormat()) {
       case FLAT -> graph.apply("Flatten", items);
       case CHANNELS_BY_STEPS -> items;
+      case TOKEN_MAP -> graph.reshape(items, -1, shape.get(0), shape.get(1), shape.get(2));
       case CHANNELS_FIRST ->
           graph.transpose(
               graph.reshape(items, -1, shape.get(1), shape.get(2), shape.get(0)), 0, 3, 1, 2);

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  *
  * @param index the position of the item in its split
  * @param label the values of the item's label
- * @param outputs the {@link Target#outputSize} activated outputs
+ * @param outputs see {@link Target#prediction}
  * @param fold the index of the network that made the prediction; 0 for a test item that no network
  *     was trained on, which gets the mean of all networks
  * @param memberOutputs the outputs of the network and of each kind of trees, whose weighted mean is

@@ -3,20 +3,34 @@ package io.trainyard.engine.targets;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 
 /**
- * The task of a network: classification, regression or multi-label classification. It decides how
- * labels become targets, which output layer and loss the network has, and how predictions are
- * calibrated and scored. The rest of the engine does not depend on the task. Implementations are
- * immutable.
+ * The task of a network: classification, regression, multi-label classification or object
+ * detection. It decides how labels become targets, which output layer and loss the network has, and
+ * how predictions are calibrated and scored. The rest of the engine does not depend on the task.
+ * Implementations are immutable.
  */
 public interface Target {
   /** Returns the number of outputs for one item. */
   int outputSize();
+
+  /** Returns the most values that a {@link #prediction} has. */
+  default int predictionSize() {
+    return outputSize();
+  }
+
+  /**
+   * Returns what is kept of one item's activated outputs, which have the shape (item, {@link
+   * #outputSize}).
+   */
+  default float[] prediction(float[] outputs, int item) {
+    return Arrays.copyOfRange(outputs, item * outputSize(), (item + 1) * outputSize());
+  }
 
   ScoreMetric metric();
 

@@ -41,7 +41,7 @@ final class HeldOutEvaluator {
     this.evaluator = new SplitEvaluator(List.of(network), listener, stopSignal, timer);
     this.sample =
         HeldOutSample.of(
-            job.validation().items() + job.test().items(), job.layout().target().outputSize());
+            job.validation().items() + job.test().items(), job.layout().target().predictionSize());
   }
 
   Optional<EvaluationResult> validateInitialNetwork() throws IOException {
@@ -52,7 +52,7 @@ final class HeldOutEvaluator {
     validationPredictions = isLastPlanned ? new ArrayList<>() : null;
     SplitEvaluator.OutputSink sink = listener::validationBatchDone;
     if (validationPredictions != null) {
-      sink = sample.collectInto(validationPredictions, Split.VALIDATION).and(sink);
+      sink = collectInto(validationPredictions, Split.VALIDATION).and(sink);
     }
     double before = timer.seconds(TrainingPhase.VALIDATE);
     Optional<EvaluationResult> result = validate(sink);
@@ -78,7 +78,7 @@ final class HeldOutEvaluator {
   Optional<EvaluationResult> test() throws IOException {
     listener.phaseStarted(TrainingPhase.TEST);
     return evaluator.evaluate(
-        job.test(), TrainingPhase.TEST, sample.collectInto(testPredictions, Split.TEST));
+        job.test(), TrainingPhase.TEST, collectInto(testPredictions, Split.TEST));
   }
 
   /**
@@ -91,8 +91,11 @@ final class HeldOutEvaluator {
       return Optional.of(all);
     }
     return evaluator
-        .evaluate(
-            job.validation(), TrainingPhase.VALIDATE, sample.collectInto(all, Split.VALIDATION))
+        .evaluate(job.validation(), TrainingPhase.VALIDATE, collectInto(all, Split.VALIDATION))
         .map(completed -> all);
+  }
+
+  private SplitEvaluator.OutputSink collectInto(List<HeldOutPrediction> kept, Split split) {
+    return sample.collectInto(kept, split, job.layout().target());
   }
 }

@@ -11,6 +11,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.engine.model.UnsupportedShapeException;
 import java.util.List;
@@ -30,6 +31,9 @@ public final class DatasetCompatibility {
   /** Throws UNSUPPORTED_SHAPE with the reason, or INVALID_HYPERPARAMETER with the field. */
   public static void check(RunSpec spec, TrainingData data) {
     DatasetView dataset = data.view();
+    data.kind()
+        .requiredEncoder()
+        .ifPresent(required -> checkDetector(spec, required, LabelType.of(dataset)));
     Encoder.of(spec.hyperparameters()).ifPresent(encoder -> checkEncoder(encoder, data::fits));
     FineTuningChoice.check(spec, data);
     checkShape(spec, data);
@@ -51,6 +55,16 @@ public final class DatasetCompatibility {
     new TreeChoice(data).check(spec);
     checkValidation(spec, dataset);
     checkAugmentation(spec, data);
+  }
+
+  /** Another model type is refused with its shape. */
+  private static void checkDetector(RunSpec spec, Encoder required, LabelType label) {
+    if (spec.model() == ModelType.MLP
+        && !Encoder.of(spec.hyperparameters()).equals(Optional.of(required))) {
+      throw unsuitable(ReasonCode.SETTING_NOT_WITH_BOXES, HyperparameterCatalog.ENCODER.key());
+    } else if (spec.model() == ModelType.MLP) {
+      checkLabel(spec, label);
+    }
   }
 
   private static void checkLabel(RunSpec spec, LabelType label) {

@@ -28,6 +28,15 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
   }
 
   private Recommendation model(GivenSettings given) {
+    Optional<Encoder> required = data.kind().requiredEncoder();
+    if (required.isPresent()) {
+      ModelAdvice advice = data.kind().advice(data.view(), data.manifest(), cluster::workers);
+      List<CodedReason> why =
+          List.of(
+              CodedReason.of(advice.reason(), advice.values().toArray()),
+              encodingTime(required.get()));
+      return new Recommendation(ModelType.MLP, data.defaults(required.get()), ModelChoice.of(why));
+    }
     Optional<Encoder> wanted = given.encoderInFront();
     if (wanted.isPresent()) {
       return withEncoder(

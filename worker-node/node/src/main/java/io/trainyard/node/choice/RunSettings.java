@@ -53,7 +53,7 @@ public record RunSettings(ClusterResources cluster) {
       RunSpec spec = complete(model, request.without(HyperparameterCatalog.TREES), given, data);
       return Boolean.TRUE.equals(trees) ? TreeChoice.leftOutOf(spec) : spec;
     }
-    if (given.wantsFineTuning()) {
+    if (given.wantsFineTuning() && (data == null || data.kind().requiredEncoder().isEmpty())) {
       return fineTuning(model, request, given, data);
     }
     if (data == null) {

@@ -82,7 +82,8 @@ record SettingApplicability(TrainingData data, ModelType model, Hyperparameters 
     if (type instanceof Choice choice) {
       return choice.options();
     } else if (type instanceof Layers) {
-      return List.of(model == ModelType.LSTM ? "lstm 2" : "dense 2");
+      boolean detector = data.kind().requiredEncoder().isPresent();
+      return List.of(detector ? "conv 2" : model == ModelType.LSTM ? "lstm 2" : "dense 2");
     }
     return List.of(type instanceof Switch ? "true" : type instanceof DecimalNumber ? "0.1" : "2");
   }

@@ -103,7 +103,9 @@ public record TrainingData(
 
   Hyperparameters defaults(ModelType model, GivenSettings given) {
     ConvnetDefaults convnet = new ConvnetDefaults(this, given);
-    if (model == ModelType.MLP && given.wantsTabularRecipe()) {
+    if (kind().requiredEncoder().isPresent()) {
+      return Hyperparameters.defaultsOf(model, view);
+    } else if (model == ModelType.MLP && given.wantsTabularRecipe()) {
       return TabularRecipe.defaultsFor(view);
     } else if (model == ModelType.MLP && kind().offers(Encoder.Input.TEXTS, shape())) {
       // Hashed words are an embedding, too.
@@ -126,8 +128,7 @@ public record TrainingData(
   }
 
   public NetworkLayout layout(ModelType model, Hyperparameters settings) {
-    ItemShape input =
-        embedding(model, settings).map(step -> ItemShape.of(step.size())).orElse(shape());
+    ItemShape input = embedding(model, settings).map(Embedding::shape).orElse(shape());
     return NetworkLayout.of(model, input, view.classes(), manifest.preparation(), settings);
   }
 
@@ -135,12 +136,20 @@ public record TrainingData(
     return kind().embedding(model, settings, shape());
   }
 
+  /** Returns the embedding that every run on this dataset needs, if there is one. */
+  public Optional<Embedding> requiredEmbedding() {
+    return kind().requiredEncoder().flatMap(encoder -> embedding(ModelType.MLP, defaults(encoder)));
+  }
+
   Optional<SplitEncoder> splitEncoder(Hyperparameters settings) {
     return embedding(ModelType.MLP, settings).flatMap(SplitEncoder::of);
   }
 
   boolean fits(Encoder encoder) {
-    return kind().offers(encoder.input(), shape());
+    return kind()
+        .requiredEncoder()
+        .map(encoder::equals)
+        .orElseGet(() -> kind().offers(encoder.input(), shape()));
   }
 
   /** Returns whether the pictures came from a table, so that scripts may pass its settings. */

@@ -144,7 +144,7 @@ record TrainingTime(TrainingData data, ClusterThreads threads) {
     double uses = layout.description().allLayers().mapToDouble(TrainingTime::cost).sum();
     double updates = (double) layout.parameterCount() / settings.batchSize();
     long activations =
-        layout.hasOwnLayers() && layout.description().input().isPicture()
+        layout.hasLargeLayers() && layout.description().input().isPicture()
             ? LayerMemory.itemFloats(layout.description())
             : 0;
     double muon = 2.0 * layout.muonMultiplyAdds(settings) / settings.batchSize();

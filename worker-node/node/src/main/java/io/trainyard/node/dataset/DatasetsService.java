@@ -22,6 +22,7 @@ import io.trainyard.data.staging.Arrangement;
 import io.trainyard.data.staging.HoldOut;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagingLimits;
+import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.dataset.DatasetPublisher.PublishedDataset;
@@ -37,6 +38,7 @@ import io.trainyard.node.dataset.upload.UploadDigest;
 import io.trainyard.node.dataset.upload.UploadParser;
 import io.trainyard.node.dataset.version.DatasetVersions;
 import io.trainyard.node.dataset.version.VersionChains;
+import io.trainyard.node.embedding.StoredEmbeddings;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;
@@ -382,5 +384,11 @@ public final class DatasetsService implements Datasets {
     DatasetView view = catalog.find(ref);
     return new CacheWarmer(cache)
         .warm(view.name(), ChunkGarbageCollector.chunkIds(catalog.manifest(view.id())));
+  }
+
+  @Override
+  public void checkRoomFor(DatasetManifest manifest, Embedding embedding) {
+    disk.checkRoomForEncoding(
+        new StoredEmbeddings(blobs.embeddings(), manifest, embedding).estimateMissingBytes());
   }
 }

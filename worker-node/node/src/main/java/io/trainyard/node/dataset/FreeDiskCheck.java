@@ -14,15 +14,25 @@ public record FreeDiskCheck(StagingConfig config) {
 
   /** Creates the folder if necessary; throws INSUFFICIENT_STORAGE if too little space is free. */
   public void check() {
+    check(config.minFreeBytes(), ReasonCode.DISK_FULL);
+  }
+
+  /** Throws INSUFFICIENT_STORAGE if these embeddings would leave too little space. */
+  void checkRoomForEncoding(long bytes) {
+    if (bytes > 0) {
+      check(config.minFreeBytes() + bytes, ReasonCode.DISK_FULL_FOR_ENCODING);
+    }
+  }
+
+  private void check(long least, ReasonCode reason) {
     Path folder = config.folder();
-    long least = config.minFreeBytes();
     try {
       Files.createDirectories(folder);
       long free = config.freeSpace().freeBytes(folder);
       if (free < least) {
         throw TrainyardException.of(
             ErrorCode.INSUFFICIENT_STORAGE,
-            CodedReason.of(ReasonCode.DISK_FULL, free / 1_000_000, least / 1_000_000),
+            CodedReason.of(reason, free / 1_000_000, least / 1_000_000),
             folder);
       }
     } catch (IOException e) {

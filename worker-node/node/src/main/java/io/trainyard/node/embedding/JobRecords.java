@@ -1,5 +1,6 @@
 package io.trainyard.node.embedding;
 
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.engine.encoder.Embedder;
@@ -21,6 +22,7 @@ final class JobRecords {
   private final EncodingJob job;
   private final Chunk chunk;
   private final int recordBytes;
+  private final NumberFormat format;
   private final int itemsOfPortion;
   private final byte[] records;
   private final int[] unknown;
@@ -42,6 +44,7 @@ final class JobRecords {
     this.job = job;
     this.chunk = chunk;
     this.recordBytes = stored.recordBytes();
+    this.format = stored.embedding().format();
     double quick = GIGAFLOPS_OF_PORTION / stored.embedding().gigaflopsPerItem();
     int small = BYTES_OF_PORTION / (chunk.raw().length / chunk.items());
     this.itemsOfPortion = (int) Math.max(1, Math.min(small, quick));
@@ -76,9 +79,19 @@ final class JobRecords {
             .toList();
     float[][] embeddings = items.isEmpty() ? new float[0][] : embedder.embed(items);
     for (int i = 0; i < items.size(); i++) {
-      afterLabel(unknown[from + i]).asFloatBuffer().put(embeddings[i]);
+      write(embeddings[i], afterLabel(unknown[from + i]));
     }
     return missing.addAndGet(-items.size()) == 0;
+  }
+
+  private void write(float[] embedding, ByteBuffer into) {
+    if (format == NumberFormat.FLOAT) {
+      into.asFloatBuffer().put(embedding);
+      return;
+    }
+    for (float value : embedding) {
+      into.put((byte) Math.round(value * 255));
+    }
   }
 
   /** Writes the label that the item has in this version, and returns the place of its embedding. */

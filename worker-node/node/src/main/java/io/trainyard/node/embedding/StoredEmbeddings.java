@@ -1,10 +1,8 @@
 package io.trainyard.node.embedding;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
-import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.TextSlots;
@@ -19,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The stored embeddings of one dataset by one encoder. The result of a job has the layout of a
- * chunk of a table: a label and floats for each item. Blocking; safe for use by any thread.
+ * chunk of a table: a label and the embedding of each item. Blocking; safe for use by any thread.
  */
 public final class StoredEmbeddings {
   /** A row has up to 1 MB. */
@@ -39,10 +37,7 @@ public final class StoredEmbeddings {
     this.embedding = embedding;
     this.codec =
         new ChunkCodec(
-            ItemShape.of(embedding.size()),
-            NumberFormat.FLOAT,
-            TextSlots.NONE,
-            LabelCodec.of(manifest));
+            embedding.shape(), embedding.format(), TextSlots.NONE, LabelCodec.of(manifest));
     this.recordBytes = codec.fullChunkBytes() / codec.itemsPerChunk();
   }
 
@@ -62,6 +57,20 @@ public final class StoredEmbeddings {
   /** Reads the results of many jobs in their order, only a few ahead. */
   public Stream<Optional<Result>> read(List<EncodingJob> jobs) {
     return groups(jobs).flatMap(this::readTogether);
+  }
+
+  /** Estimates the size of the missing results from a few jobs, before their compression. */
+  public long estimateMissingBytes() {
+    List<EncodingJob> all =
+        Stream.of(Split.values()).flatMap(split -> jobs(split).stream()).toList();
+    List<EncodingJob> sample =
+        IntStream.rangeClosed(1, ROWS_AT_ONCE)
+            .mapToObj(i -> all.get((all.size() - 1) * i / ROWS_AT_ONCE))
+            .toList();
+    return readTogether(sample).filter(Optional::isEmpty).count()
+        * manifest.items()
+        * recordBytes
+        / ROWS_AT_ONCE;
   }
 
   /** The jobs in groups whose results can be read at the same time. */

@@ -84,6 +84,14 @@ record DatasetFinder(Datasets datasets) {
     }
   }
 
+  /**
+   * Refuses a run whose embeddings would fill the disk. Only those of a detector are that large.
+   */
+  void checkRoom(TrainingData data) {
+    data.requiredEmbedding()
+        .ifPresent(embedding -> datasets.checkRoomFor(data.manifest(), embedding));
+  }
+
   /** Returns what MNIST will be once it is stored, so that runs that wait for it can be checked. */
   private static TrainingData expectedMnist() {
     SplitAssignment splits = SplitAssignment.withValidation(SyntheticDigits.TRAINING_ITEMS);

@@ -233,6 +233,7 @@ public final class SubmissionService {
     DatasetFinder.Found known = datasets.find(request.datasetOrDefault(), needsDefaults);
     RunSpec spec = complete(model, request, known);
     known.check(spec);
+    known.stored().ifPresent(datasets::checkRoom);
     return known
         .stored()
         .map(

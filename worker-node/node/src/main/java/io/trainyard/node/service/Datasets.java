@@ -11,6 +11,7 @@ import io.trainyard.contract.dataset.VersionAnswer;
 import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.encoder.Embedding;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -83,4 +84,10 @@ public interface Datasets {
 
   /** A dataset that is not stored: it has the id of its upload, and no chunks. */
   record Planned(DatasetView view, DatasetManifest manifest) {}
+
+  /**
+   * Throws INSUFFICIENT_STORAGE unless the disk has room for the embeddings that are not stored
+   * yet.
+   */
+  void checkRoomFor(DatasetManifest manifest, Embedding embedding);
 }

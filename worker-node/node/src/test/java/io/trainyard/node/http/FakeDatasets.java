@@ -12,6 +12,7 @@ import io.trainyard.contract.dataset.VersionAnswer;
 import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;
@@ -130,4 +131,7 @@ record FakeDatasets(FakeBackend backend) implements Datasets {
       throw new UncheckedIOException(e);
     }
   }
+
+  @Override
+  public void checkRoomFor(DatasetManifest manifest, Embedding embedding) {}
 }

@@ -18,6 +18,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.node.master.dispatch.DatasetReadiness;
 import io.trainyard.node.run.StateExplanation;
 import io.trainyard.node.service.DatasetUpload;
@@ -40,6 +41,9 @@ class BackgroundDatasetLookupTest {
 
   /** A dataset store that asks for the wait reason while it stores. */
   private final class StoringDatasets implements Datasets {
+    @Override
+    public void checkRoomFor(DatasetManifest manifest, Embedding embedding) {}
+
     private List<Storing> storing = List.of();
     private String reasonMeanwhile = "";
     private boolean mnistIsMissing;

@@ -17,6 +17,7 @@ import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.MnistSourceChoice;
@@ -192,4 +193,7 @@ public final class InMemoryDatasets implements Datasets {
   public WarmAnswer warm(String ref) {
     throw new UnsupportedOperationException();
   }
+
+  @Override
+  public void checkRoomFor(DatasetManifest manifest, Embedding embedding) {}
 }

@@ -49,13 +49,16 @@ public record BoxSet(List<String> names, BoxLabel source) implements LabelType {
 
   @Override
   public Optional<ReasonCode> obstacleTo(HyperparameterDefinition<?> setting) {
-    return List.of(
-                HyperparameterCatalog.CLASS_WEIGHTS,
-                HyperparameterCatalog.LABEL_SMOOTHING,
-                HyperparameterCatalog.TREES,
-                HyperparameterCatalog.ANSWER,
-                HyperparameterCatalog.FOLDS)
-            .contains(setting)
+    return setting.group() == HyperparameterDefinition.Group.AUGMENTATION
+            || List.of(
+                    HyperparameterCatalog.FINE_TUNE,
+                    HyperparameterCatalog.RECIPE,
+                    HyperparameterCatalog.CLASS_WEIGHTS,
+                    HyperparameterCatalog.LABEL_SMOOTHING,
+                    HyperparameterCatalog.TREES,
+                    HyperparameterCatalog.ANSWER,
+                    HyperparameterCatalog.FOLDS)
+                .contains(setting)
         ? Optional.of(ReasonCode.SETTING_NOT_WITH_BOXES)
         : Optional.empty();
   }

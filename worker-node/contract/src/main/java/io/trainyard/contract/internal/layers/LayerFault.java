@@ -40,6 +40,11 @@ public enum LayerFault {
   NEEDS_BATCH,
   /** No shortcut turns the input of a residual block into its output (the two shapes). */
   SHORTCUT,
+  /**
+   * The output layer of a detector gets another grid than its input (the shape, the rows, the
+   * columns).
+   */
+  NEEDS_TOKEN_GRID,
   /** The parameters up to this layer are too many (their number, the most). */
   TOO_MANY_PARAMETERS,
   /** Training the layers up to this one needs too much memory (megabytes, the most). */

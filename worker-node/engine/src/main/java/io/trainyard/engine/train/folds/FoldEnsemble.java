@@ -65,7 +65,8 @@ record FoldEnsemble(TrainingJob job, List<Fold> folds, List<FoldState> states) {
                   .evaluate(
                       job.test(),
                       TrainingPhase.TEST,
-                      Fold.sampleOf(job).collectInto(testPredictions, Split.TEST));
+                      Fold.sampleOf(job)
+                          .collectInto(testPredictions, Split.TEST, job.layout().target()));
     } finally {
       if (test.isEmpty()) {
         networks.forEach(Network::release);

@@ -2,17 +2,16 @@ package io.trainyard.engine.train.folds;
 
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.HeldOutPrediction;
+import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.train.SplitEvaluator;
-import java.util.Arrays;
 import java.util.List;
 
 /**
  * Chooses the held-out items whose predictions are kept, so that these take bounded memory.
  *
  * @param fraction the fraction of all items that is kept
- * @param outputs the number of outputs for each item
  */
-public record HeldOutSample(double fraction, int outputs) {
+public record HeldOutSample(double fraction) {
   private static final int MAX_ITEMS = 20_000;
   private static final int MAX_FLOATS = 2_000_000;
 
@@ -21,7 +20,7 @@ public record HeldOutSample(double fraction, int outputs) {
 
   public static HeldOutSample of(long items, int outputs) {
     double maxItems = Math.min(MAX_ITEMS, MAX_FLOATS / outputs);
-    return new HeldOutSample(Math.min(1, maxItems / Math.max(1, items)), outputs);
+    return new HeldOutSample(Math.min(1, maxItems / Math.max(1, items)));
   }
 
   /** Returns whether all predictions are kept, which folds need to include the test items. */
@@ -34,12 +33,12 @@ public record HeldOutSample(double fraction, int outputs) {
   }
 
   /** Returns a sink that adds the predictions for the sampled items of a split to a list. */
-  public SplitEvaluator.OutputSink collectInto(List<HeldOutPrediction> kept, Split split) {
+  public SplitEvaluator.OutputSink collectInto(
+      List<HeldOutPrediction> kept, Split split, Target target) {
     return (first, batch, batchOutputs) -> {
       for (int item = 0; item < batch.items(); item++) {
         if (contains(first + item)) {
-          float[] prediction =
-              Arrays.copyOfRange(batchOutputs, item * outputs, (item + 1) * outputs);
+          float[] prediction = target.prediction(batchOutputs, item);
           kept.add(new HeldOutPrediction(split, first + item, batch.labelOf(item), prediction));
         }
       }

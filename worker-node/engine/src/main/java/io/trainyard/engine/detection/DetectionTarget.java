@@ -1,0 +1,128 @@
+package io.trainyard.engine.detection;
+
+import io.trainyard.contract.detection.PredictedObjects;
+import io.trainyard.contract.internal.label.ClassBox;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.detection.score.BoxThreshold;
+import io.trainyard.engine.targets.Calibration;
+import io.trainyard.engine.targets.EnsemblePredictions;
+import io.trainyard.engine.targets.Evaluator;
+import io.trainyard.engine.targets.HeldOutPrediction;
+import io.trainyard.engine.targets.Scorer;
+import io.trainyard.engine.targets.Target;
+import java.util.List;
+import java.util.function.IntFunction;
+import org.deeplearning4j.nn.conf.layers.OutputLayer;
+
+/**
+ * Object detection: the places of a {@link BoxGrid} learn the boxes of a picture with the {@link
+ * DetectionLoss}.
+ */
+public record DetectionTarget(BoxGrid grid) implements Target {
+  /** An untrained head has about this loss, most of it from its boxes. */
+  private static final double UNTRAINED_LOSS = 2;
+
+  /** Returns the target for a map of tokens of the shape (channel, row, column). */
+  public static DetectionTarget of(int classes, ItemShape tokens) {
+    return new DetectionTarget(new BoxGrid(classes, tokens.length(1), tokens.length(2)));
+  }
+
+  @Override
+  public int outputSize() {
+    return grid.outputSize();
+  }
+
+  @Override
+  public int predictionSize() {
+    return ClassBox.OUTPUT_VALUES * PredictedObjects.MAX_BOXES;
+  }
+
+  /** Returns the boxes as {@link ClassBox#ofOutputs} reads them. */
+  @Override
+  public float[] prediction(float[] outputs, int item) {
+    return ClassBox.toOutputs(BoxDecoder.decode(grid, outputs, item * outputSize()));
+  }
+
+  @Override
+  public ScoreMetric metric() {
+    return ScoreMetric.MAP50;
+  }
+
+  @Override
+  public double baselineLoss() {
+    return UNTRAINED_LOSS;
+  }
+
+  /** A detector ends in a convolution, so DL4J never builds this layer. */
+  @Override
+  public OutputLayer.Builder outputLayer() {
+    return new OutputLayer.Builder();
+  }
+
+  @Override
+  public void encodeTargets(Batch batch, float[] targets) {
+    for (int item = 0; item < batch.items(); item++) {
+      new BoxAssignment(grid, batch.labelOf(item)).writeTo(targets, item * outputSize());
+    }
+  }
+
+  @Override
+  public void activate(float[] logits, int offset) {
+    grid.activate(logits, offset);
+  }
+
+  /** The weight is always 1, because boxes allow no class weights. */
+  @Override
+  public double lossAndGradient(Batch batch, int item, float weight, float[] outputs) {
+    float[] targets = new float[outputSize()];
+    new BoxAssignment(grid, batch.labelOf(item)).writeTo(targets, 0);
+    return DetectionLoss.withGradient(grid, targets, outputs);
+  }
+
+  @Override
+  public Score score(Batch batch, float[] outputs) {
+    DetectionEvaluator evaluator = new DetectionEvaluator(this);
+    evaluator.addBoxes(batch, outputs);
+    return evaluator.result().score();
+  }
+
+  @Override
+  public Evaluator newEvaluator() {
+    return new DetectionEvaluator(this);
+  }
+
+  @Override
+  public int classCount() {
+    return 0;
+  }
+
+  @Override
+  public int[] strata(int items, IntFunction<double[]> labelOf) {
+    return new int[items];
+  }
+
+  @Override
+  public boolean hasOrderedStrata() {
+    return false;
+  }
+
+  @Override
+  public Calibration calibrate(List<HeldOutPrediction> heldOut) {
+    return new Calibration(null, null, null, null, BoxThreshold.fit(heldOut, grid.classes()));
+  }
+
+  @Override
+  public Calibration calibrateEnsemble(
+      List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble) {
+    return calibrate(outOfFold);
+  }
+
+  /** The assessment of boxes needs no scorer. */
+  @Override
+  public Scorer scorer(List<String> classNames, Calibration calibration) {
+    throw new UnsupportedOperationException("boxes are not scored item by item");
+  }
+}
