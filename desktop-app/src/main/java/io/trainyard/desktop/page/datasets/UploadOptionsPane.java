@@ -35,6 +35,7 @@ final class UploadOptionsPane extends VBox {
   private final CheckBox classes = new CheckBox();
   private final CheckBox number = new CheckBox();
   private final CheckBox tags = new CheckBox();
+  private final CheckBox boxes = new CheckBox();
   private final CheckBox merge = new CheckBox();
   private final CheckBox noHeader = new CheckBox();
   private final TextField size = new TextField();
@@ -62,9 +63,10 @@ final class UploadOptionsPane extends VBox {
     classes.setText(texts.get("datasets.reading.classes"));
     number.setText(texts.get("datasets.reading.number"));
     tags.setText(texts.get("datasets.reading.tags"));
-    pictures.setText(texts.get("datasets.reading.pictures"));
+    boxes.setText(texts.get("datasets.reading.boxes"));
+ pictures.setText(texts.get("datasets.reading.pictures"));
     pictures.setId("as-pictures");
-    exclude(List.of(classes, number, tags));
+    exclude(List.of(classes, number, tags, boxes));
     exclude(List.of(series, pictures));
     merge.setText(texts.get("datasets.reading.merge"));
     noHeader.setText(texts.get("datasets.reading.noHeader"));
@@ -78,9 +80,7 @@ final class UploadOptionsPane extends VBox {
             name.button(),
             label("label", label),
             label,
-            classes,
-            number,
-            tags,
+            classes, number, tags, boxes,
             merge,
             noHeader,
             series,
@@ -95,11 +95,10 @@ final class UploadOptionsPane extends VBox {
     getChildren().addAll(expand, fields);
   }
 
-  private static void exclude(List<CheckBox> boxes) {
-    for (CheckBox box : boxes) {
+  private static void exclude(List<CheckBox> choices) { for (CheckBox box : choices) {
       box.setOnAction(
           event ->
-              boxes.stream()
+              choices.stream()
                   .filter(other -> !other.equals(box))
                   .forEach(other -> other.setSelected(false)));
     }
@@ -108,7 +107,7 @@ final class UploadOptionsPane extends VBox {
   private Node seriesOptions() {
     series.setText(texts.get("datasets.reading.series"));
     series.setId("as-series");
-    Stream.of(classes, number, tags, merge, noHeader, series, pictures, grey)
+    Stream.of(classes, number, tags, boxes, merge, noHeader, series, pictures, grey)
         .forEach(
             box -> {
               box.setWrapText(true);
@@ -163,7 +162,7 @@ final class UploadOptionsPane extends VBox {
           "predict",
           classes.isSelected()
               ? "classes"
-              : number.isSelected() ? "number" : tags.isSelected() ? "tags" : "");
+              : number.isSelected() ? "number" : tags.isSelected() ? "tags" : boxes.isSelected() ? "boxes" : "");
       putIfPresent(values, "label", label.getText());
       putIfPresent(values, "mergeClasses", merge.isSelected() ? "true" : "");
       if (series.isSelected()) {

@@ -32,7 +32,7 @@ record ListedItem(
     List<AssessedItem.Place> similar,
     Optional<ExplainableItem> explainable) {
 
-  static ListedItem of(DatasetChanges changes, ItemList.Item stored, @Nullable String model) {
+  static ListedItem of(DatasetChanges changes, ItemList.Item stored, @Nullable String model, List<String> classes) {
     Translations texts = changes.context().texts();
     ItemSample item = stored.item();
     Double probability = stored.probability();
@@ -44,9 +44,9 @@ record ListedItem(
         probability == null ? answer : answer + " · " + texts.formats().percent(probability),
         stored.doubtful(),
         Objects.requireNonNullElse(item.cells(), Map.of()),
-        KindViews.drawing(item).map(drawing -> side -> drawing.square(texts, side)),
+        BoxedPicture.of(item, classes).map(ItemDrawing.class::cast).or(() -> KindViews.drawing(item)).map(drawing -> side -> drawing.square(texts, side)),
         stored.similar(),
-        Optional.ofNullable(model).flatMap(name -> ExplainableItem.of(name, item)));
+        Optional.ofNullable(model).filter(any -> item.boxes() == null).flatMap(name -> ExplainableItem.of(name, item)));
   }
 
   /** The file and the line that the user knows, or else the position in the dataset. */

@@ -25,6 +25,7 @@ final class DatasetSamplesView extends VBox {
   private static final double NAME_WIDTH = 110;
   private static final double GAP = 6;
   private static final int MAX_IN_CLASS = 10;
+  private static final int MAX_WITH_BOXES = 12;
 
   private final Translations texts;
 
@@ -58,6 +59,12 @@ final class DatasetSamplesView extends VBox {
                   .toList());
       showOthers(classes.stream().filter(count -> !byClass.containsKey(count.name())).toList());
     }
+  }
+
+  /** Shows pictures with their boxes. */
+  void showBoxes(List<ItemSample> samples, List<String> classes) {
+    List<BoxedPicture> pictures = samples.stream().flatMap(sample -> BoxedPicture.of(sample, classes).stream()).limit(MAX_WITH_BOXES).toList();
+    getChildren().setAll(pictures.isEmpty() ? List.of() : List.of(new BoxGallery(pictures, texts)));
   }
 
   /** A number, or a line for each tag, so that the tiles keep their width. */

@@ -33,7 +33,7 @@ public final class ItemsCards extends VBox {
     samplesCard.note().setText(note);
   }
 
-  /** Shows samples and class sizes. Samples with tags are not grouped by class. */
+  /** Shows samples and class sizes. Samples with tags or boxes are not grouped by class. */
   public void show(
       List<String> columns,
       List<ItemSample> items,
@@ -42,13 +42,16 @@ public final class ItemsCards extends VBox {
       LabelType type) {
     boolean tags = type instanceof TagSet;
     List<ClassCount> classes = type instanceof OneNumber ? List.of() : counts;
-    samples.show(columns, items, label, tags ? List.of() : classes);
+    if (type instanceof BoxSet) {
+      samples.showBoxes(items, type.names());
+    } else {
+      samples.show(columns, items, label, tags ? List.of() : classes);
+    }
     balance.show(classes);
     getChildren().retainAll(samplesCard);
-    if (!classes.isEmpty() && (tags || !KindViews.areDrawn(items))) {
-      TitledCard card =
-          new TitledCard(texts.get(tags ? "datasets.tagBalance" : "datasets.balance"), balance);
-      card.note().setText(texts.get(tags ? "datasets.tagBalanceNote" : "datasets.balanceNote"));
+    if (!classes.isEmpty() && (!(type instanceof OneClass) || !KindViews.areDrawn(items))) {
+TitledCard card = new TitledCard(texts.get(tags ? "datasets.tagBalance" : "datasets.balance"), balance);
+card.note().setText(texts.get("datasets.balanceNote." + type.kind().word()));
       getChildren().add(card);
     }
   }

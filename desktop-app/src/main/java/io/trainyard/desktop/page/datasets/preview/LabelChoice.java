@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Which column of an uploaded table is predicted, and whether as classes, as a number, as tags or
- * for the next steps.
+ * for the next steps. Pictures with boxes can be read as classes instead.
  */
 final class LabelChoice extends HBox {
   private static final double COLUMN_WIDTH = 220;
@@ -38,6 +38,9 @@ final class LabelChoice extends HBox {
   private final TextField steps = new TextField();
   private final HBox stepsLine;
   private boolean showing;
+
+  /** The upload in which boxes were found, so that the user can return to them. */
+  private String withBoxes = "";
 
   /**
    * An entry of the second box. Without a kind, it is a forecast, of the label or of the rows'
@@ -107,11 +110,14 @@ final class LabelChoice extends HBox {
     }
     showing = true;
     List<String> names = preview.tableColumns().stream().map(ColumnPreview::name).toList();
-    setVisible(!names.isEmpty());
+    String id = viewModel.upload().get().orElseThrow().id();
+    withBoxes = preview.boxLabel() == null ? withBoxes : id;
+    setVisible(!names.isEmpty() || withBoxes.equals(id));
+    Nodes.setShown(column, !names.isEmpty());
     Nodes.setIfChanged(column.getItems(), names);
     column.setPromptText(preview.horizon() == null ? "" : texts.get("datasets.predict.rows"));
     column.setValue(ColumnChoice.classColumn(preview));
-    List<Answer> answers = answers(preview);
+    List<Answer> answers = answers(preview, withBoxes.equals(id));
     Nodes.setIfChanged(kind.getItems(), answers);
     answers.stream()
         .filter(answer -> answer.kind() == kindOf(preview) && !answer.counts())
@@ -122,12 +128,18 @@ final class LabelChoice extends HBox {
     showing = false;
   }
 
-  private List<Answer> answers(UploadPreview preview) {
+  private static List<LabelKind> kinds(UploadPreview preview, boolean boxes) {
+    return Stream.of(LabelKind.values())
+        .filter(kind -> kind == LabelKind.BOXES ? boxes : kind == LabelKind.CLASSES || kind == kindOf(preview) || !preview.tableColumns().isEmpty())
+        .toList();
+  }
+
+  private List<Answer> answers(UploadPreview preview, boolean boxes) {
     List<Answer> answers = new ArrayList<>();
     // A table of times and one number can only be forecast.
     if (preview.horizon() == null
         || (preview.tableColumns().size() > 2 && !ForecastChoice.isStacked(preview))) {
-      for (LabelKind labelKind : LabelKind.values()) {
+      for (LabelKind labelKind : kinds(preview, boxes)) {
         answers.add(
             new Answer(
                 labelKind, /* counts= */ false, texts.get("datasets.predict." + labelKind.word())));

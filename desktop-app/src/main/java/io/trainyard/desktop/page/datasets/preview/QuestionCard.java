@@ -73,9 +73,9 @@ final class QuestionCard extends VBox {
     List<String> classes = label.names();
     String names = classes.stream().limit(NAMED_CLASSES).collect(Collectors.joining(", "));
     int more = classes.size() - NAMED_CLASSES;
-    return texts.get(
-        label instanceof OneClass ? "datasets.oneOf" : "datasets.anyOf",
-        classes.size(),
-        more > 0 ? texts.get("datasets.moreValues", names, more) : names);
+    String listed = more > 0 ? texts.get("datasets.moreValues", names, more) : names;
+return label instanceof BoxSet boxes
+  ? texts.get("datasets.objectsOf", classes.size(), listed, boxes.source().format())
+  : texts.get(label instanceof OneClass ? "datasets.oneOf" : "datasets.anyOf", classes.size(), listed);
   }
 }

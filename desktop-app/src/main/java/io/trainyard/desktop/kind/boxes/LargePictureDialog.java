@@ -1,0 +1,69 @@
+package io.trainyard.desktop.kind.boxes;
+
+import javafx.event.ActionEvent;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBar;
+import javafx.scene.control.ButtonType;
+import javafx.scene.control.Dialog;
+import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import javafx.stage.Window;
+/** Shows the pictures of a gallery large, one after the other. For one use. */
+final class LargePictureDialog {
+  private static final double SHARE_OF_WINDOW = 0.7;
+
+  private final List<BoxedPicture> pictures;
+  private final Translations texts;
+  private final Dialog<ButtonType> dialog = new Dialog<>();
+  private final BoxView view;
+  private final Label counts = LabelFactory.strong("");
+  private int index;
+
+  LargePictureDialog(List<BoxedPicture> pictures, Translations texts) {
+    this.pictures = pictures;
+    this.texts = texts;
+    view = new BoxView(texts);
+    VBox.setVgrow(view, Priority.ALWAYS);
+    addButton("shell.previous", ButtonBar.ButtonData.BACK_PREVIOUS, -1);
+    addButton("shell.next", ButtonBar.ButtonData.NEXT_FORWARD, 1);
+    dialog.getDialogPane().getButtonTypes().add(new ButtonType(texts.get("shell.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
+    dialog.getDialogPane().setContent(new VBox(8, view, counts, BoxLegend.of(pictures, texts)));
+    dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
+    dialog.setResizable(true);
+  }
+
+  private void addButton(String key, ButtonBar.ButtonData role, int step) {
+    ButtonType type = new ButtonType(texts.get(key), role);
+    dialog.getDialogPane().getButtonTypes().add(type);
+    dialog.getDialogPane().lookupButton(type).addEventFilter(ActionEvent.ACTION, event -> {
+      event.consume();
+      moveTo(index + step);
+    });
+  }
+
+  private void pressed(KeyEvent key) {
+    if (key.getCode() == KeyCode.LEFT || key.getCode() == KeyCode.RIGHT) {
+      key.consume();
+      moveTo(index + (key.getCode() == KeyCode.LEFT ? -1 : 1));
+    }
+  }
+
+  void show(Node over, int first) {
+    Window owner = over.getScene().getWindow();
+    view.setPrefSize(SHARE_OF_WINDOW * owner.getWidth(), SHARE_OF_WINDOW * owner.getHeight());
+    dialog.initOwner(owner);
+    moveTo(first);
+    dialog.show();
+  }
+
+  private void moveTo(int next) {
+    index = Math.floorMod(next, pictures.size());
+    BoxedPicture picture = pictures.get(index);
+    view.show(picture);
+    counts.setText(new BoxTexts(texts).counts(picture.boxes()));
+    dialog.setTitle(picture.name().isEmpty() ? texts.get("boxes.position", index + 1, pictures.size()) : picture.name());
+  }
+}
