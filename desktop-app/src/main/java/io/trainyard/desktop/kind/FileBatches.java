@@ -18,10 +18,16 @@ import java.util.stream.IntStream;
  * Lets a model answer many files with one item each, a few at a time.
  *
  * @param ask returns the answers in the order of the files. It blocks
+ * @param size how many files a request has
  */
-public record FileBatches(Function<List<Path>, List<ItemPrediction>> ask, Translations texts) {
+public record FileBatches(
+    Function<List<Path>, List<ItemPrediction>> ask, Translations texts, int size) {
   /** A batch is small, so that predictions arrive steadily. */
-  private static final int BATCH = 40;
+  public static final int BATCH = 40;
+
+  public FileBatches(Function<List<Path>, List<ItemPrediction>> ask, Translations texts) {
+    this(ask, texts, BATCH);
+  }
 
   /**
    * Answers the files until the task is cancelled. Blocks.
@@ -32,8 +38,8 @@ public record FileBatches(Function<List<Path>, List<ItemPrediction>> ask, Transl
       List<Path> files,
       TaskProgressReporter progress,
       BiConsumer<Map<Path, ItemPrediction>, Double> answered) {
-    for (int from = 0; from < files.size() && !progress.isCancelled(); from += BATCH) {
-      List<Path> batch = files.subList(from, Math.min(files.size(), from + BATCH));
+    for (int from = 0; from < files.size() && !progress.isCancelled(); from += size) {
+      List<Path> batch = files.subList(from, Math.min(files.size(), from + size));
       Map<Path, ItemPrediction> answers = new LinkedHashMap<>();
       answer(batch, answers);
       double fraction = (double) (from + batch.size()) / files.size();

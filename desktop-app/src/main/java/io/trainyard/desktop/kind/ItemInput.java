@@ -16,6 +16,9 @@ public interface ItemInput {
     return false;
   }
 
+  /** Opens the dialog in which the user chooses files. */
+  default void choose() {}
+
   /** Shows the item in a file and asks about it. */
   default void load(Path file) {}
 

@@ -37,7 +37,8 @@ public final class KindViews {
 
         @Override
         public ModelItems picture(PicturePreparation picture) {
-          return new PictureItems(picture.fit() == PicturePreparation.Fit.DRAWING);
+          return new PictureItems(
+              picture.fit() == PicturePreparation.Fit.DRAWING, picture.boxLabel() != null);
         }
 
         @Override

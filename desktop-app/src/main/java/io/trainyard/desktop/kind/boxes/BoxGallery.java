@@ -1,5 +1,12 @@
 package io.trainyard.desktop.kind.boxes;
 
+import io.trainyard.desktop.control.ClickableNode;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.text.Translations;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
@@ -7,6 +14,7 @@ import javafx.scene.image.Image;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
+
 /** Pictures with boxes in columns that fill the width, below a legend. A click enlarges one. */
 public final class BoxGallery extends VBox {
   private static final double MIN_TILE_WIDTH = 210;
@@ -46,7 +54,9 @@ public final class BoxGallery extends VBox {
     Label counts = LabelFactory.of(new BoxTexts(texts).counts(picture.boxes()), "box-counts");
     VBox tile = new VBox(views.get(at), counts, name);
     tile.getStyleClass().add("box-tile");
-    ClickableNode.makeClickable(tile, views.get(at).getAccessibleText(),
+    ClickableNode.makeClickable(
+        tile,
+        views.get(at).getAccessibleText(),
         () -> new LargePictureDialog(pictures, texts).show(this, at));
     return tile;
   }
@@ -54,7 +64,8 @@ public final class BoxGallery extends VBox {
   private void arrange(double width) {
     int columns = Math.max(1, (int) ((width + GAP) / (MIN_TILE_WIDTH + GAP)));
     double tileWidth = Math.floor((width + GAP) / columns - GAP);
-    grid.getColumnConstraints().setAll(Collections.nCopies(columns, new ColumnConstraints(tileWidth)));
+    grid.getColumnConstraints()
+        .setAll(Collections.nCopies(columns, new ColumnConstraints(tileWidth)));
     for (int at = 0; at < views.size(); at++) {
       views.get(at).setMinHeight(Math.ceil((tileWidth - AROUND_PICTURE) * heightPerWidth));
       GridPane.setConstraints(grid.getChildren().get(at), at % columns, at / columns);

@@ -1,10 +1,15 @@
 package io.trainyard.desktop.kind.boxes;
 
+import io.trainyard.contract.detection.ObjectBox;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.text.Translations;
+import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.StackPane;
 import javafx.scene.shape.Rectangle;
+
 /** Says what the colours and the lines of boxes stand for. */
 public final class BoxLegend {
   private BoxLegend() {}
@@ -29,7 +34,10 @@ public final class BoxLegend {
     if (boxes.stream().anyMatch(box -> box.outcome() != null)) {
       BoxTexts.OUTCOMES.forEach(outcome -> legend.getChildren().add(outcome(outcome, texts)));
     } else {
-      boxes.stream().map(ObjectBox::label).distinct().sorted()
+      boxes.stream()
+          .map(ObjectBox::label)
+          .distinct()
+          .sorted()
           .forEach(name -> legend.getChildren().add(entry(name, pictures.get(0).classes())));
     }
     return legend;

@@ -1,12 +1,19 @@
 package io.trainyard.desktop.kind.boxes;
 
 import io.trainyard.contract.detection.BoundingBox;
+import io.trainyard.contract.detection.ObjectBox;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.text.Translations;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Label;
 import javafx.scene.image.Image;
 import javafx.scene.image.ImageView;
 import javafx.scene.layout.Region;
 import javafx.scene.shape.Rectangle;
+
 /**
  * A picture with boxes, as large as this region allows. A label for which there is no room appears
  * while the pointer is on its box.
@@ -73,7 +80,8 @@ public final class BoxView extends Region {
 
   private void layoutMarks(BoundingBox picture) {
     boolean roomy = Math.max(picture.width(), picture.height()) >= MIN_LABELLED_SIDE;
-    List<BoundingBox> frames = marks.stream().map(mark -> layoutFrame(mark, picture, roomy)).toList();
+    List<BoundingBox> frames =
+        marks.stream().map(mark -> layoutFrame(mark, picture, roomy)).toList();
     LabelPlaces places = new LabelPlaces(picture, frames);
     for (int i = 0; i < marks.size(); i++) {
       Mark mark = marks.get(i);
@@ -94,13 +102,18 @@ public final class BoxView extends Region {
   }
 
   private static BoundingBox layoutFrame(Mark mark, BoundingBox picture, boolean roomy) {
-    BoundingBox exact = mark.box().bounds().clippedTo(BoundingBox.WHOLE).mapped(BoundingBox.WHOLE, picture);
+    BoundingBox exact =
+        mark.box().bounds().clippedTo(BoundingBox.WHOLE).mapped(BoundingBox.WHOLE, picture);
     Rectangle frame = mark.frame();
     frame.setX(Math.rint(exact.xmin()));
     frame.setY(Math.rint(exact.ymin()));
     frame.setWidth(Math.max(2, Math.rint(exact.xmax()) - frame.getX()));
     frame.setHeight(Math.max(2, Math.rint(exact.ymax()) - frame.getY()));
     frame.setStrokeWidth(roomy ? 2 : 1.5);
-    return new BoundingBox(frame.getX(), frame.getY(), frame.getX() + frame.getWidth(), frame.getY() + frame.getHeight());
+    return new BoundingBox(
+        frame.getX(),
+        frame.getY(),
+        frame.getX() + frame.getWidth(),
+        frame.getY() + frame.getHeight());
   }
 }

@@ -1,8 +1,17 @@
 package io.trainyard.desktop.kind.boxes;
 
-import javafx.scene.image.Image;
-import javafx.scene.Node;
+import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.detection.ObjectBox;
+import io.trainyard.desktop.kind.ItemDrawing;
+import io.trainyard.desktop.text.Translations;
 import java.io.ByteArrayInputStream;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javafx.scene.Node;
+import javafx.scene.image.Image;
+
 /**
  * A picture with its objects.
  *
@@ -10,7 +19,9 @@ import java.io.ByteArrayInputStream;
  * @param boxes in fractions of the picture's width and height
  * @param classes all classes of the dataset, whose order decides their colours
  */
-public record BoxedPicture(String name, Supplier<Image> image, List<ObjectBox> boxes, List<String> classes) implements ItemDrawing {
+public record BoxedPicture(
+    String name, Supplier<Image> image, List<ObjectBox> boxes, List<String> classes)
+    implements ItemDrawing {
 
   /** Returns nothing unless the label of the item is boxes. */
   public static Optional<BoxedPicture> of(ItemSample item, List<String> classes) {
@@ -20,7 +31,9 @@ public record BoxedPicture(String name, Supplier<Image> image, List<ObjectBox> b
   public static BoxedPicture of(ItemSample item, List<ObjectBox> boxes, List<String> classes) {
     return new BoxedPicture(
         Objects.requireNonNullElse(item.file(), ""),
-        () -> new Image(new ByteArrayInputStream(item.picture())), boxes, classes);
+        () -> new Image(new ByteArrayInputStream(item.picture())),
+        boxes,
+        classes);
   }
 
   @Override

@@ -1,6 +1,11 @@
 package io.trainyard.desktop.kind.boxes;
 
 import io.trainyard.contract.detection.BoundingBox;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /**
  * Finds places for the labels of boxes, one after the other. A label touches its box, stays in the
  * picture, and covers neither another label nor much of any object.
@@ -23,7 +28,11 @@ final class LabelPlaces {
     double left = Math.max(picture.xmin(), Math.min(box.xmin(), picture.xmax() - width));
     Optional<BoundingBox> place =
         Stream.of(box.ymin() - height, box.ymin(), box.ymax())
-            .filter(top -> top >= picture.ymin() && top + height <= picture.ymax() && width <= picture.width())
+            .filter(
+                top ->
+                    top >= picture.ymin()
+                        && top + height <= picture.ymax()
+                        && width <= picture.width())
             .map(top -> new BoundingBox(left, top, left + width, top + height))
             .filter(this::isFree)
             .findFirst();
@@ -33,6 +42,7 @@ final class LabelPlaces {
 
   private boolean isFree(BoundingBox place) {
     return taken.stream().allMatch(label -> label.clippedTo(place).area() == 0)
-        && objects.stream().allMatch(object -> object.clippedTo(place).area() <= MAX_COVERED * object.area());
+        && objects.stream()
+            .allMatch(object -> object.clippedTo(place).area() <= MAX_COVERED * object.area());
   }
 }

@@ -1,5 +1,8 @@
 package io.trainyard.desktop.kind.boxes;
 
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.text.Translations;
+import java.util.List;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBar;
@@ -11,6 +14,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
+
 /** Shows the pictures of a gallery large, one after the other. For one use. */
 final class LargePictureDialog {
   private static final double SHARE_OF_WINDOW = 0.7;
@@ -29,7 +33,10 @@ final class LargePictureDialog {
     VBox.setVgrow(view, Priority.ALWAYS);
     addButton("shell.previous", ButtonBar.ButtonData.BACK_PREVIOUS, -1);
     addButton("shell.next", ButtonBar.ButtonData.NEXT_FORWARD, 1);
-    dialog.getDialogPane().getButtonTypes().add(new ButtonType(texts.get("shell.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
+    dialog
+        .getDialogPane()
+        .getButtonTypes()
+        .add(new ButtonType(texts.get("shell.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
     dialog.getDialogPane().setContent(new VBox(8, view, counts, BoxLegend.of(pictures, texts)));
     dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
     dialog.setResizable(true);
@@ -38,10 +45,15 @@ final class LargePictureDialog {
   private void addButton(String key, ButtonBar.ButtonData role, int step) {
     ButtonType type = new ButtonType(texts.get(key), role);
     dialog.getDialogPane().getButtonTypes().add(type);
-    dialog.getDialogPane().lookupButton(type).addEventFilter(ActionEvent.ACTION, event -> {
-      event.consume();
-      moveTo(index + step);
-    });
+    dialog
+        .getDialogPane()
+        .lookupButton(type)
+        .addEventFilter(
+            ActionEvent.ACTION,
+            event -> {
+              event.consume();
+              moveTo(index + step);
+            });
   }
 
   private void pressed(KeyEvent key) {
@@ -64,6 +76,9 @@ final class LargePictureDialog {
     BoxedPicture picture = pictures.get(index);
     view.show(picture);
     counts.setText(new BoxTexts(texts).counts(picture.boxes()));
-    dialog.setTitle(picture.name().isEmpty() ? texts.get("boxes.position", index + 1, pictures.size()) : picture.name());
+    dialog.setTitle(
+        picture.name().isEmpty()
+            ? texts.get("boxes.position", index + 1, pictures.size())
+            : picture.name());
   }
 }

@@ -23,6 +23,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.image.Image;
 import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javax.imageio.ImageIO;
@@ -37,24 +38,43 @@ final class PictureInput implements ItemInput {
   private final Questions questions;
   private final DrawingPad pad;
   private final Label fileName = LabelFactory.optional("caption");
-  private final TitledCard card;
+  private final boolean detects;
+  private final Button pictures;
+  private final Node card;
   private @Nullable RunningTask loading;
 
-  PictureInput(PageContext context, FileButtons files, Questions questions, boolean drawable) {
+  PictureInput(PageContext context, FileButtons files, Questions questions, PictureItems items) {
     this.context = context;
     this.texts = context.texts();
     this.questions = questions;
+    this.detects = items.detects();
     this.pad = new DrawingPad(context.activeTheme(), this::drawn);
+    this.pictures = files.pictures();
+    Node[] buttons = {pictures, files.folder(), Buttons.of(texts.get("models.clear"), pad::clear)};
+    card = detects ? bar(buttons) : card(buttons, items.drawable());
+  }
+
+  private Node card(Node[] buttons, boolean drawable) {
     pad.setUse(drawable, texts.get(drawable ? "models.drawHint" : "models.dropHint"));
+    pad.setOnChoose(this::choose);
     VBox.setVgrow(pad, Priority.ALWAYS);
-    Button pictures = files.pictures();
-    pad.setOnChoose(pictures::fire);
-    FlowPane buttons =
-        new FlowPane(
-            8, 8, pictures, files.folder(), Buttons.of(texts.get("models.clear"), pad::clear));
-    card = new TitledCard(texts.get("models.draw"), pad, fileName, buttons);
-    card.getStyleClass().add("drawing-card");
-    card.note().setText(drawable ? texts.get("models.orDrop") : "");
+    TitledCard titled =
+        new TitledCard(texts.get("models.draw"), pad, fileName, new FlowPane(8, 8, buttons));
+    titled.getStyleClass().add("drawing-card");
+    titled.note().setText(drawable ? texts.get("models.orDrop") : "");
+    return titled;
+  }
+
+  /** Each detector shows the picture itself, with its own boxes. */
+  private Node bar(Node[] buttons) {
+    HBox bar = LabelFactory.line(8, buttons);
+    bar.getChildren().add(fileName);
+    return bar;
+  }
+
+  @Override
+  public void choose() {
+    pictures.fire();
   }
 
   @Override
@@ -93,7 +113,11 @@ final class PictureInput implements ItemInput {
   private void loaded(Path file, Loaded picture) {
     pad.showPicture(picture.image());
     fileName.setText(String.valueOf(file.getFileName()));
-    questions.askFile(picture.file());
+    if (detects) {
+      questions.askObjects(picture.file(), picture.image());
+    } else {
+      questions.askFile(picture.file());
+    }
   }
 
   @Override

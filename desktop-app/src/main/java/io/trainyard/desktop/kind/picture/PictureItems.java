@@ -12,7 +12,17 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The pictures that a model takes. If it was trained on drawings, the user can draw one. */
-public record PictureItems(boolean drawable) implements ModelItems {
+public record PictureItems(boolean drawable, boolean detects) implements ModelItems {
+  /** The pictures of a model that is no detector. */
+  public PictureItems(boolean drawable) {
+    this(drawable, false);
+  }
+
+  @Override
+  public boolean hasSimilarItems() {
+    return !detects;
+  }
+
   @Override
   public String hintKey() {
     return drawable ? "models.takes.drawing" : "models.takes.picture";
@@ -20,7 +30,7 @@ public record PictureItems(boolean drawable) implements ModelItems {
 
   @Override
   public Parts parts() {
-    return Parts.REGIONS;
+    return detects ? Parts.NONE : Parts.REGIONS;
   }
 
   @Override
@@ -30,13 +40,13 @@ public record PictureItems(boolean drawable) implements ModelItems {
 
   @Override
   public ItemInput newInput(PageContext context, FileButtons files, Questions questions) {
-    return new PictureInput(context, files, questions, drawable);
+    return new PictureInput(context, files, questions, this);
   }
 
   @Override
   public GivenFiles recognise(List<Path> given) {
     List<FileToClassify> files = FileToClassify.of(given);
-    if (files.size() == 1 && files.get(0).kind() == FileToClassify.Kind.TABLE) {
+    if (!detects && files.size() == 1 && files.get(0).kind() == FileToClassify.Kind.TABLE) {
       // Only the master can tell whether its rows are pictures.
       return new GivenFiles.Whole(files.get(0).path());
     }

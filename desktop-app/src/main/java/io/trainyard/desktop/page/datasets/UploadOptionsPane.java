@@ -64,7 +64,7 @@ final class UploadOptionsPane extends VBox {
     number.setText(texts.get("datasets.reading.number"));
     tags.setText(texts.get("datasets.reading.tags"));
     boxes.setText(texts.get("datasets.reading.boxes"));
- pictures.setText(texts.get("datasets.reading.pictures"));
+    pictures.setText(texts.get("datasets.reading.pictures"));
     pictures.setId("as-pictures");
     exclude(List.of(classes, number, tags, boxes));
     exclude(List.of(series, pictures));
@@ -80,7 +80,10 @@ final class UploadOptionsPane extends VBox {
             name.button(),
             label("label", label),
             label,
-            classes, number, tags, boxes,
+            classes,
+            number,
+            tags,
+            boxes,
             merge,
             noHeader,
             series,
@@ -95,7 +98,8 @@ final class UploadOptionsPane extends VBox {
     getChildren().addAll(expand, fields);
   }
 
-  private static void exclude(List<CheckBox> choices) { for (CheckBox box : choices) {
+  private static void exclude(List<CheckBox> choices) {
+    for (CheckBox box : choices) {
       box.setOnAction(
           event ->
               choices.stream()
@@ -162,7 +166,9 @@ final class UploadOptionsPane extends VBox {
           "predict",
           classes.isSelected()
               ? "classes"
-              : number.isSelected() ? "number" : tags.isSelected() ? "tags" : boxes.isSelected() ? "boxes" : "");
+              : number.isSelected()
+                  ? "number"
+                  : tags.isSelected() ? "tags" : boxes.isSelected() ? "boxes" : "");
       putIfPresent(values, "label", label.getText());
       putIfPresent(values, "mergeClasses", merge.isSelected() ? "true" : "");
       if (series.isSelected()) {

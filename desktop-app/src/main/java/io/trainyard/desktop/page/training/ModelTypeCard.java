@@ -134,6 +134,15 @@ final class ModelTypeCard extends VBox {
         measured && facts.isEmpty() ? texts.get("training.size", type.mnistParameters()) : facts);
   }
 
+  /** Renames the pretrained model after {@link #showNetwork}. A detector has fixed layers. */
+  void setDetector(boolean detects) {
+    if (model.pretrained()) {
+      name.setText(texts.get(detects ? "training.detector" : "training.pretrained"));
+      purpose = detects ? texts.get("training.detector.purpose") : purpose;
+      editable &= !detects;
+    }
+  }
+
   void showTime(Optional<Duration> expected) {
     time.setText(expected.map(known -> texts.formats().expected(known)).orElse(""));
   }

@@ -161,6 +161,7 @@ public final class NewTrainingPage extends Page {
         form.isRecommendedAsShown(model) && !(selected && check.refusal().isPresent()));
     card.showTime(networks.timeOf(model).or(() -> form.options().timeOf(model)));
     card.showNetwork(form.additional(), networks, dataset.isMnist());
+    card.setDetector(form.options().detects());
     card.setUnsuitable(form.unsuitableReason(model));
   }
 

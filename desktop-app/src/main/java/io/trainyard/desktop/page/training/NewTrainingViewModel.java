@@ -114,7 +114,7 @@ final class NewTrainingViewModel {
   }
 
   boolean offers(ModelOption option) {
-    return !option.pretrained() || !encoders().isEmpty();
+    return option.pretrained() ? !encoders().isEmpty() : !options.detects();
   }
 
   private boolean suitsDataset(ModelOption option) {

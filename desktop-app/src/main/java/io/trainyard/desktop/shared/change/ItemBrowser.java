@@ -47,7 +47,7 @@ public final class ItemBrowser extends VBox {
   private final PauseTransition pause = new PauseTransition(TYPING);
   private final Selection request = new Selection();
   private String dataset = "";
- private List<String> classes = List.of();
+  private List<String> classes = List.of();
   private ItemFilter preset = ItemFilter.ALL;
   private Function<ItemFilter, ItemList> firstPage = filter -> new ItemList("", 0, List.of());
 
@@ -102,7 +102,8 @@ public final class ItemBrowser extends VBox {
   /** Switches to a dataset whose first page comes from another source, which may block. */
   public void show(
       String id, List<String> classes, ItemFilter first, Function<ItemFilter, ItemList> source) {
-    firstPage = source; this.classes = classes;
+    firstPage = source;
+    this.classes = classes;
     // The boxes must not load anything yet.
     dataset = "";
     preset = first;
@@ -158,7 +159,12 @@ public final class ItemBrowser extends VBox {
         .grid()
         .show(
             new PagedItems(
-                changes, filter, classes, first, gallery.grid()::redraw, request.guardAnswer(this::failed)));
+                changes,
+                filter,
+                classes,
+                first,
+                gallery.grid()::redraw,
+                request.guardAnswer(this::failed)));
   }
 
   private void failed(Exception failure) {
@@ -168,10 +174,7 @@ public final class ItemBrowser extends VBox {
         && preset.answer() == null
         && preset.only() == null) {
       // The model was deleted, but the items are still there.
-      show(
-          dataset,
-          classes,
-          ItemFilter.ALL);
+      show(dataset, classes, ItemFilter.ALL);
     } else {
       note.setText(FailureMessage.of(texts, failure).happened());
       retry.setVisible(true);

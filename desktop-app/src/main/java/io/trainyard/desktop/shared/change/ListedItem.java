@@ -3,7 +3,9 @@ package io.trainyard.desktop.shared.change;
 import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.score.AssessedItem;
+import io.trainyard.desktop.kind.ItemDrawing;
 import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.kind.boxes.BoxedPicture;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +34,8 @@ record ListedItem(
     List<AssessedItem.Place> similar,
     Optional<ExplainableItem> explainable) {
 
-  static ListedItem of(DatasetChanges changes, ItemList.Item stored, @Nullable String model, List<String> classes) {
+  static ListedItem of(
+      DatasetChanges changes, ItemList.Item stored, @Nullable String model, List<String> classes) {
     Translations texts = changes.context().texts();
     ItemSample item = stored.item();
     Double probability = stored.probability();
@@ -44,9 +47,14 @@ record ListedItem(
         probability == null ? answer : answer + " · " + texts.formats().percent(probability),
         stored.doubtful(),
         Objects.requireNonNullElse(item.cells(), Map.of()),
-        BoxedPicture.of(item, classes).map(ItemDrawing.class::cast).or(() -> KindViews.drawing(item)).map(drawing -> side -> drawing.square(texts, side)),
+        BoxedPicture.of(item, classes)
+            .map(ItemDrawing.class::cast)
+            .or(() -> KindViews.drawing(item))
+            .map(drawing -> side -> drawing.square(texts, side)),
         stored.similar(),
-        Optional.ofNullable(model).filter(any -> item.boxes() == null).flatMap(name -> ExplainableItem.of(name, item)));
+        Optional.ofNullable(model)
+            .filter(any -> item.boxes() == null)
+            .flatMap(name -> ExplainableItem.of(name, item)));
   }
 
   /** The file and the line that the user knows, or else the position in the dataset. */

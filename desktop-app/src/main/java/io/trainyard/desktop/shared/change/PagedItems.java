@@ -23,7 +23,7 @@ final class PagedItems implements ItemSource {
   private final DatasetChanges changes;
   private final ItemFilter filter;
   private final List<String> classes;
- private final String dataset;
+  private final String dataset;
   private final int size;
   private final Runnable arrived;
   private final Consumer<Exception> failed;
@@ -38,11 +38,14 @@ final class PagedItems implements ItemSource {
    */
   PagedItems(
       DatasetChanges changes,
-      ItemFilter filter, List<String> classes, ItemList first,
+      ItemFilter filter,
+      List<String> classes,
+      ItemList first,
       Runnable arrived,
       Consumer<Exception> failed) {
     this.changes = changes;
-    this.filter = filter; this.classes = classes;
+    this.filter = filter;
+    this.classes = classes;
     this.dataset = first.dataset();
     this.size = first.total();
     this.arrived = arrived;
@@ -126,7 +129,9 @@ final class PagedItems implements ItemSource {
   }
 
   private List<ListedItem> listed(ItemList page) {
-    return page.items().stream().map(item -> ListedItem.of(changes, item, filter.model(), classes)).toList();
+    return page.items().stream()
+        .map(item -> ListedItem.of(changes, item, filter.model(), classes))
+        .toList();
   }
 
   private DatasetsClient datasets() {

@@ -116,7 +116,12 @@ public record ModelOptions(
 
   /** Whether a form lists the option. It lists an unsuitable model type with its reason. */
   public boolean offers(ModelOption option) {
-    return !option.pretrained() || !encoders().isEmpty();
+    return option.pretrained() ? !encoders().isEmpty() : !detects();
+  }
+
+  /** Whether the dataset has boxes, so that its only model is a detector. */
+  public boolean detects() {
+    return dataset != null && dataset.boxLabel() != null;
   }
 
   /** What the master says about a model type that does not suit the dataset. */

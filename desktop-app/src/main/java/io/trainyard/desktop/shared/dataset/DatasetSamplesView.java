@@ -6,6 +6,8 @@ import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.kind.TileLine;
 import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.kind.boxes.BoxGallery;
+import io.trainyard.desktop.kind.boxes.BoxedPicture;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,7 @@ final class DatasetSamplesView extends VBox {
   private static final int MAX_WITH_BOXES = 12;
 
   private final Translations texts;
+  private List<ItemSample> withBoxes = List.of();
 
   DatasetSamplesView(Translations texts) {
     super(8);
@@ -63,7 +66,18 @@ final class DatasetSamplesView extends VBox {
 
   /** Shows pictures with their boxes. */
   void showBoxes(List<ItemSample> samples, List<String> classes) {
-    List<BoxedPicture> pictures = samples.stream().flatMap(sample -> BoxedPicture.of(sample, classes).stream()).limit(MAX_WITH_BOXES).toList();
+    // The page shows its dataset again every few seconds, which must not take the focus away.
+    if (samples.equals(withBoxes)
+        && !getChildren().isEmpty()
+        && getChildren().get(0) instanceof BoxGallery) {
+      return;
+    }
+    withBoxes = samples;
+    List<BoxedPicture> pictures =
+        samples.stream()
+            .flatMap(sample -> BoxedPicture.of(sample, classes).stream())
+            .limit(MAX_WITH_BOXES)
+            .toList();
     getChildren().setAll(pictures.isEmpty() ? List.of() : List.of(new BoxGallery(pictures, texts)));
   }
 

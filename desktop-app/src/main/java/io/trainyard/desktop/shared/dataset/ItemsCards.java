@@ -3,7 +3,9 @@ package io.trainyard.desktop.shared.dataset;
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.SampleList;
+import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneClass;
 import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.desktop.control.TitledCard;
@@ -50,8 +52,9 @@ public final class ItemsCards extends VBox {
     balance.show(classes);
     getChildren().retainAll(samplesCard);
     if (!classes.isEmpty() && (!(type instanceof OneClass) || !KindViews.areDrawn(items))) {
-TitledCard card = new TitledCard(texts.get(tags ? "datasets.tagBalance" : "datasets.balance"), balance);
-card.note().setText(texts.get("datasets.balanceNote." + type.kind().word()));
+      TitledCard card =
+          new TitledCard(texts.get(tags ? "datasets.tagBalance" : "datasets.balance"), balance);
+      card.note().setText(texts.get("datasets.balanceNote." + type.kind().word()));
       getChildren().add(card);
     }
   }

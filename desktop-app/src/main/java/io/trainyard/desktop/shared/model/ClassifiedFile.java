@@ -1,8 +1,11 @@
 package io.trainyard.desktop.shared.model;
 
+import io.trainyard.contract.detection.ObjectBox;
+import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.internal.label.ClassColumns;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.contract.model.Remarks;
@@ -12,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param number the answer of a model that predicts a number
  * @param unfamiliar whether the item is unlike the training data; null if the model cannot tell
  * @param tags the answer of a model that predicts tags
+ * @param objects the answer of a detector, in the pixels of {@code picture}
  */
 record ClassifiedFile(
     Path file,
@@ -29,7 +34,9 @@ record ClassifiedFile(
     @Nullable String error,
     @Nullable PredictedNumber number,
     @Nullable Boolean unfamiliar,
-    @Nullable PredictedTags tags) {
+    @Nullable PredictedTags tags,
+    @Nullable PredictedObjects objects,
+    @Nullable PictureUse picture) {
   /** This exceeds any probability, so that unfamiliar items come before the familiar ones. */
   private static final int UNFAMILIAR_PENALTY = 2;
 
@@ -48,7 +55,9 @@ record ClassifiedFile(
         prediction.error(),
         prediction.number(),
         prediction.unfamiliar(),
-        prediction.tags());
+        prediction.tags(),
+        prediction.objects(),
+        prediction.picture());
   }
 
   static ClassifiedFile unanswered(Path file, String error) {
@@ -73,8 +82,11 @@ record ClassifiedFile(
     return Boolean.TRUE.equals(unfamiliar);
   }
 
-  /** The most probable class if there is one, or the given tags. */
+  /** The most probable class if there is one, the given tags, or the classes of the objects. */
   List<String> labels() {
+    if (objects != null) {
+      return boxes().stream().map(ObjectBox::label).distinct().toList();
+    }
     return tags != null
         ? tags.given()
         : classes.stream().limit(1).map(ClassProbability::label).toList();
@@ -100,5 +112,19 @@ record ClassifiedFile(
 
   List<String> classColumns() {
     return tags == null ? ClassColumns.names(classes) : List.of();
+  }
+
+  List<ObjectBox> boxes() {
+    return objects == null ? List.of() : objects.boxes();
+  }
+
+  /** Its lines in the CSV file of a detector: one for each box, and at least one. */
+  Stream<List<String>> boxLines() {
+    List<List<String>> rows =
+        objects == null
+            ? List.of(Collections.nCopies(PredictedObjects.COLUMNS.size(), ""))
+            : objects.rows();
+    return rows.stream()
+        .map(cells -> Stream.concat(Stream.of(file.toString()), cells.stream()).toList());
   }
 }

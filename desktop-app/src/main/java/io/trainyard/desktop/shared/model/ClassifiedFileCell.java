@@ -6,6 +6,7 @@ import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.kind.boxes.BoxTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
@@ -131,6 +132,9 @@ final class ClassifiedFileCell extends GridCell<ClassifiedFile> {
     if (item.error() != null) {
       return texts.get("models.noAnswer");
     }
+    if (item.objects() != null) {
+      return new BoxTexts(texts).total(item.boxes().size());
+    }
     PredictedTags tags = item.tags();
     if (tags != null) {
       return ClassifiedFile.text(tags, texts);
@@ -140,12 +144,14 @@ final class ClassifiedFileCell extends GridCell<ClassifiedFile> {
         : texts.formats().amount(number.value());
   }
 
-  /** What is wrong, the range of a number, or the next class or tag. */
+  /** What is wrong, the counts of objects, the range of a number, or the next class or tag. */
   private static String second(ClassifiedFile item, Translations texts) {
     PredictedNumber number = item.number();
     LocalFormats formats = texts.formats();
     if (item.error() != null) {
       return item.error();
+    } else if (item.objects() != null) {
+      return item.objects().text();
     } else if (item.isUnfamiliar()) {
       return texts.get("models.unfamiliar.short");
     } else if (number != null) {

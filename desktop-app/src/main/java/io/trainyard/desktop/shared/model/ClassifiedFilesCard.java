@@ -1,11 +1,17 @@
 package io.trainyard.desktop.shared.model;
 
+import io.trainyard.contract.detection.ObjectBox;
+import io.trainyard.contract.internal.label.BoxSet;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.OneClass;
+import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ProgressMeter;
 import io.trainyard.desktop.control.TitledCard;
+import io.trainyard.desktop.kind.boxes.BoxTexts;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +45,7 @@ final class ClassifiedFilesCard extends TitledCard {
   private final Label summary = LabelFactory.wrapped("", "muted");
   private final GridView<ClassifiedFile> grid;
   private boolean ofPictures;
-  private boolean ofTags;
+  private LabelType label = new OneClass(List.of());
 
   ClassifiedFilesCard(
       ClassifiedFilesViewModel viewModel,
@@ -120,8 +126,8 @@ final class ClassifiedFilesCard extends TitledCard {
     return line;
   }
 
-  void show(ModelRow model, boolean pictures, boolean tags) {
-    ofTags = tags;
+  void show(ModelRow model, boolean pictures, LabelType type) {
+    label = type;
     ofPictures = pictures;
     note().setText(model.name());
     showClasses();
@@ -152,20 +158,29 @@ final class ClassifiedFilesCard extends TitledCard {
   }
 
   private void applyFilter() {
-    String label = filter.getValue();
-    boolean all = label == null || label.equals(everything());
-    shown.setPredicate(picture -> all || picture.labels().contains(label));
+    String chosen = filter.getValue();
+    boolean all = chosen == null || chosen.equals(everything());
+    shown.setPredicate(picture -> all || picture.labels().contains(chosen));
   }
 
   private void showSummary() {
     String error = viewModel.error().get();
     boolean waiting = viewModel.running().get() && viewModel.pictures().isEmpty();
     String count =
-        waiting ? texts.get("models.asking") : texts.get("models.leastCertain", shown.size());
+        waiting
+            ? texts.get("models.asking")
+            : label instanceof BoxSet ? totals() : texts.get("models.leastCertain", shown.size());
     summary.setText(error.isEmpty() ? count : error);
   }
 
+  private String totals() {
+    BoxTexts words = new BoxTexts(texts);
+    List<ObjectBox> boxes = shown.stream().flatMap(picture -> picture.boxes().stream()).toList();
+    return texts.get("models.objectsInFiles", words.total(boxes.size()), shown.size())
+        + (boxes.isEmpty() ? "" : ": " + words.counts(boxes));
+  }
+
   private String everything() {
-    return texts.get(ofTags ? "models.allTags" : "models.allClasses");
+    return texts.get(label instanceof TagSet ? "models.allTags" : "models.allClasses");
   }
 }

@@ -2,6 +2,7 @@ package io.trainyard.desktop.shared.model;
 
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
@@ -36,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * Classifies many pictures or text files with one model, and sorts them, the least certain first.
  */
 final class ClassifiedFilesViewModel {
+  /** A detector takes about half a second for each picture. */
+  private static final int DETECTOR_BATCH = 4;
+
   private final ModelApi api;
   private final TaskRunner tasks;
   private final Translations texts;
@@ -44,6 +48,7 @@ final class ClassifiedFilesViewModel {
   private final ReadOnlyDoubleWrapper progress = new ReadOnlyDoubleWrapper(0);
   private final ReadOnlyStringWrapper error = new ReadOnlyStringWrapper("");
   private @Nullable RunningTask task;
+  private boolean detects;
 
   ClassifiedFilesViewModel(ModelApi api, TaskRunner tasks, Translations texts) {
     this.api = api;
@@ -73,6 +78,7 @@ final class ClassifiedFilesViewModel {
   /** Classifies files. Stops an earlier classification. */
   void start(ModelRow model, List<Path> given) {
     cancel();
+    detects = model.detects();
     pictures.clear();
     error.set("");
     progress.set(0);
@@ -81,7 +87,7 @@ final class ClassifiedFilesViewModel {
         tasks.start(
             BackgroundTask.of(
                     texts.get("models.sorting", model.name()),
-                    reporter -> classify(model.runId(), given, reporter))
+                    reporter -> classify(model, given, reporter))
                 .onSuccess(count -> {})
                 .onFailure(failure -> error.set(FailureMessage.of(texts, failure).happened())));
     task = now;
@@ -104,6 +110,20 @@ final class ClassifiedFilesViewModel {
 
   /** The answers with the columns of {@code trainyard predict -o}, in the order of the files. */
   String csv() {
+    return detects ? csvOfBoxes() : csvOfFiles();
+  }
+
+  private String csvOfBoxes() {
+    List<String> columns =
+        Stream.concat(Stream.of("file"), PredictedObjects.COLUMNS.stream()).toList();
+    return pictures.stream()
+        .sorted(Comparator.comparing(ClassifiedFile::file))
+        .flatMap(ClassifiedFile::boxLines)
+        .map(Csv::lineWithoutFormulas)
+        .collect(Collectors.joining("", Csv.line(columns), ""));
+  }
+
+  private String csvOfFiles() {
     boolean numbers = pictures.stream().anyMatch(picture -> picture.number() != null);
     Stream<String> tags =
         pictures.stream()
@@ -124,8 +144,11 @@ final class ClassifiedFilesViewModel {
         .collect(Collectors.joining("", Csv.line(columns), ""));
   }
 
-  private int classify(String runId, List<Path> files, TaskProgressReporter reporter) {
-    new FileBatches(batch -> api.predictAll(runId, batch), texts)
+  private int classify(ModelRow model, List<Path> files, TaskProgressReporter reporter) {
+    new FileBatches(
+            batch -> api.predictAll(model.runId(), batch),
+            texts,
+            model.detects() ? DETECTOR_BATCH : FileBatches.BATCH)
         .answer(
             files,
             reporter,

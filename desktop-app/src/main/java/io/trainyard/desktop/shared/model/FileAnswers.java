@@ -1,7 +1,6 @@
 package io.trainyard.desktop.shared.model;
 
 import io.trainyard.client.FileToClassify;
-import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.kind.GivenFiles;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -67,7 +66,9 @@ final class FileAnswers {
     GivenFiles files = given.files();
     if (files instanceof GivenFiles.Whole whole) {
       tableCard.start(model, details, whole.path(), this::showFailure);
-    } else if (files instanceof GivenFiles.Items && given.folder().isPresent()) {
+    } else if (files instanceof GivenFiles.Items
+        && given.folder().isPresent()
+        && !details.detects()) {
       tableCard.start(
           model,
           details,
@@ -81,7 +82,7 @@ final class FileAnswers {
           });
     } else if (files instanceof GivenFiles.Items items) {
       pictures.start(model, items.files());
-      picturesCard.show(model, items.thumbnails(), details.label() instanceof TagSet);
+      picturesCard.show(model, items.thumbnails(), details.label());
       node.getChildren().setAll(picturesCard);
     } else {
       tableCard.showProblem(texts.get("models.unfit") + " " + texts.get(details.items().hintKey()));

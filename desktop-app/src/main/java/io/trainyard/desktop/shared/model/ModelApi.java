@@ -3,6 +3,7 @@ package io.trainyard.desktop.shared.model;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.client.PictureFile;
 import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.Explanation;
 import io.trainyard.contract.model.HeardClip;
@@ -44,6 +45,13 @@ public class ModelApi {
   /** Classifies an image with the model of a run, or with its newest checkpoint. */
   Prediction predict(String runId, byte[] file) {
     return models().predict(runId, PictureFile.of(file));
+  }
+
+  /** Finds the objects in an image for all thresholds at once. */
+  Prediction detect(String runId, byte[] file) {
+    return models()
+        .withThreshold(PredictedObjects.MIN_THRESHOLD)
+        .predict(runId, PictureFile.of(file));
   }
 
   /** Classifies a row of a table, or the values of an item. */

@@ -1,6 +1,7 @@
 package io.trainyard.desktop.shared.model;
 
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.OneClass;
 import io.trainyard.contract.model.ModelInputs;
@@ -38,5 +39,9 @@ record ModelDetails(@Nullable ModelInputs inputs, List<ClassAccuracy> classes) {
 
   boolean takesSameInputs(ModelDetails other) {
     return items().sameAs(other.items());
+  }
+
+  boolean detects() {
+    return label() instanceof BoxSet;
   }
 }

@@ -10,6 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import javafx.scene.image.Image;
+import org.jspecify.annotations.Nullable;
 
 /** What the user asks the models about. */
 sealed interface ModelQuestion {
@@ -22,11 +24,21 @@ sealed interface ModelQuestion {
   /** The item as one that can be added to a dataset. Blocks. */
   Subject asNewItem(TriedItemFiles files) throws IOException;
 
-  /** A picture or a sound. A background thread calls the supplier, which creates the file. */
-  record FileItem(Supplier<byte[]> file) implements ModelQuestion {
+  /**
+   * A picture or a sound. A background thread calls the supplier, which creates the file.
+   *
+   * @param detects whether it is a picture for a detector
+   * @param shown that picture, upright
+   */
+  record FileItem(Supplier<byte[]> file, boolean detects, @Nullable Image shown)
+      implements ModelQuestion {
+    FileItem(Supplier<byte[]> file) {
+      this(file, false, null);
+    }
+
     @Override
     public Prediction ask(ModelApi api, String runId) {
-      return api.predict(runId, file.get());
+      return detects ? api.detect(runId, file.get()) : api.predict(runId, file.get());
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
@@ -34,6 +35,7 @@ record ModelRow(
     @Nullable String encoder,
     boolean adapters,
     boolean trees,
+    boolean detects,
     @Nullable String modelId,
     @Nullable Score score,
     @Nullable Estimate estimate,
@@ -72,6 +74,7 @@ record ModelRow(
             ModelNames.encoderOf(run.hyperparameters()),
             run.hasAdapters(),
             run.hasTrees(),
+            run.scoreMetric() == ScoreMetric.MAP50,
             result.modelId(),
             result.testScore(),
             result.estimate(),
@@ -89,6 +92,7 @@ record ModelRow(
         ModelNames.encoderOf(model.hyperparameters()),
         model.hyperparameters().fineTunes(),
         model.hyperparameters().trees(),
+        model.testScore().metric() == ScoreMetric.MAP50,
         model.id(),
         model.testScore(),
         model.estimate(),
@@ -107,6 +111,7 @@ record ModelRow(
         ModelNames.encoderOf(run.hyperparameters()),
         run.hasAdapters(),
         false, // Checkpoints have only the network.
+        run.scoreMetric() == ScoreMetric.MAP50,
         null,
         null,
         null,

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.animation.PauseTransition;
 import javafx.beans.binding.Bindings;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
@@ -97,6 +98,11 @@ final class PredictionCard extends VBox {
     showSimilar();
   }
 
+  /** Adds a part below the answer. */
+  void extend(Node part) {
+    body.getChildren().add(part);
+  }
+
   private void showSimilar() {
     SimilarPicturesViewModel.Found found = prediction.similar().get();
     similar.getChildren().clear();
@@ -133,9 +139,10 @@ final class PredictionCard extends VBox {
         prediction.details().get().map(ModelDetails::classes).orElse(List.of());
     boolean tags =
         prediction.details().get().filter(details -> details.label() instanceof TagSet).isPresent();
+    boolean detects = prediction.row().get().detects();
     Estimate estimate = prediction.row().get().estimate();
     verdict.setText(
-        tags || (estimate != null && estimate.rare() != null)
+        tags || detects || (estimate != null && estimate.rare() != null)
             ? ""
             : new ClassAccuracyTexts(texts).problem(classes));
     answer.setText("");
@@ -147,14 +154,19 @@ final class PredictionCard extends VBox {
     remarks.show(readable ? state : new PredictionState.NoQuestion());
     explain(state);
     if (state instanceof PredictionState.Predicted result && readable) {
-      showAnswer(result.prediction());
+      source.setText(sourceText(result.prediction()));
+      if (!detects) {
+        showAnswer(result.prediction());
+      }
     } else if (state instanceof PredictionState.NoQuestion && !classes.isEmpty()) {
       // Until there is a question, the space shows how good the answers will be.
       bars.show(classes);
       bars.setVisible(true);
       hint.setText(
           texts.get(
-              tags ? "models.recallByTag" : "models.accuracyByClass",
+              detects
+                  ? "models.recallOfObjects"
+                  : tags ? "models.recallByTag" : "models.accuracyByClass",
               classes.stream().mapToLong(ClassAccuracy::items).sum()));
     }
     awaitAnswer();
@@ -176,7 +188,7 @@ final class PredictionCard extends VBox {
             .filter(label -> tags == null || !tags.given().isEmpty())
             .map(label -> label + ": " + value)
             .orElse(value));
-    source.setText(sourceText(result));
+
     if (number == null) {
       bars.show(
           result, prediction.findsSimilar() ? CLASSES_ABOVE_PICTURES : ProbabilityBars.MAX_CLASSES);

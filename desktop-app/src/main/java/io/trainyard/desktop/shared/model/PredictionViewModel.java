@@ -2,10 +2,12 @@ package io.trainyard.desktop.shared.model;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.model.Prediction;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.TaskRunner;
 import java.util.Objects;
 import java.util.Optional;
+import javafx.beans.Observable;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -29,7 +31,9 @@ final class PredictionViewModel {
       new ReadOnlyObjectWrapper<>(Optional.empty());
   private final ReadOnlyBooleanWrapper pending = new ReadOnlyBooleanWrapper();
   private @Nullable ModelQuestion nextQuestion;
-  private @Nullable ModelQuestion question;
+  private @Nullable ModelQuestion answered;
+  private final ReadOnlyObjectWrapper<Optional<ModelQuestion>> question =
+      new ReadOnlyObjectWrapper<>(Optional.empty());
 
   /** Why the details are missing, and how to load them again. */
   record DetailsFailure(Exception failure, Runnable retry) {}
@@ -55,12 +59,24 @@ final class PredictionViewModel {
   }
 
   Optional<ModelQuestion> question() {
-    return Optional.ofNullable(question);
+    return question.get();
+  }
+
+  /** Changes with the question. */
+  Observable questionChanges() {
+    return question.getReadOnlyProperty();
+  }
+
+  /** The latest prediction, unless it answers an earlier question. */
+  Optional<Prediction> answer() {
+    return state.get() instanceof PredictionState.Predicted latest
+        ? question().filter(now -> now.equals(answered)).map(now -> latest.prediction())
+        : Optional.empty();
   }
 
   /** Whether similar training pictures follow the answer to the question. */
   boolean findsSimilar() {
-    return question instanceof ModelQuestion.FileItem
+    return question().orElse(null) instanceof ModelQuestion.FileItem
         && details.get().map(known -> known.items().hasSimilarItems()).orElse(true)
         && row.get().encoder() != null
         && !row.get().inTraining();
@@ -129,13 +145,11 @@ final class PredictionViewModel {
   }
 
   void askAgain() {
-    if (question != null) {
-      ask(question);
-    }
+    question().ifPresent(this::ask);
   }
 
   void ask(ModelQuestion newest) {
-    question = newest;
+    question.set(Optional.of(newest));
     similar.clear();
     if (pending.get()) {
       nextQuestion = newest;
@@ -148,23 +162,24 @@ final class PredictionViewModel {
     String run = runId();
     tasks.start(
         BackgroundTask.unlisted(run, progress -> newest.ask(api, run))
-            .onSuccess(answer -> finish(new PredictionState.Predicted(answer)))
-            .onFailure(failure -> finish(new PredictionState.Failed(failure))));
+            .onSuccess(answer -> finish(newest, new PredictionState.Predicted(answer)))
+            .onFailure(failure -> finish(newest, new PredictionState.Failed(failure))));
   }
 
   /** Removes the question and ignores the running request. */
   void clear() {
-    question = null;
+    question.set(Optional.empty());
     similar.clear();
     nextQuestion = null;
     state.set(new PredictionState.NoQuestion());
   }
 
-  private void finish(PredictionState result) {
+  private void finish(ModelQuestion asked, PredictionState result) {
     pending.set(false);
-    if (question == null) {
+    if (question().isEmpty()) {
       return;
     }
+    answered = asked;
     state.set(result);
     ModelQuestion waiting = nextQuestion;
     nextQuestion = null;
@@ -172,7 +187,7 @@ final class PredictionViewModel {
       ask(waiting);
     } else if (result instanceof PredictionState.Predicted
         && findsSimilar()
-        && question instanceof ModelQuestion.FileItem picture) {
+        && asked instanceof ModelQuestion.FileItem picture) {
       similar.find(picture);
     }
   }

@@ -12,6 +12,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
+import javafx.scene.image.Image;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,6 +100,11 @@ final class TriedModels implements Questions {
   @Override
   public void askFile(Supplier<byte[]> file) {
     ask(new ModelQuestion.FileItem(file));
+  }
+
+  @Override
+  public void askObjects(Supplier<byte[]> file, @Nullable Image shown) {
+    ask(new ModelQuestion.FileItem(file, true, shown));
   }
 
   @Override

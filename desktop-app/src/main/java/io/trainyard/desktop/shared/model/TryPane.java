@@ -20,6 +20,7 @@ import javafx.scene.input.TransferMode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,7 @@ public final class TryPane extends HBox implements AutoCloseable {
   private final TriedModels tried;
   private final FileAnswers fileAnswers;
   private final HBox cards = new HBox(16);
+  private final VBox column = new VBox(12);
   private final ChangeListener<PredictionState> fieldMarker = (o, before, now) -> markFields();
   private @Nullable ModelDetails shownInputs;
   private ItemInput input = Region::new;
@@ -58,6 +60,8 @@ public final class TryPane extends HBox implements AutoCloseable {
     this.fileAnswers = new FileAnswers(context, api, this::showItem, this::closeFiles);
     setId("try-pane");
     setHgrow(cards, Priority.ALWAYS);
+    setHgrow(column, Priority.ALWAYS);
+    VBox.setVgrow(cards, Priority.ALWAYS);
     getStylesheets().add(StyleSheets.sheet("shared/model/model.css"));
     takeDropsOn(this);
     tried.models().addListener((Observable models) -> showCards());
@@ -155,7 +159,14 @@ public final class TryPane extends HBox implements AutoCloseable {
         fileAnswers
             .shown()
             .map(List::of)
-            .or(() -> tried.inputs().get().map(inputs -> List.of(input.node(), cards)))
+            .or(
+                () ->
+                    tried
+                        .inputs()
+                        .get()
+                        .map(
+                            inputs ->
+                                inputs.detects() ? barAboveCards() : List.of(input.node(), cards)))
             .orElse(List.of(cards));
     if (!getChildren().equals(parts)) {
       // The focus of a removed control would go to the first one of the window.
@@ -168,17 +179,25 @@ public final class TryPane extends HBox implements AutoCloseable {
     }
   }
 
+  private List<Node> barAboveCards() {
+    Nodes.setIfChanged(column.getChildren(), List.of(input.node(), cards));
+    return List.of(column);
+  }
+
   private void showCards() {
     cards.getChildren().clear();
     Optional.ofNullable(inside).ifPresent(InsideCard::close);
     for (PredictionViewModel model : tried.models()) {
       Runnable close = tried.models().size() > 1 ? () -> tried.models().remove(model) : null;
       PredictionCard card = new PredictionCard(model, cards.getChildren().size(), texts, close);
-      if (tried.models().size() == 1) {
+      Node shown = card;
+      if (model.row().get().detects()) {
+        shown = new DetectionPane(model, card, texts, close == null, () -> input.choose());
+      } else if (close == null) {
         card.getChildren().add(new AddTriedItem(changes, model));
       }
-      setHgrow(card, Priority.ALWAYS);
-      cards.getChildren().add(card);
+      setHgrow(shown, Priority.ALWAYS);
+      cards.getChildren().add(shown);
       model.state().removeListener(fieldMarker);
       model.state().addListener(fieldMarker);
     }

@@ -67,7 +67,20 @@ class PredictTokensViewTest {
 
   private static ModelRow model(String label, @Nullable Estimate estimate) {
     return new ModelRow(
-        "a", "a", ModelType.MLP, null, false, false, "m", null, estimate, 0, 1, 1, List.of(label));
+        "a",
+        "a",
+        ModelType.MLP,
+        null,
+        false,
+        false,
+        false,
+        "m",
+        null,
+        estimate,
+        0,
+        1,
+        1,
+        List.of(label));
   }
 
   @Test

@@ -209,7 +209,20 @@ class PredictionCardTest {
   void saysThatTheAnswerOfAnEncoderIsPending() throws Exception {
     ModelRow row =
         new ModelRow(
-            "a", "a", ModelType.MLP, "minilm", false, false, "m", null, null, 0, 1, 1, List.of());
+            "a",
+            "a",
+            ModelType.MLP,
+            "minilm",
+            false,
+            false,
+            false,
+            "m",
+            null,
+            null,
+            0,
+            1,
+            1,
+            List.of());
     PredictionViewModel prediction = new PredictionViewModel(row, api, held.tasks());
     ModelQuestion question = new ModelQuestion.Item(ItemRequest.ofRow(Map.of("review", "Dull.")));
     onWindow(

@@ -15,6 +15,7 @@ import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -130,7 +131,13 @@ final class LabelChoice extends HBox {
 
   private static List<LabelKind> kinds(UploadPreview preview, boolean boxes) {
     return Stream.of(LabelKind.values())
-        .filter(kind -> kind == LabelKind.BOXES ? boxes : kind == LabelKind.CLASSES || kind == kindOf(preview) || !preview.tableColumns().isEmpty())
+        .filter(
+            kind ->
+                kind == LabelKind.BOXES
+                    ? boxes
+                    : kind == LabelKind.CLASSES
+                        || kind == kindOf(preview)
+                        || !preview.tableColumns().isEmpty())
         .toList();
   }
 

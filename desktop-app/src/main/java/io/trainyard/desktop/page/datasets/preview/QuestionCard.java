@@ -1,6 +1,7 @@
 package io.trainyard.desktop.page.datasets.preview;
 
 import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.OneClass;
 import io.trainyard.contract.internal.label.OneNumber;
@@ -74,8 +75,11 @@ final class QuestionCard extends VBox {
     String names = classes.stream().limit(NAMED_CLASSES).collect(Collectors.joining(", "));
     int more = classes.size() - NAMED_CLASSES;
     String listed = more > 0 ? texts.get("datasets.moreValues", names, more) : names;
-return label instanceof BoxSet boxes
-  ? texts.get("datasets.objectsOf", classes.size(), listed, boxes.source().format())
-  : texts.get(label instanceof OneClass ? "datasets.oneOf" : "datasets.anyOf", classes.size(), listed);
+    return label instanceof BoxSet boxes
+        ? texts.get("datasets.objectsOf", classes.size(), listed, boxes.source().format())
+        : texts.get(
+            label instanceof OneClass ? "datasets.oneOf" : "datasets.anyOf",
+            classes.size(),
+            listed);
   }
 }

@@ -41,6 +41,8 @@ final class AssessmentCard {
   private final NumberErrorsView errors;
   private final ClassFiguresView classes;
   private final ItemBrowser mistakes;
+  private final WorstPicturesView worstPictures;
+  private boolean detects;
   private final ImportanceView columns;
   private final Label members = LabelFactory.wrapped("", "muted");
   private final ThresholdView threshold;
@@ -66,6 +68,7 @@ final class AssessmentCard {
     this.errors = new NumberErrorsView(texts, context.activeTheme());
     this.classes = new ClassFiguresView(changes);
     this.mistakes = new ItemBrowser(changes);
+    this.worstPictures = new WorstPicturesView(texts);
     this.columns = new ImportanceView(texts);
     this.threshold = new ThresholdView(viewModel, texts, context.activeTheme());
     this.confusion = new ConfusionView(viewModel, changes);
@@ -87,7 +90,7 @@ final class AssessmentCard {
       case BACKTESTS -> forecast.drawing(ForecastSketch::ofBacktests);
       case ERRORS -> errors;
       case CLASSES -> classes;
-      case MISTAKES -> mistakes;
+      case MISTAKES -> detects ? worstPictures : mistakes;
       case COLUMNS -> columns;
       case MEMBERS -> new VBox(members);
       case THRESHOLD -> threshold;
@@ -119,6 +122,7 @@ final class AssessmentCard {
             && button(Tab.THRESHOLD).isVisible()
             && button(Tab.THRESHOLD).isSelected();
     showOnly(LabelFactory.muted(texts.get("result.nothing")));
+    detects = run.scoreMetric() == ScoreMetric.MAP50;
     showForecasts(run, assessment);
     Estimate estimate = assessment.estimate();
     if (offer(Tab.ERRORS, !assessment.points().isEmpty()) && estimate != null) {
@@ -155,16 +159,19 @@ final class AssessmentCard {
     boolean tags = run.scoreMetric() == ScoreMetric.F1;
     button(Tab.CLASSES).setText(texts.get(tags ? "result.tab.tags" : "result.tab.classes"));
     classes.show(assessment, List.of(), tags);
-    if (hasClasses) {
+    if (hasClasses && !detects) {
       viewModel.loadSamples(samples -> classes.show(assessment, samples, tags));
     }
-    offer(Tab.CONFUSION, hasClasses && !tags && confusion.show(run, assessment));
+    offer(Tab.CONFUSION, hasClasses && !tags && !detects && confusion.show(run, assessment));
   }
 
   private void showMistakes(RunView run, Assessment assessment) {
     boolean any = assessment.mistakes().total() + assessment.doubtfulLabels().total() > 0;
+    if (detects) {
+      worstPictures.show(assessment);
+    }
     mistakes.show(
-        offer(Tab.MISTAKES, any) ? Objects.requireNonNullElse(run.datasetId(), "") : "",
+        offer(Tab.MISTAKES, any) && !detects ? Objects.requireNonNullElse(run.datasetId(), "") : "",
         assessment.classes().stream().map(ClassFigures::name).toList(),
         ItemFilter.ofModel(run.runId(), ItemFilter.Only.MISTAKES));
   }

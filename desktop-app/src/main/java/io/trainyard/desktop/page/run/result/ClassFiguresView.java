@@ -1,8 +1,11 @@
 package io.trainyard.desktop.page.run.result;
 
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.detection.DetectionRates;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.desktop.control.KeyFigureLabel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.kind.TileLine;
 import io.trainyard.desktop.kind.all.KindViews;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +33,7 @@ final class ClassFiguresView extends BarList {
   private final DatasetChanges changes;
   private final Translations texts;
   private boolean tags;
+  private boolean objects;
   private Runnable showAgain = () -> {};
 
   ClassFiguresView(DatasetChanges changes) {
@@ -40,7 +45,16 @@ final class ClassFiguresView extends BarList {
   void show(Assessment assessment, List<ItemSample> samples, boolean ofTags) {
     tags = ofTags;
     showAgain = () -> show(assessment, samples, ofTags);
-    begin(texts.get(tags ? "result.classes.tagsHint" : "result.classes.hint"));
+    Estimate estimate = assessment.estimate();
+    objects = estimate != null && estimate.boxes() != null;
+    begin(
+        texts.get(
+            objects
+                ? "result.classes.objectsHint"
+                : tags ? "result.classes.tagsHint" : "result.classes.hint"));
+    if (estimate != null && estimate.boxes() != null) {
+      addAcross(keyFigures(estimate, estimate.boxes()), 0);
+    }
     add(
         heading(tags ? "tag" : "class"),
         heading("recall"),
@@ -52,6 +66,10 @@ final class ClassFiguresView extends BarList {
       extend(
           BarList.figure(texts.get("result.classes.threshold"), "caption"),
           BarList.figure(texts.get("result.classes.confidence"), "caption"));
+    } else if (objects) {
+      extend(
+          BarList.figure(texts.get("result.classes.invented"), "caption"),
+          BarList.figure(texts.get("result.classes.ap50"), "caption"));
     }
     assessment.classes().stream()
         .sorted(
@@ -63,6 +81,20 @@ final class ClassFiguresView extends BarList {
               add(figures);
               addSamples(figures, samples);
             });
+  }
+
+  private Node keyFigures(Estimate estimate, DetectionRates rates) {
+    return new HBox(
+        40,
+        keyFigure("score.map50.name", estimate.value()),
+        keyFigure("result.classes.map50to95", rates.map50to95()),
+        keyFigure("result.classes.threshold", rates.threshold()));
+  }
+
+  private Node keyFigure(String key, double share) {
+    KeyFigureLabel figure = new KeyFigureLabel(texts.get(key));
+    figure.show(texts.formats().percent(share));
+    return figure;
   }
 
   private void addSamples(ClassFigures figures, List<ItemSample> samples) {
@@ -97,6 +129,11 @@ final class ClassFiguresView extends BarList {
                 texts.get("result.classes.items", figures.correct(), figures.items()), "caption"));
     if (tags) {
       extend(percent(figures.threshold()), percent(figures.sureness()));
+    } else if (objects) {
+      extend(
+          BarList.figure(
+              texts.formats().integer(figures.predicted() - figures.correct()), "caption"),
+          percent(figures.ap50()));
     }
   }
 

@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -28,6 +29,8 @@ final class ResultViewModel {
 
   /** A model without a threshold predicts the more probable class. */
   static final double NO_THRESHOLD = 0.5;
+
+  private static final int WORST_PICTURES = 24;
 
   private final PageContext context;
   private final ReadOnlyObjectWrapper<Optional<Assessment>> assessment =
@@ -116,7 +119,9 @@ final class ResultViewModel {
 
   private Loaded fetch(RunView of) {
     try {
-      Assessment found = context.client().models().assessment(of.runId(), 0, 0);
+      // The mistakes of other models are loaded page by page, as items of their dataset.
+      int mistakes = of.scoreMetric() == ScoreMetric.MAP50 ? WORST_PICTURES : 0;
+      Assessment found = context.client().models().assessment(of.runId(), mistakes, 0);
       Double stored =
           found.curve() == null ? null : context.client().models().find(of.runId()).threshold();
       return new Loaded(found, Objects.requireNonNullElse(stored, NO_THRESHOLD));
