@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import javafx.scene.Node;
 import javafx.stage.FileChooser;
 
-/** Saves answers as a CSV file where the user wants it. */
+/** Saves answers as a file where the user wants it. */
 public record AnswerSaving(PageContext context) {
   /** Writes the file, on a background thread. */
   public interface Content {
@@ -28,6 +28,17 @@ public record AnswerSaving(PageContext context) {
     }
     String name = String.valueOf(source.getFileName()).replaceFirst("\\.[^.]*$", "");
     chooser.setInitialFileName(texts.get("models.file.name", name));
+    save(owner, chooser, content);
+  }
+
+  /**
+   * Asks where to save boxes as COCO, beginning in the folder of their pictures, where tools look
+   * for it.
+   */
+  void saveCoco(Node owner, Path folder, Content content) {
+    FileChooser chooser = FileChoosers.file(context.texts().get("models.file.saveCoco"));
+    chooser.setInitialDirectory(folder.toFile());
+    chooser.setInitialFileName(context.texts().get("models.file.cocoName"));
     save(owner, chooser, content);
   }
 

@@ -2,6 +2,7 @@ package io.trainyard.desktop.shared.model;
 
 import io.trainyard.contract.detection.ObjectBox;
 import io.trainyard.contract.internal.label.BoxSet;
+import io.trainyard.contract.internal.label.CocoFile;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.OneClass;
 import io.trainyard.contract.internal.label.TagSet;
@@ -16,6 +17,7 @@ import io.trainyard.desktop.text.Translations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import javafx.beans.Observable;
@@ -25,6 +27,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -44,6 +47,7 @@ final class ClassifiedFilesCard extends TitledCard {
   private final ComboBox<String> filter = new PrefixSelectionComboBox<>();
   private final Label summary = LabelFactory.wrapped("", "muted");
   private final GridView<ClassifiedFile> grid;
+  private final Button saveCoco;
   private boolean ofPictures;
   private LabelType label = new OneClass(List.of());
 
@@ -79,7 +83,9 @@ final class ClassifiedFilesCard extends TitledCard {
     HBox line = LabelFactory.line(8, filter, summary);
     HBox.setHgrow(summary, Priority.ALWAYS);
     getChildren().addAll(progressLine(), line, grid);
-    withAction(saveButton(context)).withAction(closeButton);
+    saveCoco = Buttons.small(texts.get("models.file.saveCoco"), () -> saveCoco(context));
+    saveCoco.setTooltip(new Tooltip(texts.get("models.file.saveCoco.hint")));
+    withAction(saveCoco).withAction(saveButton(context)).withAction(closeButton);
     getStyleClass().add("file-answers");
 
     viewModel.pictures().addListener((Observable change) -> showClasses());
@@ -99,12 +105,22 @@ final class ClassifiedFilesCard extends TitledCard {
 
   private void save(PageContext context) {
     String csv = viewModel.csv();
-    Path first = viewModel.pictures().get(0).file().toAbsolutePath();
     new AnswerSaving(context)
-        .save(
+        .save(this, folder(), destination -> Files.writeString(destination, csv));
+  }
+
+  private void saveCoco(PageContext context) {
+    List<String> classes = label.names();
+    Map<Path, CocoFile.Picture> pictures = viewModel.detected();
+    new AnswerSaving(context)
+        .saveCoco(
             this,
-            Objects.requireNonNull(first.getParent()),
-            destination -> Files.writeString(destination, csv));
+            folder(),
+            destination -> Files.write(destination, CocoFile.of(classes, pictures)));
+  }
+
+  private Path folder() {
+    return Objects.requireNonNull(viewModel.pictures().get(0).file().toAbsolutePath().getParent());
   }
 
   /** Cells share the width of the grid, and each is wide enough for the longest caption. */
@@ -128,6 +144,7 @@ final class ClassifiedFilesCard extends TitledCard {
 
   void show(ModelRow model, boolean pictures, LabelType type) {
     label = type;
+    Nodes.setShown(saveCoco, type instanceof BoxSet);
     ofPictures = pictures;
     note().setText(model.name());
     showClasses();
@@ -164,6 +181,7 @@ final class ClassifiedFilesCard extends TitledCard {
   }
 
   private void showSummary() {
+    saveCoco.setDisable(viewModel.running().get() || viewModel.detected().isEmpty());
     String error = viewModel.error().get();
     boolean waiting = viewModel.running().get() && viewModel.pictures().isEmpty();
     String count =

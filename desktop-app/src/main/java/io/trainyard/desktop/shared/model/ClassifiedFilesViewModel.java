@@ -3,6 +3,7 @@ package io.trainyard.desktop.shared.model;
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.detection.PredictedObjects;
+import io.trainyard.contract.internal.label.CocoFile;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictedNumber;
@@ -21,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -111,6 +113,17 @@ final class ClassifiedFilesViewModel {
   /** The answers with the columns of {@code trainyard predict -o}, in the order of the files. */
   String csv() {
     return detects ? csvOfBoxes() : csvOfFiles();
+  }
+
+  /** The files in which a detector has looked for objects, in their order. */
+  Map<Path, CocoFile.Picture> detected() {
+    Map<Path, CocoFile.Picture> all = new TreeMap<>();
+    for (ClassifiedFile file : pictures) {
+      if (file.objects() != null && file.picture() != null) {
+        all.put(file.file(), new CocoFile.Picture(file.picture(), file.boxes()));
+      }
+    }
+    return all;
   }
 
   private String csvOfBoxes() {

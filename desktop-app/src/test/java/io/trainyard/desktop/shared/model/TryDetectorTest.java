@@ -173,6 +173,9 @@ class TryDetectorTest {
     files.start(DETECTOR, Stream.of("reef.jpg", "empty.jpg", "broken.jpg").map(Path::of).toList());
     tasks.doAll();
 
+    assertThat(files.detected().keySet())
+        .map(Path::toString)
+        .containsExactly("empty.jpg", "reef.jpg");
     assertThat(files.csv().lines())
         .containsExactly(
             "file,prediction,probability,xmin,ymin,xmax,ymax",

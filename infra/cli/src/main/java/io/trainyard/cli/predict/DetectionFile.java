@@ -26,7 +26,7 @@ final class DetectionFile implements PredictionView {
   private final int expected;
   private final TerminalOutput terminal;
   private final StringBuilder csv = new StringBuilder();
-  private final Map<Path, Prediction> pictures = new LinkedHashMap<>();
+  private final Map<Path, CocoFile.Picture> pictures = new LinkedHashMap<>();
   private final ObjectTotals totals = new ObjectTotals();
   private final FailedFiles failed = new FailedFiles();
 
@@ -46,7 +46,8 @@ final class DetectionFile implements PredictionView {
   public void show(Path file, Prediction prediction) {
     PredictedObjects objects = Objects.requireNonNull(prediction.objects());
     objects.rows().forEach(cells -> addRow(file.toString(), cells));
-    pictures.put(file, prediction);
+    pictures.put(
+        file, new CocoFile.Picture(Objects.requireNonNull(prediction.picture()), objects.boxes()));
     totals.add(objects);
     showProgress();
   }

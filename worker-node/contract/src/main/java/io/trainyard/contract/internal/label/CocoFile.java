@@ -6,7 +6,6 @@ import io.trainyard.contract.detection.ObjectBox;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.PictureUse;
-import io.trainyard.contract.model.Prediction;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +21,9 @@ import java.util.stream.IntStream;
 public final class CocoFile {
   private CocoFile() {}
 
+  /** A picture with its predicted boxes, in pixels. */
+  public record Picture(PictureUse size, List<ObjectBox> boxes) {}
+
   /** Returns whether a file's name asks for this format. */
   public static boolean matches(Path file) {
     return file.toString().toLowerCase(Locale.ROOT).endsWith(".coco.json");
@@ -34,14 +36,14 @@ public final class CocoFile {
    * @param classes all classes of the model, which get the ids from 1
    * @param pictures at least one
    */
-  public static byte[] of(List<String> classes, Map<Path, Prediction> pictures) {
+  public static byte[] of(List<String> classes, Map<Path, Picture> pictures) {
     Path folder = commonFolder(pictures.keySet());
     List<Object> images = new ArrayList<>();
     List<Object> annotations = new ArrayList<>();
     pictures.forEach(
-        (file, prediction) -> {
+        (file, picture) -> {
           int id = images.size() + 1;
-          PictureUse size = Objects.requireNonNull(prediction.picture());
+          PictureUse size = picture.size();
           String name =
               folder.relativize(absolute(file)).toString().replace(File.separatorChar, '/');
           images.add(
@@ -55,7 +57,7 @@ public final class CocoFile {
                       size.width(),
                       "height",
                       size.height())));
-          for (ObjectBox box : Objects.requireNonNull(prediction.objects()).boxes()) {
+          for (ObjectBox box : picture.boxes()) {
             annotations.add(
                 annotation(annotations.size() + 1, id, classes.indexOf(box.label()) + 1, box));
           }
