@@ -16,6 +16,10 @@ class Estimate:
     For tags, `metric` is "f1": the micro F1, from 0 to 1. `recall` is the share of the true tags
     that are found, and `precision` the share of the given tags that are right.
 
+    For a detector, `metric` is "mAP50", and `items` counts pictures. `recall` and `precision` are
+    those of the objects at the model's threshold. `boxes` has that `threshold`, `map50to95`, and
+    the numbers of `objects`, of those that are `found`, and of false positives (`invented`).
+
     `changed` has the `value`, `low` and `high` on a changed dataset, if they are better than can
     be promised: changes that follow a model's answers flatter them.
 
@@ -38,6 +42,7 @@ class Estimate:
     recall: float | None = field(default=None, repr=False)
     changed: dict[str, float] | None = field(default=None, repr=False, compare=False)
     sums: dict[str, Any] | None = field(default=None, repr=False, compare=False)
+    boxes: dict[str, float] | None = field(default=None, repr=False, compare=False)
 
     def _repr_pretty_(self, printer: Any, _cycle: bool) -> None:
         printer.text(str(self))
@@ -51,6 +56,6 @@ class Estimate:
         return f"{self.metric} {value} ({low} to {high}); always guessing gives {baseline}"
 
     def _text(self, score: float) -> str:
-        if self.metric in ("accuracy", "f1"):
+        if self.metric in ("accuracy", "f1", "mAP50"):
             return f"{100 * score:.1f} %"
         return f"{score:,.0f}" if score >= 100 else f"{score:.3g}"

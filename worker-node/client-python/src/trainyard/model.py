@@ -52,6 +52,12 @@ class Model:
         given = assessment["estimate"] | {"verdict": assessment.get("verdict")}
         if "tags" in given:
             given |= given["tags"] | {"metric": "f1"}
+        if boxes := given.get("boxes"):
+            given |= {
+                "metric": "mAP50",
+                "recall": boxes["found"] / boxes["objects"],
+                "precision": boxes["found"] / max(1, boxes["found"] + boxes["invented"]),
+            }
         return Estimate(**{field.name: given.get(field.name) for field in fields(Estimate)})
 
     @property
@@ -61,7 +67,7 @@ class Model:
 
     @property
     def classes(self) -> pd.DataFrame:
-        """Precision and recall of each class or tag, and the threshold of each tag."""
+        """Precision and recall of each class or tag, a tag's threshold, and a detector's `ap50`."""
         return frames.of_records(self._assessment().get("classes", []))
 
     def predict(

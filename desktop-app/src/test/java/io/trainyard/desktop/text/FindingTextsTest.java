@@ -114,6 +114,12 @@ class FindingTextsTest {
               200, 17);
       case LABEL_GIVEN_AWAY -> of("folgt aus a, b.", "a, b", "--column a=left-out");
       case OVERFITTING_TAGS -> of("im Mittel 99 % bei den Trainingsdaten, aber nur 74 %", 99, 74);
+      case OBJECTS_TOO_SMALL ->
+          of(
+              "31 % der 40 Objekte, die in den skalierten Bildern kleiner als 28 x 28 Pixel sind, aber 88 % der größeren. Fügen Sie den Datensatz mit der Größe 588x588",
+              40, 28, 31, 88, 1, "588x588");
+      case RARE_OBJECTS_MISSED -> of("nur 2 der 9 Objekte der seltenen Klasse „ray“", "ray", 9, 2);
+      case FEW_PICTURES -> of("mit nur 30 Bildern", 30);
       case TAG_MISSED -> of("„red“ bei keinem seiner 25 Elemente", "red", 25);
       case WITHOUT_TREES -> of("weil der Worker keine Bäume erzeugen konnte");
       case FORECAST_NO_BETTER -> of("Die Prognose ist nicht besser");

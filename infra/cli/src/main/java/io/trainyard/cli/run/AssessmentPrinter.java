@@ -6,6 +6,7 @@ import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.detection.DetectionRates;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.forecast.SeriesScore;
@@ -131,9 +132,12 @@ public record AssessmentPrinter(TerminalOutput output, RunView run, Assessment a
   }
 
   private void details(Estimate estimate) {
+    DetectionRates boxes = estimate.boxes();
     String basis =
         "On "
-            + QuantityFormat.count(estimate.items(), "held-out item")
+            + QuantityFormat.count(
+                estimate.items(), boxes == null ? "held-out item" : "held-out picture")
+            + (boxes == null ? "" : " at a threshold of " + Words.number(boxes.threshold(), 2))
             + (estimate.changed() == null ? "" : " of the changed data");
     List<ClassFigures> classes = assessment.classes();
     ForecastSpan span = estimate.span();
@@ -202,20 +206,22 @@ public record AssessmentPrinter(TerminalOutput output, RunView run, Assessment a
   private void table(String title, List<ClassFigures> classes) {
     List<ClassRow> rows = ClassRow.of(classes);
     boolean tags = rows.stream().anyMatch(ClassRow::isTag);
+    boolean objects = run.predictsBoxes() != null;
     Table table =
         tags
             ? new Table("~TAG", ">ITEMS", ">PRECISION", ">RECALL", ">CONFIDENCE", ">THRESHOLD")
-            : new Table("~CLASS", ">ITEMS", ">PRECISION", ">RECALL");
+            : objects
+                ? new Table("~CLASS", ">OBJECTS", ">PRECISION", ">RECALL", ">AP50")
+                : new Table("~CLASS", ">ITEMS", ">PRECISION", ">RECALL");
     for (ClassRow row : rows) {
       List<String> cells =
-          List.of(
-              row.name(),
-              row.items(),
-              row.precision(),
-              row.recall(),
-              row.confidence(),
-              row.threshold());
-      table.row(cells.subList(0, tags ? cells.size() : 4).toArray(String[]::new));
+          new ArrayList<>(List.of(row.name(), row.items(), row.precision(), row.recall()));
+      if (tags) {
+        cells.addAll(List.of(row.confidence(), row.threshold()));
+      } else if (objects) {
+        cells.add(row.ap50());
+      }
+      table.row(cells.toArray(String[]::new));
     }
     sentence(title);
     output.print(table.fitted(WIDTH, "..."));

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param validationError validation error after each epoch; null unless the label is a number
  * @param testError mean absolute error on the test split; null unless the label is a number
  * @param estimate the score to expect on new items; null until the run has succeeded
+ * @param predictsBoxes true if the label is boxes, so that the accuracies are the mAP50; otherwise
+ *     null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Outcome(
@@ -44,7 +46,42 @@ public record Outcome(
     @Nullable Integer stoppedAfter,
     @Nullable Curve validationError,
     @Nullable Double testError,
-    @Nullable Estimate estimate) {
+    @Nullable Estimate estimate,
+    @Nullable Boolean predictsBoxes) {
+
+  /** The results of a run without boxes. */
+  public Outcome(
+      String runId,
+      @Nullable String name,
+      RunState state,
+      @Nullable Curve trainLoss,
+      @Nullable Curve validationLoss,
+      @Nullable Curve validationAccuracy,
+      @Nullable Double testAccuracy,
+      @Nullable Double testLoss,
+      @Nullable Double imagesPerSecond,
+      @Nullable Double seconds,
+      @Nullable Integer stoppedAfter,
+      @Nullable Curve validationError,
+      @Nullable Double testError,
+      @Nullable Estimate estimate) {
+    this(
+        runId,
+        name,
+        state,
+        trainLoss,
+        validationLoss,
+        validationAccuracy,
+        testAccuracy,
+        testLoss,
+        imagesPerSecond,
+        seconds,
+        stoppedAfter,
+        validationError,
+        testError,
+        estimate,
+        null);
+  }
 
   /** The results of a run with classes. */
   public Outcome(
@@ -134,7 +171,8 @@ public record Outcome(
         EarlyStopping.epochOf(run),
         curve(ScoreMetric.ERROR, epochs),
         Score.errorOf(run.testScore()),
-        result == null ? null : result.withEstimate().estimate());
+        result == null ? null : result.withEstimate().estimate(),
+        run.predictsBoxes());
   }
 
   private static @Nullable Curve curve(ScoreMetric metric, List<Metric.Epoch> epochs) {
@@ -174,6 +212,9 @@ public record Outcome(
 
   /** What the scores of this run measure. */
   public ScoreMetric scoreMetric() {
+    if (predictsBoxes != null) {
+      return ScoreMetric.MAP50;
+    }
     return validationError == null && testError == null
         ? Estimate.shareOf(estimate)
         : ScoreMetric.ERROR;

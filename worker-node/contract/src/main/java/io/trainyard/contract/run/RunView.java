@@ -191,7 +191,9 @@ public record RunView(
 
   /** Returns null until the run has succeeded. */
   public @Nullable Score testScore() {
-    return result == null ? null : result.testScore();
+    Score score = result == null ? null : result.testScore();
+    // A result without an estimate does not know its metric.
+    return score == null || predictsBoxes == null ? score : score.as(ScoreMetric.MAP50);
   }
 
   /** How many epochs have begun. Steering cannot reduce the number of epochs below it. */

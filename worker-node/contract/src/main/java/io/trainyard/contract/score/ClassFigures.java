@@ -63,6 +63,11 @@ public record ClassFigures(
         counts.items() == 0 ? null : counts.accuracy());
   }
 
+  public ClassFigures withAp50(double averagePrecision) {
+    return new ClassFigures(
+        name, items, correct, predicted, precision, recall, threshold, sureness, averagePrecision);
+  }
+
   public ClassFigures ofTag(double from, @Nullable Double meanProbability) {
     return new ClassFigures(
         name, items, correct, predicted, precision, recall, from, meanProbability);

@@ -158,63 +158,34 @@ public record Estimate(
   }
 
   public Estimate withTags(@Nullable TagRates rates) {
-    return new Estimate(
-        metric,
-        value,
-        low,
-        high,
-        baseline,
-        items,
-        rmse,
-        r2,
-        span,
-        rates,
-        changed,
-        rare,
-        sums,
-        atThreshold);
+    return with(rates, rare, sums, atThreshold, boxes);
   }
 
   public Estimate withRare(@Nullable RareClass found) {
-    return new Estimate(
-        metric,
-        value,
-        low,
-        high,
-        baseline,
-        items,
-        rmse,
-        r2,
-        span,
-        tags,
-        changed,
-        found,
-        sums,
-        atThreshold);
+    return with(tags, found, sums, atThreshold, boxes);
   }
 
   public Estimate withSums(@Nullable Sums found) {
-    return new Estimate(
-        metric,
-        value,
-        low,
-        high,
-        baseline,
-        items,
-        rmse,
-        r2,
-        span,
-        tags,
-        changed,
-        rare,
-        found,
-        atThreshold);
+    return with(tags, rare, found, atThreshold, boxes);
   }
 
   public Estimate withThreshold(Estimate measured) {
+    return with(tags, rare, sums, measured, boxes);
+  }
+
+  public Estimate withBoxes(DetectionRates rates) {
+    return with(tags, rare, sums, atThreshold, rates);
+  }
+
+  private Estimate with(
+      @Nullable TagRates ofTags,
+      @Nullable RareClass found,
+      @Nullable Sums totals,
+      @Nullable Estimate measured,
+      @Nullable DetectionRates ofBoxes) {
     return new Estimate(
-        metric, value, low, high, baseline, items, rmse, r2, span, tags, changed, rare, sums,
-        measured);
+        metric, value, low, high, baseline, items, rmse, r2, span, ofTags, changed, found, totals,
+        measured, ofBoxes);
   }
 
   /** Returns the estimate to show, which is that of the stored threshold if there is one. */

@@ -117,7 +117,17 @@ public enum FindingCode {
    */
   WORSE_THAN_GUESSING,
   /** A run was short on purpose, and would gain from more epochs (its epochs, the usual ones). */
-  QUICK_RUN;
+  QUICK_RUN,
+  /**
+   * A detector misses small objects (their number, the side in pixels below which an object is
+   * small, percent found, percent found of larger objects or 0 if there are hardly any, 1 if the
+   * items can be larger or else 0, that larger size as rows x columns).
+   */
+  OBJECTS_TOO_SMALL,
+  /** A detector misses a rare class (class, its objects, of which were found). */
+  RARE_OBJECTS_MISSED,
+  /** A detector that is not good has had few pictures (training pictures). */
+  FEW_PICTURES;
 
   public Finding with(Remedy remedy, Object... values) {
     return new Finding(

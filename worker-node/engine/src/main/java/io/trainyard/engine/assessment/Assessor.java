@@ -1,6 +1,7 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.model.Network;
@@ -39,6 +40,9 @@ public final class Assessor {
    */
   public static Optional<Result> assess(
       FinishedTraining training, Diagnosis diagnosis, DataChanges changes) throws IOException {
+    if (training.job().layout().target().metric() == ScoreMetric.MAP50) {
+      return new DetectorAssessor(training, diagnosis).assess();
+    }
     ItemPredictor predictor = new ItemPredictor(training);
     Scorer scorer = training.scorer();
     List<ScoredPrediction> heldOut =

@@ -49,10 +49,14 @@ public record StoredPredictions(ScoreMetric metric, List<Entry> answers) {
   }
 
   static StoredPredictions of(TrainingJob job, List<ScoredPrediction> judged) {
-    boolean twoClasses = job.layout().target().classCount() == 2;
+    return of(job, job.layout().target().metric(), judged);
+  }
+
+  static StoredPredictions of(TrainingJob job, ScoreMetric metric, List<ScoredPrediction> judged) {
+    boolean twoClasses = metric == ScoreMetric.ACCURACY && job.layout().target().classCount() == 2;
     ItemGroups groups = job.groups();
     return new StoredPredictions(
-        job.layout().target().metric(),
+        metric,
         judged.stream()
             .map(
                 answer ->

@@ -1,5 +1,6 @@
 package io.trainyard.engine.diagnosis;
 
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.BatchLoader;
 import io.trainyard.engine.targets.Target;
@@ -22,6 +23,10 @@ record LossScale(double perfect, double guessing) {
   /** Measures it on the labels of the first training items. */
   static LossScale of(TrainingJob job) throws IOException {
     Target target = job.layout().target();
+    if (target.metric() == ScoreMetric.MAP50) {
+      // No constant answer finds an object.
+      return new LossScale(0, target.baselineLoss());
+    }
     Batch labels = new Batch(ITEMS, new int[0]);
     try (BatchLoader items = job.training().inOrder()) {
       items.next(labels);

@@ -30,7 +30,7 @@ record LearningSection(ReportContent content) {
       return plot("Error", "Mean absolute error", curve(Metric.Epoch::validationError));
     }
     Stream<Point> shares = curve(Metric.Epoch::validationAccuracy).stream();
-    String name = content.isTags() ? "F1" : "Accuracy";
+    String name = content.isBoxes() ? "mAP50" : content.isTags() ? "F1" : "Accuracy";
     return plot(name, name + " (%)", shares.map(p -> new Point(p.x(), 100 * p.y())).toList());
   }
 

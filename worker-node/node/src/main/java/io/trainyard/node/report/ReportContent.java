@@ -58,6 +58,10 @@ record ReportContent(
     return dataset == null || dataset.labels().isEmpty() ? "value" : dataset.labels().get(0);
   }
 
+  boolean isBoxes() {
+    return run.predictsBoxes() != null;
+  }
+
   boolean isTags() {
     return run.predictsTags() != null;
   }

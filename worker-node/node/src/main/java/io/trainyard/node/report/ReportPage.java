@@ -31,7 +31,10 @@ record ReportPage(ReportContent content, List<LayerView> layers, String version)
   }
 
   boolean showsItems() {
-    return mistakes() != null || doubtful() != null || !content.assessment().forecasts().isEmpty();
+    return mistakes() != null
+        || objects() != null
+        || doubtful() != null
+        || !content.assessment().forecasts().isEmpty();
   }
 
   VerdictSection verdict() {
@@ -83,7 +86,12 @@ record ReportPage(ReportContent content, List<LayerView> layers, String version)
 
   @Nullable ItemCards mistakes() {
     List<AssessedItem> items = content.assessment().mistakes().items();
-    return items.isEmpty() ? null : new ItemCards(items);
+    return items.isEmpty() || content.isBoxes() ? null : new ItemCards(items);
+  }
+
+  @Nullable ObjectSection objects() {
+    List<AssessedItem> items = content.assessment().mistakes().items();
+    return items.isEmpty() || !content.isBoxes() ? null : new ObjectSection(items);
   }
 
   @Nullable DoubtfulSection doubtful() {

@@ -28,7 +28,7 @@ record VerdictSection(ReportContent content) {
     List<Bar> bars() {
       RoundedEstimate rounded = estimate.rounded();
       double end = rounded.metric().isShare() ? 1 : Math.max(estimate.baseline(), estimate.high());
-      return List.of(
+      Bar model =
           Bar.of(
               "This model",
               text(rounded.value()),
@@ -36,15 +36,20 @@ record VerdictSection(ReportContent content) {
               end,
               estimate.value(),
               estimate.low(),
-              estimate.high()),
-          Bar.of(
-              VerdictSentences.PLAIN.baselineName(estimate),
-              text(rounded.baseline()),
-              true,
-              end,
-              estimate.baseline(),
-              0,
-              0));
+              estimate.high());
+      // Guessing finds no objects.
+      return estimate.boxes() != null
+          ? List.of(model)
+          : List.of(
+              model,
+              Bar.of(
+                  VerdictSentences.PLAIN.baselineName(estimate),
+                  text(rounded.baseline()),
+                  true,
+                  end,
+                  estimate.baseline(),
+                  0,
+                  0));
     }
 
     private String text(BigDecimal figure) {

@@ -257,6 +257,33 @@ class ReportPageTest {
   }
 
   @Test
+  void aReportOfADetectorDrawsItsMistakes() throws Exception {
+    Document page = parse(plain.detector());
+
+    assertThat(text(page))
+        .contains(
+            "Finds about 87 of 100 objects (83 to 91), with 6 false positives.",
+            "40 held-out pictures with 200 objects, at a threshold of 0.42",
+            "mAP50 after each epoch",
+            "+detector",
+            "ObjectsPrecisionRecallAP50",
+            "Missed: 1 word",
+            "contains items of the data")
+        .doesNotContain("ccuracy", "guessing", "Confusion");
+    assertThat(all(page, "path").filter(path -> path.getAttribute("class").equals("missed")))
+        .singleElement()
+        .extracting(path -> path.getAttribute("d"))
+        .isEqualTo("M0.1000 0.2000H0.3000V0.4000H0.1000Z");
+  }
+
+  @Test
+  void theClassesOfBoxesStayText() throws Exception {
+    Document page = parse(new SampleReports(() -> String.join("", MARKUP), () -> 0.5).detector());
+
+    assertThat(structure(page)).isEqualTo(structure(parse(plain.detector())));
+  }
+
+  @Test
   void textsArriveAsTheyAre() throws Exception {
     String name = String.join("", MARKUP);
 

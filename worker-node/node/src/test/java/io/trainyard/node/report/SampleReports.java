@@ -7,6 +7,8 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.RecordingSample;
+import io.trainyard.contract.detection.DetectionRates;
+import io.trainyard.contract.detection.ObjectBox;
 import io.trainyard.contract.forecast.ForecastChart;
 import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.model.ModelView;
@@ -87,6 +89,37 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
             List.of());
     return new ReportContent(
         Json.read(Json.bytes(run), RunView.class), null, null, assessment, List.of(epoch(1)));
+  }
+
+  /** A detector, with one picture that has a box of each outcome. */
+  ReportContent detector() throws IOException {
+    Estimate estimate =
+        Estimate.ofAccuracy(0.8, 0, 40, 40)
+            .withBoxes(new DetectionRates(0.5, 0.42, 200, 174, 12, 0.83, 0.91));
+    ObjectNode run = golden(Route.RUN).put("predictsBoxes", true);
+    run.withObjectProperty("result").putPOJO("estimate", estimate).putArray("confusion");
+    List<ObjectBox> boxes =
+        Stream.of(ObjectBox.FOUND, ObjectBox.MISSED, ObjectBox.INVENTED)
+            .map(outcome -> new ObjectBox(text.get(), 0.9, 0.1, 0.2, 0.3, 0.4, outcome))
+            .toList();
+    Assessment assessment =
+        new Assessment(
+            estimate,
+            List.of(),
+            List.of(new ClassFigures(text.get(), 200, 174, 186, 0.935, 0.87).withAp50(0.8)),
+            null,
+            List.of(),
+            List.of(),
+            ItemPage.of(
+                List.of(new AssessedItem(item(1, "AAAA").place(), "", "", null, List.of(), boxes))),
+            ItemPage.EMPTY,
+            List.of());
+    return new ReportContent(
+        Json.read(Json.bytes(run), RunView.class),
+        null,
+        null,
+        assessment,
+        List.of(epoch(1), epoch(2)));
   }
 
   /** Two series, each with one backtest. */

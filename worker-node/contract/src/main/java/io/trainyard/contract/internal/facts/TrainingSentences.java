@@ -92,9 +92,7 @@ public record TrainingSentences(Sentences sentences, RunView run) {
     }
     Score score = saved.validationScore();
     return sentences.get("fact.checkpoint.at", saved.iteration(), saved.epoch())
-        + (score == null
-            ? ""
-            : ", " + sentences.get("fact.checkpoint.score", named(score.as(run.scoreMetric()))))
+        + (score == null ? "" : ", " + sentences.get("fact.checkpoint.score", named(score)))
         + ", "
         + sentences.numbers().bytes(saved.bytes())
         + ", "
@@ -165,7 +163,9 @@ public record TrainingSentences(Sentences sentences, RunView run) {
   }
 
   private String named(Score score) {
-    return sentences.get("metric." + score.metric()) + " " + sentences.numbers().score(score);
+    return sentences.get("metric." + score.as(run.scoreMetric()).metric())
+        + " "
+        + sentences.numbers().score(score);
   }
 
   private String speed(double itemsPerSecond) {

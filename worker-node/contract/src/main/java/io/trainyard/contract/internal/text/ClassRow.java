@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The figures of one class or tag as the cells of a table, for the command line and the report.
  *
  * @param confidence the mean probability with which a tag is given
+ * @param ap50 the average precision of a class of objects
  */
 public record ClassRow(
     String name,
@@ -16,7 +17,8 @@ public record ClassRow(
     String precision,
     String recall,
     String confidence,
-    String threshold) {
+    String threshold,
+    String ap50) {
   private static final String NONE = "-";
 
   /** The largest class decides whether the percentages of all rows have a decimal. */
@@ -32,7 +34,8 @@ public record ClassRow(
         figures.precision() == null ? "never predicted" : percent(figures.precision(), largest),
         percent(figures.recall(), largest),
         percent(figures.sureness(), largest),
-        percent(figures.threshold(), 100));
+        percent(figures.threshold(), 100),
+        percent(figures.ap50(), largest));
   }
 
   private static String percent(@Nullable Double fraction, long items) {

@@ -6,7 +6,10 @@ import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.search.SearchView;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,16 +20,31 @@ public record ModelNames(Sentences sentences) {
   public static final ModelNames PLAIN = new ModelNames(Sentences.PLAIN);
 
   public String of(RunView run) {
+    if (run.predictsBoxes() != null) {
+      return detector(encoderOf(run.hyperparameters()));
+    }
     return of(run.model(), encoderOf(run.hyperparameters()), run.hasAdapters(), run.hasTrees());
   }
 
   public String of(ModelView model) {
     Hyperparameters settings = model.hyperparameters();
+    if (Estimate.shareOf(model.estimate()) == ScoreMetric.MAP50) {
+      return detector(encoderOf(settings));
+    }
     return of(model.model(), encoderOf(settings), settings.fineTunes(), settings.trees());
   }
 
   public String of(SearchView search) {
-    return of(search.model(), search.encoder(), false, false);
+    return search.predictsBoxes() != null
+        ? detector(search.encoder())
+        : of(search.model(), search.encoder(), false, false);
+  }
+
+  /** Names a model that finds objects, whose model type says nothing about its network. */
+  public String detector(@Nullable String encoder) {
+    return sentences.get(
+        "model.detector",
+        Words.safe(Objects.requireNonNullElse(encoder, Encoder.DINOV2_SMALL.key())));
   }
 
   public String of(ModelType type, @Nullable String encoder, boolean adapters, boolean trees) {

@@ -1,6 +1,7 @@
 package io.trainyard.contract.internal.text;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.detection.DetectionRates;
 import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.forecast.Horizon;
 import io.trainyard.contract.score.Assessment;
@@ -12,6 +13,7 @@ import io.trainyard.contract.score.Sums;
 import io.trainyard.contract.score.TagRates;
 import io.trainyard.contract.score.ThresholdCurve;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -68,6 +70,10 @@ public record VerdictSentences(Sentences sentences) {
 
   /** Returns a sentence such as "Expect about 91 % right (86 to 95)." */
   public String expectation(Estimate estimate) {
+    DetectionRates boxes = estimate.boxes();
+    if (boxes != null) {
+      return finds(boxes);
+    }
     TagRates tags = estimate.tags();
     if (tags != null) {
       return sentences.get(
@@ -83,6 +89,16 @@ public record VerdictSentences(Sentences sentences) {
     }
     ForecastSpan span = estimate.span();
     return span == null ? withFigures("verdict.expect.", estimate) : expectation(estimate, span);
+  }
+
+  /** The false positives are those for 100 objects, too. */
+  private String finds(DetectionRates boxes) {
+    return sentences.get(
+        "verdict.boxes",
+        Math.round(100 * boxes.recall()),
+        (long) Math.floor(100 * boxes.recallLow()),
+        (long) Math.ceil(100 * boxes.recallHigh()),
+        Math.round(100.0 * boxes.invented() / Math.max(1, boxes.objects())));
   }
 
   /** Only then does the rare class lead. Among several classes, the accuracy says more. */
@@ -122,6 +138,15 @@ public record VerdictSentences(Sentences sentences) {
 
   /** Words the score of the baseline, and what else a reader of the figure must know. */
   public String baseline(Estimate estimate) {
+    DetectionRates boxes = estimate.boxes();
+    if (boxes != null) {
+      // Guessing finds no objects, so the average precisions take its place.
+      BigDecimal strict =
+          BigDecimal.valueOf(100 * boxes.map50to95())
+              .setScale(estimate.rounded().value().scale(), RoundingMode.HALF_UP);
+      return fill(
+          "verdict.expect.map50", estimate, RoundedEstimate.text(strict, sentences.locale()));
+    }
     Sums sums = estimate.sums();
     String about = sums == null ? "" : " " + new SumsSentences(sentences).of(sums);
     return guessing(estimate)
@@ -200,6 +225,11 @@ public record VerdictSentences(Sentences sentences) {
 
   /** Says on how many items or backtests the estimate rests. */
   public String measured(Estimate estimate) {
+    DetectionRates boxes = estimate.boxes();
+    if (boxes != null) {
+      return sentences.get(
+          "verdict.measured.boxes", estimate.items(), boxes.objects(), boxes.threshold());
+    }
     if (estimate.changed() != null) {
       return sentences.get("verdict.measured.changed", estimate.items());
     }

@@ -1,12 +1,13 @@
 package io.trainyard.engine.detection.score;
 
 import io.trainyard.contract.internal.label.ClassBox;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The predicted boxes of one class in all pictures, ranked by their probability. */
@@ -16,34 +17,39 @@ final class PrecisionRecallCurve {
 
   private record Ranked(int picture, double probability, boolean hit) {}
 
-  private final List<Ranked> ranking = new ArrayList<>();
+  // These are arrays, because a bootstrap reads them hundreds of times.
+  private final int[] pictureOfObject;
+  private final int[] pictureOfBox;
+  private final BitSet hits = new BitSet();
 
-  /** The index of the picture of each labelled object. */
-  private final List<Integer> objects = new ArrayList<>();
-
-  private PrecisionRecallCurve() {}
+  private PrecisionRecallCurve(IntStream objects, Stream<Ranked> boxes) {
+    List<Ranked> ranking =
+        boxes.sorted(Comparator.comparingDouble(Ranked::probability).reversed()).toList();
+    pictureOfObject = objects.toArray();
+    pictureOfBox = ranking.stream().mapToInt(Ranked::picture).toArray();
+    IntStream.range(0, ranking.size()).filter(rank -> ranking.get(rank).hit).forEach(hits::set);
+  }
 
   /** Returns a curve for each class. */
   static List<PrecisionRecallCurve> of(List<MatchedPicture> pictures, int classes) {
-    List<PrecisionRecallCurve> curves =
-        Stream.generate(PrecisionRecallCurve::new).limit(classes).toList();
+    List<IntStream.Builder> objects = Stream.generate(IntStream::builder).limit(classes).toList();
+    List<Stream.Builder<Ranked>> boxes =
+        Stream.generate(Stream::<Ranked>builder).limit(classes).toList();
     for (int picture = 0; picture < pictures.size(); picture++) {
       for (ClassBox object : pictures.get(picture).label().boxes()) {
-        curves.get(object.classIndex()).objects.add(picture);
+        objects.get(object.classIndex()).add(picture);
       }
-      int[] boxes = new int[classes];
+      int[] counts = new int[classes];
       for (MatchedPicture.Match match : pictures.get(picture).matches()) {
         ClassBox box = match.box();
-        if (boxes[box.classIndex()]++ < MAX_BOXES_OF_PICTURE) {
-          curves
-              .get(box.classIndex())
-              .ranking
-              .add(new Ranked(picture, box.probability(), match.isHit()));
+        if (counts[box.classIndex()]++ < MAX_BOXES_OF_PICTURE) {
+          boxes.get(box.classIndex()).add(new Ranked(picture, box.probability(), match.isHit()));
         }
       }
     }
-    curves.forEach(PrecisionRecallCurve::rank);
-    return curves;
+    return IntStream.range(0, classes)
+        .mapToObj(i -> new PrecisionRecallCurve(objects.get(i).build(), boxes.get(i).build()))
+        .toList();
   }
 
   /** Returns the mean over the classes that have objects; empty if none has. */
@@ -59,37 +65,35 @@ final class PrecisionRecallCurve {
    * @param weightOfPicture how often each picture counts
    */
   OptionalDouble averagePrecision(IntUnaryOperator weightOfPicture) {
-    double total = objects.stream().mapToInt(weightOfPicture::applyAsInt).sum();
-    if (total == 0) {
+    double objects = Arrays.stream(pictureOfObject).map(weightOfPicture).sum();
+    if (objects == 0) {
       return OptionalDouble.empty();
     }
-    double[] precision = new double[RECALL_POINTS];
-    int point = 0;
-    double hits = 0;
-    double boxes = 0;
-    for (Ranked box : ranking) {
-      int weight = weightOfPicture.applyAsInt(box.picture);
-      boxes += weight;
-      if (box.hit && weight > 0) {
-        hits += weight;
-        // The product rounds as the recall points of pycocotools do, and a quotient would not.
-        while (point + 1 < RECALL_POINTS && (point + 1) * 0.01 <= hits / total) {
-          point++;
-        }
-        precision[point] = Math.max(precision[point], hits / boxes);
-      }
-    }
+    double[] precision = bestPrecisions(weightOfPicture, objects);
     for (int i = RECALL_POINTS - 2; i >= 0; i--) {
       precision[i] = Math.max(precision[i], precision[i + 1]);
     }
     return Arrays.stream(precision).average();
   }
 
-  /** Sorts the boxes, and drops those after the last hit, which change no precision. */
-  private void rank() {
-    ranking.sort(Comparator.comparingDouble(Ranked::probability).reversed());
-    while (!ranking.isEmpty() && !ranking.get(ranking.size() - 1).hit) {
-      ranking.remove(ranking.size() - 1);
+  /** Returns the best precision between each recall point and the next one. */
+  private double[] bestPrecisions(IntUnaryOperator weightOfPicture, double objects) {
+    double[] precision = new double[RECALL_POINTS];
+    int point = 0;
+    long found = 0;
+    long boxes = 0;
+    for (int rank = 0, end = hits.length(); rank < end; rank++) {
+      int weight = weightOfPicture.applyAsInt(pictureOfBox[rank]);
+      boxes += weight;
+      if (hits.get(rank) && weight > 0) {
+        found += weight;
+        // The product rounds as the recall points of pycocotools do, and a quotient would not.
+        while (point + 1 < RECALL_POINTS && (point + 1) * 0.01 <= found / objects) {
+          point++;
+        }
+        precision[point] = Math.max(precision[point], (double) found / boxes);
+      }
     }
+    return precision;
   }
 }

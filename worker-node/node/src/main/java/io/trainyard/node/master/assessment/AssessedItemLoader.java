@@ -21,6 +21,9 @@ public final class AssessedItemLoader {
 
   private static final int SIMILAR_PICTURE_SIDE = 96;
 
+  /** Small objects must stay visible. */
+  private static final int BOXED_PICTURE_SIDE = 384;
+
   /** An imported model file can name any number of similar items. */
   private static final int MAX_SIMILAR_ITEMS = 3;
 
@@ -45,8 +48,11 @@ public final class AssessedItemLoader {
     List<AssessedItem> doubtful =
         all.doubtfulLabels().items().stream().skip(offset).limit(limit).toList();
     List<AssessedItem> both = Stream.concat(worst.stream(), doubtful.stream()).toList();
+    boolean hasBoxes = both.stream().anyMatch(item -> item.boxes() != null);
     Map<Place, Place> large =
-        load(both.stream().map(AssessedItem::place), SampleList.ASKED_PICTURE_SIDE);
+        load(
+            both.stream().map(AssessedItem::place),
+            hasBoxes ? BOXED_PICTURE_SIDE : SampleList.ASKED_PICTURE_SIDE);
     Map<Place, Place> small =
         load(both.stream().flatMap(AssessedItemLoader::mostSimilar), SIMILAR_PICTURE_SIDE);
     UnaryOperator<AssessedItem> filled =
@@ -56,7 +62,8 @@ public final class AssessedItemLoader {
                 item.actual(),
                 item.predicted(),
                 item.probability(),
-                mostSimilar(item).map(place -> small.getOrDefault(place, place)).toList());
+                mostSimilar(item).map(place -> small.getOrDefault(place, place)).toList(),
+                item.boxes());
     return all.withItems(
         new ItemPage(all.mistakes().total(), worst.stream().map(filled).toList()),
         new ItemPage(all.doubtfulLabels().total(), doubtful.stream().map(filled).toList()),

@@ -5,6 +5,8 @@ import io.trainyard.contract.score.AssessedItem;
 import io.trainyard.contract.score.AssessedItem.Place;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ConfusionCell;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.assessment.StoredPredictions;
 import io.trainyard.node.dataset.ItemIndex;
 import java.util.LinkedHashMap;
@@ -35,15 +37,19 @@ final class HeldOutPredictions {
   HeldOutPredictions(Assessment assessment, Optional<StoredPredictions> heldOut, ItemIndex items) {
     assessment.doubtfulLabels().items().forEach(item -> add(item, /* doubtful= */ true, items));
     assessment.mistakes().items().forEach(item -> add(item, /* doubtful= */ false, items));
-    heldOut.ifPresent(
-        all ->
-            all.answers()
-                .forEach(
-                    answer ->
-                        add(
-                            answer.position(),
-                            items.text(answer.answer(), answer.label()),
-                            all.metric().isShare() && !answer.label().equals(answer.answer()))));
+    // The stored answers of a detector only number the objects, and have no classes.
+    heldOut
+        .filter(any -> Estimate.shareOf(assessment.estimate()) != ScoreMetric.MAP50)
+        .ifPresent(
+            all ->
+                all.answers()
+                    .forEach(
+                        answer ->
+                            add(
+                                answer.position(),
+                                items.text(answer.answer(), answer.label()),
+                                all.metric().isShare()
+                                    && !answer.label().equals(answer.answer()))));
     for (ConfusionCell cell :
         assessment.confusionMatrix().isPresent()
             ? assessment.confusion()

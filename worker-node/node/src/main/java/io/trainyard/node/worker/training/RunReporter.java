@@ -1,10 +1,12 @@
 package io.trainyard.node.worker.training;
 
+import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.EncodingProgress;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.targets.EvaluationResult;
@@ -205,7 +207,7 @@ final class RunReporter {
   /** Formats a score for the log, such as {@code accuracy 98.71 %}. */
   static String text(Score score) {
     return score.metric().isShare()
-        ? String.format(Locale.ROOT, "%s %.2f %%", score.metric().word(), 100 * score.value())
+        ? String.format(Locale.ROOT, "%s %.2f %%", name(score.metric()), 100 * score.value())
         : String.format(Locale.ROOT, "%s %.4f", score.metric().word(), score.value());
   }
 
@@ -247,7 +249,7 @@ final class RunReporter {
                 + " epoch %d",
             stop.epoch(),
             stop.planned(),
-            stop.metric().word(),
+            name(stop.metric()),
             stop.lastImprovement()));
   }
 
@@ -281,5 +283,9 @@ final class RunReporter {
         .addKeyValue("runId", attemptSpec.runId())
         .addKeyValue("attempt", attemptSpec.attempt())
         .log("{}", message);
+  }
+
+  private static String name(ScoreMetric metric) {
+    return Sentences.PLAIN.get("metric." + metric);
   }
 }

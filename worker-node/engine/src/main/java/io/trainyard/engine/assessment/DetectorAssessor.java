@@ -1,0 +1,112 @@
+package io.trainyard.engine.assessment;
+
+import io.trainyard.contract.internal.label.PictureBoxes;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.ItemPage;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.data.item.Split;
+import io.trainyard.engine.detection.score.BoxThreshold;
+import io.trainyard.engine.detection.score.DetectorScores;
+import io.trainyard.engine.detection.score.MissedObjects;
+import io.trainyard.engine.diagnosis.Diagnosis;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.targets.HeldOutPrediction;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Assesses a detector. Its mAP ranks the boxes of all pictures together and is no mean over items,
+ * so it has no {@link io.trainyard.engine.targets.Scorer}.
+ */
+record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis) {
+  /** A model with this mAP50 needs no general advice. */
+  private static final double GOOD_MAP50 = 0.9;
+
+  /** Below this mAP50, the boxes are too poor to show which objects are hard. */
+  private static final double USELESS_MAP50 = 0.05;
+
+  private static final int ENOUGH_PICTURES = 100;
+
+  /**
+   * Uses only the test items, because the validation items have chosen the epoch and the threshold.
+   * Returns empty if they have no objects.
+   */
+  Optional<Assessor.Result> assess() {
+    List<HeldOutPrediction> test =
+        training.heldOut().stream().filter(item -> item.split() == Split.TEST).toList();
+    if (test.stream().allMatch(item -> PictureBoxes.ofLabel(item.label()).boxes().isEmpty())) {
+      return Optional.empty();
+    }
+    ModelProvenance model = training.provenance();
+    double threshold =
+        Objects.requireNonNullElse(model.calibration().boxThreshold(), BoxThreshold.DEFAULT);
+    DetectorScores scores = new DetectorScores(test, model.labels(), threshold);
+    Estimate estimate = scores.estimate(training::groupOf);
+    training.cancelCheck().run();
+    Assessment assessment =
+        new Assessment(
+            estimate,
+            findings(scores, estimate).limit(Finding.MAX_PER_RUN).toList(),
+            scores.classes(),
+            /* curve= */ null,
+            /* points= */ List.of(),
+            /* importance= */ List.of(),
+            scores.mistakes(),
+            /* doubtfulLabels= */ ItemPage.EMPTY,
+            /* columns= */ List.of());
+    return Optional.of(
+        new Assessor.Result(
+            assessment,
+            StoredPredictions.of(training.job(), ScoreMetric.F1, scores.numberedObjects())));
+  }
+
+  /** Advice about the data would mislead if the network has not learned them. */
+  private Stream<Finding> findings(DetectorScores scores, Estimate estimate) {
+    boolean good = estimate.value() >= GOOD_MAP50;
+    List<Finding> causes = good ? List.of() : diagnosis.atTheEnd();
+    if (!causes.isEmpty()) {
+      return causes.stream();
+    }
+    Optional<Finding> tooShort =
+        good ? Optional.empty() : tooShort().map(diagnosis::unlessQuickRun);
+    boolean useless = estimate.value() < USELESS_MAP50;
+    if (useless && tooShort.isPresent()) {
+      return tooShort.stream();
+    }
+    List<Integer> shape = training.provenance().itemShape();
+    MissedObjects missed = new MissedObjects(scores, shape.get(0), shape.get(1));
+    int pictures = Math.toIntExact(training.trainedItemCount());
+    return Stream.of(
+            tooShort,
+            missed.tooSmall(),
+            Optional.of(
+                    FindingCode.NO_BETTER_THAN_GUESSING.with(
+                        Remedy.inspect(), (int) estimate.items()))
+                .filter(any -> useless),
+            missed.rareClass(),
+            Optional.of(FindingCode.FEW_PICTURES.with(Remedy.none(), pictures))
+                .filter(any -> !good && pictures < ENOUGH_PICTURES))
+        .flatMap(Optional::stream);
+  }
+
+  private Optional<Finding> tooShort() {
+    int epochs = training.provenance().epochs();
+    int more = diagnosis.moreEpochs(epochs);
+    int gain = (int) Math.round(100 * diagnosis.recentGain());
+    if (more < 1 || (gain < 1 && !diagnosis.isCutShort(epochs))) {
+      return Optional.empty();
+    }
+    Remedy remedy = Remedy.moreEpochs(more);
+    return Optional.of(
+        gain > 0
+            ? FindingCode.TOO_FEW_EPOCHS.with(remedy, epochs, diagnosis.recentEpochs(), gain)
+            : FindingCode.TOO_FEW_ITERATIONS.with(
+                remedy, epochs, training.provenance().iterations()));
+  }
+}

@@ -1,0 +1,99 @@
+package io.trainyard.engine.detection.score;
+
+import io.trainyard.contract.internal.label.ClassBox;
+import io.trainyard.contract.score.ClassFigures;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Interval;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.engine.detection.score.DetectorScores.Recall;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Looks for a kind of object that a detector finds significantly less often than others.
+ *
+ * @param rows with {@code columns} the size of an item in pixels
+ */
+public record MissedObjects(DetectorScores scores, int rows, int columns) {
+  /** The side of the square of pixels that the encoder turns into one token. */
+  private static final int PATCH = 14;
+
+  /** An object with less area than a square of this side is small. */
+  private static final int SMALL_SIDE = 2 * PATCH;
+
+  private static final int MAX_SIDE = 73 * PATCH;
+  private static final double ADVISED_ZOOM = 1.5;
+  private static final double MIN_ZOOM = 1.2;
+
+  private static final int MIN_OBJECTS = 5;
+  private static final double MIN_RECALL_GAP = 0.1;
+
+  /** This stands for the recall of other objects, if there are hardly any. */
+  private static final double USUAL_RECALL = 0.8;
+
+  /** Small objects matter if this share of all objects is small and missed. */
+  private static final double MIN_LOST_SHARE = 0.05;
+
+  /** A class is rare if the largest one has this many times its objects. */
+  private static final int RARITY = 3;
+
+  /** Advises a larger size of the items, or tiles if they can hardly be larger. */
+  public Optional<Finding> tooSmall() {
+    Predicate<ClassBox> isSmall =
+        box -> box.bounds().area() * rows * columns < SMALL_SIDE * SMALL_SIDE;
+    Recall small = scores.recallOf(isSmall);
+    Recall larger = scores.recallOf(isSmall.negate());
+    boolean compared = larger.objects() >= MIN_OBJECTS;
+    if (!isClearlyBelow(small, compared ? larger.value() : USUAL_RECALL)
+        || small.objects() - small.found()
+            < MIN_LOST_SHARE * (small.objects() + larger.objects())) {
+      return Optional.empty();
+    }
+    double zoom = Math.min(ADVISED_ZOOM, (double) MAX_SIDE / Math.max(rows, columns));
+    return Optional.of(
+        FindingCode.OBJECTS_TOO_SMALL.with(
+            Remedy.none(),
+            (int) small.objects(),
+            SMALL_SIDE,
+            percent(small),
+            compared ? percent(larger) : 0,
+            zoom < MIN_ZOOM ? 0 : 1,
+            zoomed(rows, zoom) + "x" + zoomed(columns, zoom)));
+  }
+
+  /** Reports the rare class with the lowest recall, if most of its objects are missed. */
+  public Optional<Finding> rareClass() {
+    List<ClassFigures> classes = scores.classes();
+    ClassFigures largest = Collections.max(classes, Comparator.comparingLong(ClassFigures::items));
+    return classes.stream()
+        .filter(row -> RARITY * row.items() <= largest.items() && 2 * row.correct() < row.items())
+        .filter(row -> isClearlyBelow(recall(row), recall(largest).value()))
+        .min(Comparator.comparingDouble(row -> recall(row).value()))
+        .map(
+            row ->
+                FindingCode.RARE_OBJECTS_MISSED.with(
+                    Remedy.none(), row.name(), (int) row.items(), (int) row.correct()));
+  }
+
+  private static boolean isClearlyBelow(Recall recall, double other) {
+    return recall.objects() >= MIN_OBJECTS
+        && Interval.ofShare(recall.value(), (double) recall.objects()).high()
+            < other - MIN_RECALL_GAP;
+  }
+
+  private static Recall recall(ClassFigures row) {
+    return new Recall(row.items(), row.correct());
+  }
+
+  private static int percent(Recall recall) {
+    return (int) Math.round(100 * recall.value());
+  }
+
+  private static long zoomed(int side, double zoom) {
+    return PATCH * Math.round(side * zoom / PATCH);
+  }
+}
