@@ -57,7 +57,9 @@ record ModelRow(
 
   /** The model type and its encoder or trees. */
   String kindText(Translations texts) {
-    return texts.modelNames().of(kind, encoder, adapters, trees);
+    return detects
+        ? texts.modelNames().detector(encoder)
+        : texts.modelNames().of(kind, encoder, adapters, trees);
   }
 
   /** The model of a run, or its newest checkpoint; empty if it has neither. */

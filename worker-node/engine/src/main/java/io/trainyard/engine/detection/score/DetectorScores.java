@@ -44,6 +44,8 @@ public final class DetectorScores {
   }
 
   /**
+   * Returns the mAP50 with its interval, and the rates at the threshold.
+   *
    * @param groupOf gives pictures that are not independent the same number
    */
   public Estimate estimate(ToIntFunction<ItemPosition> groupOf) {
