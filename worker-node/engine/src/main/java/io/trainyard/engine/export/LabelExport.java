@@ -5,7 +5,8 @@ import io.trainyard.engine.graph.OnnxGraph;
 /** The part of a model's export that depends on its task, such as classification or regression. */
 public interface LabelExport {
   /**
-   * Adds the graph's outputs, given the mean outputs of the networks after any temperature scaling.
+   * Adds the graph's outputs, given the mean outputs of the networks after any temperature scaling,
+   * or a detector's logits.
    */
   void addOutputs(OnnxGraph graph, String outputs);
 

@@ -24,6 +24,7 @@ public final class OnnxGraph {
   /** Stands in a shape for a dynamic dimension, whose length the caller of the model chooses. */
   public static final int ANY_LENGTH = -1;
 
+  private static final String ITEMS = "items";
   private static final int ML_OPSET = 2;
   private static final String ML_DOMAIN = "ai.onnx.ml";
   private static final Set<String> ML_OPERATOR_NAMES =
@@ -61,15 +62,25 @@ public final class OnnxGraph {
    */
   public String input(String name, TensorType type, List<Integer> shape) {
     String uniqueName = unique(name);
-    graph.addInput(value(uniqueName, type, shape));
+    graph.addInput(value(uniqueName, type, ITEMS, shape));
     return uniqueName;
   }
 
   /** Makes a tensor an output with the given name, which is changed if an input has it. */
   public String output(String name, String tensor, TensorType type, List<Integer> shape) {
+    return output(name, tensor, type, ITEMS, shape);
+  }
+
+  /** Adds an output whose first dimension is the number of objects in a picture. */
+  public String outputOfObjects(String name, String tensor, TensorType type, List<Integer> shape) {
+    return output(name, tensor, type, "objects", shape);
+  }
+
+  private String output(
+      String name, String tensor, TensorType type, String rows, List<Integer> shape) {
     String uniqueName = unique(name);
     addNode("Identity", List.of(tensor), List.of(uniqueName));
-    graph.addOutput(value(uniqueName, type, shape));
+    graph.addOutput(value(uniqueName, type, rows, shape));
     return uniqueName;
   }
 
@@ -125,6 +136,12 @@ public final class OnnxGraph {
     String output = unique(operator);
     addNode(operator, inputs, List.of("", output), attributes);
     return output;
+  }
+
+  public List<String> addWithTwoOutputs(String operator, String... inputs) {
+    List<String> outputs = List.of(unique(operator), unique(operator));
+    addNode(operator, List.of(inputs), outputs);
+    return outputs;
   }
 
   private void addNode(
@@ -192,9 +209,10 @@ public final class OnnxGraph {
     return tensor.setDataType(type.code());
   }
 
-  private static ValueInfoProto value(String name, TensorType type, List<Integer> shape) {
+  private static ValueInfoProto value(
+      String name, TensorType type, String rows, List<Integer> shape) {
     TensorShapeProto.Builder dimensions = TensorShapeProto.newBuilder();
-    dimensions.addDimBuilder().setDimParam("items");
+    dimensions.addDimBuilder().setDimParam(rows);
     // Dynamic dimensions with the same name would have to be equal.
     String free = name;
     for (int length : shape) {

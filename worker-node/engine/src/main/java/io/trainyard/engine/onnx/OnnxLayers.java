@@ -1,6 +1,7 @@
 package io.trainyard.engine.onnx;
 
 import io.trainyard.contract.internal.layers.LayerSpec;
+import io.trainyard.engine.detection.DetectionTarget;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.model.NetworkLayout;
@@ -38,13 +39,16 @@ final class OnnxLayers {
 
   /**
    * Returns the activated output of the last layer for a tensor of items in the network's input
-   * shape.
+   * shape. A detector's outputs stay logits, because its decoder activates them.
    */
   static String add(OnnxGraph graph, NetworkLayout layout, ByteBuffer parameters, String items) {
     if (parameters.remaining() != layout.parameterCount() * Float.BYTES) {
       throw new IllegalArgumentException("the network has other parameters than were given");
     }
     String logits = new OnnxLayers(graph, parameters).addAll(layout.description().layers(), items);
+    if (layout.target() instanceof DetectionTarget) {
+      return logits;
+    }
     IActivation activation = layout.target().outputLayer().getActivationFn();
     return activation instanceof ActivationIdentity
         ? logits

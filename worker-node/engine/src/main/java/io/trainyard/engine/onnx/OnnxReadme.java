@@ -71,7 +71,7 @@ final class OnnxReadme {
         tensor.getShape().getDimList().stream()
             .skip(1)
             .map(length -> " x " + length.getDimValue())
-            .collect(Collectors.joining("", "items", ""));
+            .collect(Collectors.joining("", tensor.getShape().getDim(0).getDimParam(), ""));
     return Map.of(
         "name", output.getName(), "type", TYPE_NAMES.getOrDefault(type, type), "shape", shape);
   }

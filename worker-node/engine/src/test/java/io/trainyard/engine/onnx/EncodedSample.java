@@ -8,6 +8,8 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.contract.detection.BoxLabel;
+import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.sound.PlainWav;
 import io.trainyard.contract.model.PictureUse;
@@ -31,12 +33,15 @@ import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.table.export.ExampleRowCode;
 import io.trainyard.engine.targets.Calibration;
 import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import javax.imageio.ImageIO;
@@ -72,6 +77,53 @@ record EncodedSample(
         preparation,
         ItemContent.of(TestModels.numbers(item)),
         List.of("photo.png"));
+  }
+
+  /**
+   * Writes a photo for an untrained detector. It is turned, has other proportions than an item, and
+   * is so large that the decoder skips pixels.
+   */
+  static EncodedSample forDetector(Path folder) throws IOException {
+    ItemShape shape = ItemShape.of(56, 84, 3);
+    BufferedImage photo = new BufferedImage(2400, 1700, BufferedImage.TYPE_3BYTE_BGR);
+    photo
+        .getRaster()
+        .setDataElements(0, 0, 2400, 1700, SampleItems.picture(ItemShape.of(1700, 2400, 3), 30));
+    ByteArrayOutputStream jpeg = new ByteArrayOutputStream();
+    ImageIO.write(photo, "jpg", jpeg);
+    byte[] file = turnedRight(jpeg.toByteArray());
+    Files.write(folder.resolve("photo.jpg"), file);
+    PicturePreparation preparation =
+        new PicturePreparation(Fit.PAD, null, null, null, null, null, new BoxLabel("COCO"));
+    Hyperparameters settings =
+        new Hyperparameters(
+            1,
+            16,
+            0.001,
+            7L,
+            Map.of("encoder", Encoder.DINOV2_SMALL.key(), "units", List.of(8, 8)));
+    ModelProvenance provenance =
+        TrainedSamples.provenance(ModelType.MLP, shape, 2, preparation, settings)
+            .with(new Calibration(null, null, null, null, PredictedObjects.MIN_THRESHOLD));
+    byte[] item =
+        PredictionItem.of(file, shape, preparation, Invert.AUTO, PictureUse.Fit.AUTO).item();
+    return new EncodedSample(
+        new TrainedModel(List.of(Network.initialise(provenance.layout(), settings)), provenance),
+        preparation,
+        ItemContent.of(TestModels.numbers(item)),
+        List.of("photo.jpg"));
+  }
+
+  /** Inserts EXIF data with the orientation 6 after the 20 bytes of the JFIF header. */
+  private static byte[] turnedRight(byte[] jpeg) {
+    byte[] exif =
+        HexFormat.of()
+            .parseHex("ffe100224578696600004d4d002a00000008000101120003000000010006000000000000");
+    return ByteBuffer.allocate(jpeg.length + exif.length)
+        .put(jpeg, 0, 20)
+        .put(exif)
+        .put(jpeg, 20, jpeg.length - 20)
+        .array();
   }
 
   /** Writes a clip that is shorter than the model's items. */

@@ -55,6 +55,10 @@ final class ExampleRuns {
    * @param libraries a pattern that is found in the paths of the libraries that it may use
    */
   static String java(Path folder, String libraries, String... arguments) throws Exception {
+    return javaLines(folder, libraries, arguments).lines().reduce("", (a, b) -> b);
+  }
+
+  static String javaLines(Path folder, String libraries, String... arguments) throws Exception {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -68,9 +72,7 @@ final class ExampleRuns {
                 classPath(Pattern.compile(libraries)),
                 "Classify.java"));
     command.addAll(List.of(arguments));
-    return new String(run(folder, command), StandardCharsets.ISO_8859_1)
-        .lines()
-        .reduce("", (a, b) -> b);
+    return new String(run(folder, command), StandardCharsets.ISO_8859_1);
   }
 
   /** Runs classify.py and classify.mjs, and returns what each prints. */

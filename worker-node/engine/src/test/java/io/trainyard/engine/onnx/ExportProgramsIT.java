@@ -1,16 +1,22 @@
 package io.trainyard.engine.onnx;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
 import io.trainyard.contract.dataset.InputColumn;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.picture.PictureStyle;
 import io.trainyard.contract.dataset.picture.PictureStyle.Measure;
+import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.label.ClassBox;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.model.PictureUse.Invert;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.picture.PaddedPicture;
 import io.trainyard.data.picture.PredictionItem;
 import io.trainyard.data.picture.ink.KnownStyles;
 import io.trainyard.engine.encoder.PublishedWeights;
@@ -23,9 +29,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -162,6 +171,34 @@ class ExportProgramsIT {
                 Files.readAllBytes(file), shape, preparation, Invert.AUTO, PictureUse.Fit.AUTO)
             .item();
     assertAnswers(model, TestModels.predict(model, List.of(item))[0], 2e-2, List.of("picture.png"));
+  }
+
+  @Test
+  void forADetector() throws Exception {
+    EncodedSample sample = EncodedSample.forDetector(folder);
+    WeightsSource weights = new PublishedWeights();
+    sample.exportTo(folder, weights);
+    BoundingBox place = PaddedPicture.placeOf(1700, 2400, ItemShape.of(56, 84, 3));
+    ClassBox best =
+        ClassBox.inside(place, ClassBox.ofOutputs(sample.probabilities(weights))).get(0);
+    BoundingBox box = best.bounds().mapped(place, new BoundingBox(0, 0, 1700, 2400));
+
+    List<String> printed = new ArrayList<>(ExampleRuns.pythonAndNode(folder, sample.arguments()));
+    printed.add(ExampleRuns.javaLines(folder, "onnxruntime", "photo.jpg"));
+
+    for (String lines : printed) {
+      // The name of a class ends with its index.
+      double[] first =
+          Stream.of(lines.lines().findFirst().orElseThrow().split(" "))
+              .skip(1)
+              .mapToDouble(Double::parseDouble)
+              .toArray();
+      assertThat(Arrays.copyOf(first, 2))
+          .containsExactly(new double[] {best.classIndex(), best.probability()}, within(2e-4));
+      assertThat(Arrays.copyOfRange(first, 2, 6))
+          .containsExactly(
+              new double[] {box.xmin(), box.ymin(), box.xmax(), box.ymax()}, within(1.0));
+    }
   }
 
   private void assertAnswers(

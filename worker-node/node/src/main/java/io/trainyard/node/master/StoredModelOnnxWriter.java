@@ -1,6 +1,7 @@
 package io.trainyard.node.master;
 
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.export.OnnxRefusedException;
 import io.trainyard.engine.model.ModelFile;
@@ -42,7 +43,8 @@ public record StoredModelOnnxWriter(
         modelId,
         file -> {
           ModelProvenance provenance = ModelFile.check(file);
-          if (provenance.embedding().isEmpty()) {
+          // Plain DL4J cannot decode boxes, so the README of a detector refers to the ONNX export.
+          if (provenance.embedding().isEmpty() || provenance.label() instanceof BoxSet) {
             return false;
           }
           try {

@@ -1,18 +1,28 @@
 package io.trainyard.engine.detection.export;
 
 import io.trainyard.contract.detection.PredictedObjects;
+import io.trainyard.engine.detection.BoxGrid;
+import io.trainyard.engine.detection.DetectionTarget;
 import io.trainyard.engine.detection.score.BoxThreshold;
 import io.trainyard.engine.export.LabelExport;
 import io.trainyard.engine.export.Templates;
 import io.trainyard.engine.graph.OnnxGraph;
+import io.trainyard.engine.graph.TensorType;
 import io.trainyard.engine.model.ModelProvenance;
+import java.util.List;
 import java.util.Objects;
 
 /** Exports the outputs of a detector: the class, the probability and the box of each object. */
 public record DetectionExport(ModelProvenance model) implements LabelExport {
   @Override
-  public void addOutputs(OnnxGraph graph, String outputs) {
-    throw new UnsupportedOperationException("SKELETON");
+  public void addOutputs(OnnxGraph graph, String logits) {
+    BoxGrid grid = ((DetectionTarget) model.layout().target()).grid();
+    double spacing = model.itemShape().get(1) / grid.frame().width();
+    OnnxBoxDecoder.Boxes found = new OnnxBoxDecoder(graph, grid, spacing).decode(logits);
+    String names = graph.apply("Gather", graph.texts(model.labels()), found.classes());
+    graph.outputOfObjects("labels", names, TensorType.STRING, List.of());
+    graph.outputOfObjects("probabilities", found.probabilities(), TensorType.FLOAT, List.of());
+    graph.outputOfObjects("boxes", found.corners(), TensorType.FLOAT, List.of(BoxGrid.SIDES));
   }
 
   @Override

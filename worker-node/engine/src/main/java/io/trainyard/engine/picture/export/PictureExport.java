@@ -8,6 +8,7 @@ import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.picture.ink.KnownStyles;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.PictureEmbedding;
+import io.trainyard.engine.encoder.TokenMapEmbedding;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.export.KindExport;
 import io.trainyard.engine.export.OnnxInputs;
@@ -50,6 +51,9 @@ public record PictureExport(
     String bytes = graph.input(inputName(), TensorType.UINT8, shape.dimensions());
     String floats = graph.cast(bytes, TensorType.FLOAT);
     String scaled = graph.apply("Mul", floats, graph.scalar(BYTE_SCALE));
+    if (embedding.orElse(null) instanceof TokenMapEmbedding tokens) {
+      return tokens.addTo(graph, scaled, weights);
+    }
     return embedding.orElse(null) instanceof PictureEmbedding encoder
         ? encoder.addTo(graph, scaled, weights)
         : scaled;
@@ -65,6 +69,9 @@ public record PictureExport(
         shape.pictureChannels() > 0
             ? forPictures()
             : Templates.beside(PictureExport.class, "bytes/").with("argument", " ITEM");
+    if (preparation.boxLabel() != null) {
+      own = Templates.beside(PictureExport.class, "detector/").over(own);
+    }
     return own.over(Templates.beside(PictureExport.class))
         .with("input", inputName())
         .with("item", shape.toString())

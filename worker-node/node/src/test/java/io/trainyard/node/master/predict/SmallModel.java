@@ -1,8 +1,10 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.PhaseTimes;
@@ -83,6 +85,20 @@ public final class SmallModel {
         new Hyperparameters(1, 8, 0.001, 1, Map.of("encoder", "dinov2-small"));
     ModelProvenance provenance = provenance(settings, List.of(4, 4), null);
     return file(Network.initialise(provenance.layout(), settings), provenance);
+  }
+
+  /** A detector for items of 28x56, whose boxes all have a probability of about 0.01. */
+  static byte[] detector() throws IOException {
+    ModelProvenance provenance = detectorProvenance();
+    return file(Network.initialise(provenance.layout(), provenance.hyperparameters()), provenance);
+  }
+
+  static ModelProvenance detectorProvenance() {
+    return provenance(
+        new Hyperparameters(1, 8, 0.001, 1, Map.of("encoder", "dinov2-small", "units", List.of(4))),
+        List.of(28, 56, 3),
+        new PicturePreparation(
+            PicturePreparation.Fit.PAD, null, null, null, null, null, new BoxLabel("COCO")));
   }
 
   private static byte[] file(Network network, ModelProvenance provenance) throws IOException {
