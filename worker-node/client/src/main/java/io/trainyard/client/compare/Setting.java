@@ -1,5 +1,6 @@
 package io.trainyard.client.compare;
 
+import io.trainyard.contract.internal.text.ModelNames;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -70,7 +71,7 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
 
     String of(RunView run) {
       return switch (this) {
-        case MODEL -> run.model().name();
+        case MODEL -> run.predictsBoxes() == null ? run.model().name() : ModelNames.PLAIN.of(run);
         case DATASET -> dataset(run);
         case EPOCHS -> Integer.toString(run.hyperparameters().epochs());
         case BATCH_SIZE -> Integer.toString(run.hyperparameters().batchSize());
