@@ -8,6 +8,7 @@ import io.trainyard.cli.ExampleRuns;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.detection.DetectionRates;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.run.PhaseTimes;
@@ -265,5 +266,43 @@ class ResultCommandsTest {
     assertThat(cluster.out())
         .contains("50 % of the true tags", "THRESHOLD")
         .containsPattern("red +60 +75 % +50 % +80 % +31 %");
+  }
+
+  @Test
+  void showsTheObjectsOfADetectorAndNoAccuracy() throws IOException {
+    Estimate estimate =
+        Estimate.ofAccuracy(0.8, 0, 40, 40)
+            .withBoxes(new DetectionRates(0.5, 0.42, 100, 87, 6, 0.83, 0.91));
+    ClassFigures fish = new ClassFigures("fish", 100, 87, 93, 0.94, 0.87).withAp50(0.8);
+    ObjectNode json =
+        ((ObjectNode) Json.tree(Json.bytes(ExampleRuns.succeeded("r-1"))))
+            .put("predictsBoxes", true);
+    json.withObjectProperty("result").putArray("confusion");
+    RunView run = Json.read(Json.bytes(json), RunView.class);
+    try (CommandTestCluster own = new CommandTestCluster()) {
+      own.on("/api/v1/runs", new RunList(List.of(run), 1)).on("/api/v1/runs/r-1", run);
+      own.on(
+          ASSESSMENT,
+          new Assessment(
+              estimate,
+              List.of(),
+              List.of(fish),
+              null,
+              List.of(),
+              List.of(),
+              ItemPage.EMPTY,
+              ItemPage.EMPTY,
+              List.of()));
+
+      assertThat(own.runInTerminal(200, "show", "last")).isZero();
+
+      assertThat(own.out())
+          .contains(
+              "On 40 held-out pictures at a threshold of 0.42:",
+              "dinov2-small+detector",
+              "mAP50 98.71 %")
+          .containsPattern("OBJECTS .* AP50\\Rfish +100 +94 % +87 % +80 %")
+          .doesNotContain("accuracy");
+    }
   }
 }

@@ -1,8 +1,8 @@
 package io.trainyard.client.compare;
 
-import io.trainyard.contract.internal.text.ModelNames;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.internal.layers.LayerSettings;
+import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.RunView;

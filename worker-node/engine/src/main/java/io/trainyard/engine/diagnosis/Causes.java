@@ -7,7 +7,6 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
-import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.diagnosis.LayerEvidence.Figure;
 import io.trainyard.engine.train.TrainingJob;
 import java.math.BigDecimal;
@@ -121,10 +120,7 @@ record Causes(
       return finding.apply(
           Remedy.cloneWith(Map.of(HyperparameterCatalog.WEIGHT_DECAY.key(), decay(usual))), 2);
     }
-    // The head of a detector has no layers to choose.
-    boolean canWiden =
-        !wider.equals(hidden()) && job.layout().target().metric() != ScoreMetric.MAP50;
-    return job.layout().hasOwnLayers() || canWiden
+    return job.layout().hasOwnLayers() || !wider.equals(hidden())
         ? finding.apply(cloneWith(LayerRepairs.normalised(wider)), 1)
         : Optional.empty();
   }

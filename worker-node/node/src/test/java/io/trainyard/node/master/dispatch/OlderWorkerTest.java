@@ -3,6 +3,7 @@ package io.trainyard.node.master.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -67,6 +68,18 @@ class OlderWorkerTest {
         .isFalse();
     assertThat(reasonWith(older)).startsWith("waits for an upgraded worker");
     assertThat(reasonWith(upgraded)).startsWith("waits for a free worker");
+  }
+
+  @Test
+  void aDetectorNeedsFormatSix() {
+    RunSpec spec =
+        new RunSpec(ModelType.MLP, "released", new Hyperparameters(1, 8, 0.01, 1), null, List.of());
+    scenario.then(
+        JournalEvent.Submitted.of(
+            "a", spec.withPredict(LabelKind.BOXES).withNewerDataset(true), "hash"));
+
+    assertThat(scenario.run("a").formatOfSettings()).isEqualTo(6);
+    assertThat(scenario.run("a").spec().predict()).as("released clients fail on BOXES").isNull();
   }
 
   @Test

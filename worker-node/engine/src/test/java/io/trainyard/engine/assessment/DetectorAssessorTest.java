@@ -1,0 +1,155 @@
+package io.trainyard.engine.assessment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.detection.BoundingBox;
+import io.trainyard.contract.detection.BoxLabel;
+import io.trainyard.contract.internal.label.ClassBox;
+import io.trainyard.contract.internal.label.PictureBoxes;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.score.Assessment;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.Improvement;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.diagnosis.Diagnosis;
+import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.SoftwareVersions;
+import io.trainyard.engine.model.TrainedModel;
+import io.trainyard.engine.targets.Calibration;
+import io.trainyard.engine.targets.HeldOutPrediction;
+import io.trainyard.engine.train.TrainingJob;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class DetectorAssessorTest {
+  private static final ClassBox OBJECT = new ClassBox(0, 1, new BoundingBox(0, 0, 0.75, 0.75));
+  private static final ClassBox INVENTED = new ClassBox(1, 0.6, BoundingBox.WHOLE);
+  private static final Hyperparameters SETTINGS =
+      new Hyperparameters(10, 4, 0.003, 1, Map.of("encoder", "dinov2-small", "units", List.of(4)));
+
+  @Test
+  void judgesOnlyTheTestPicturesAtTheThresholdOfTheModel() throws IOException {
+    Assessment assessment =
+        assess(0.7, pictures(Split.VALIDATION, 30, 0), pictures(Split.TEST, 30, 15))
+            .orElseThrow()
+            .assessment();
+
+    assertThat(Objects.requireNonNull(assessment.estimate()).sentence())
+        .startsWith("Finds about 50 of 100")
+        .contains("hardly any false positives");
+    assertThat(assessment.findings()).extracting(Finding::code).containsExactly("FEW_PICTURES");
+  }
+
+  @Test
+  void aGoodDetectorGetsNoAdviceAndAUselessOneIsCalledSo() throws IOException {
+    assertThat(assess(0.7, pictures(Split.TEST, 30, 30)).orElseThrow().assessment().findings())
+        .isEmpty();
+    assertThat(assess(0.7, pictures(Split.TEST, 30, 0)).orElseThrow().assessment().findings())
+        .extracting(Finding::code)
+        .startsWith("NO_BETTER_THAN_GUESSING");
+  }
+
+  @Test
+  void withoutObjectsInTheTestPicturesThereIsNoVerdict() throws IOException {
+    double[] empty =
+        new PictureBoxes(BoundingBox.WHOLE, List.of()).toLabel(PictureBoxes.valuesFor(1));
+
+    assertThat(
+            assess(
+                0.7,
+                pictures(Split.VALIDATION, 30, 30),
+                List.of(new HeldOutPrediction(Split.TEST, 0, empty, new float[0]))))
+        .isEmpty();
+  }
+
+  @Test
+  void twoDetectorsAreComparedPictureByPicture() throws IOException {
+    StoredPredictions before =
+        assess(0.5, pictures(Split.TEST, 30, 28)).orElseThrow().predictions();
+    StoredPredictions after = assess(0.7, pictures(Split.TEST, 30, 28)).orElseThrow().predictions();
+
+    Improvement improvement =
+        new PairedComparison(
+                StoredPredictions.read(before.bytes()), after, PairedComparison.History.NONE)
+            .improvement("earlier", List.of());
+
+    assertThat(improvement.outcome()).isEqualTo(Improvement.BETTER);
+    assertThat(improvement.fixed()).isEqualTo(30);
+  }
+
+  /** Each picture has one object and one false positive. */
+  private static List<HeldOutPrediction> pictures(Split split, int count, int found) {
+    double[] label =
+        new PictureBoxes(BoundingBox.WHOLE, List.of(OBJECT)).toLabel(PictureBoxes.valuesFor(1));
+    return IntStream.range(0, count)
+        .mapToObj(
+            i ->
+                new HeldOutPrediction(
+                    split,
+                    i,
+                    label,
+                    ClassBox.toOutputs(i < found ? List.of(OBJECT, INVENTED) : List.of(INVENTED))))
+        .toList();
+  }
+
+  private static Optional<Assessor.Result> assess(double threshold, List<HeldOutPrediction> test)
+      throws IOException {
+    return assess(threshold, List.of(), test);
+  }
+
+  private static Optional<Assessor.Result> assess(
+      double threshold, List<HeldOutPrediction> validation, List<HeldOutPrediction> test)
+      throws IOException {
+    Preparation boxes =
+        new PicturePreparation(
+            PicturePreparation.Fit.PAD, null, null, null, null, null, new BoxLabel("COCO"));
+    ModelProvenance provenance =
+        new ModelProvenance(
+                ModelType.MLP,
+                "d".repeat(64),
+                false,
+                List.of(56, 56, 3),
+                2,
+                List.of("fish", "ray"),
+                SETTINGS,
+                10,
+                80,
+                SoftwareVersions.current(),
+                boxes,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null)
+            .with(new Calibration(null, null, null, null, threshold));
+    // The assessment only counts these items.
+    SplitData items =
+        SampleTraining.table(2, 2, SampleTraining.clusters(2, 1))
+            .sizes(30, 30)
+            .split(Split.TRAINING);
+    TrainingJob job = TrainingJob.of(provenance.layout(), SETTINGS, items, items, items);
+    TrainedModel model =
+        new TrainedModel(List.of(Network.initialise(provenance.layout(), SETTINGS)), provenance);
+    List<HeldOutPrediction> heldOut = Stream.concat(validation.stream(), test.stream()).toList();
+    try {
+      return Assessor.assess(
+          new FinishedTraining(model, job, heldOut, () -> {}),
+          new Diagnosis(job, SETTINGS),
+          DataChanges.NONE);
+    } finally {
+      model.release();
+    }
+  }
+}
