@@ -1,5 +1,6 @@
 package io.trainyard.data;
 
+import io.trainyard.data.picture.BoxFolderReader;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ForecastPreparation;
@@ -67,7 +68,8 @@ public final class DataKinds {
   }
 
   static DataReader readerOf(Upload upload) throws IOException {
-    return readerOf(upload, READERS);
+    DataReader asked = new BoxFolderReader();
+ return asked.recognises(upload) ? asked : readerOf(upload, READERS);
   }
 
   private static DataReader readerOf(Upload upload, List<DataReader> readers) throws IOException {

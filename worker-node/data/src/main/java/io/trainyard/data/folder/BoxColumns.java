@@ -1,5 +1,6 @@
 package io.trainyard.data.folder;
 
+import io.trainyard.data.annotation.BoxForm;
 import io.trainyard.data.detection.Shares;
 import io.trainyard.data.tags.TagSurvey;
 import java.util.List;
@@ -12,24 +13,10 @@ import org.apache.commons.lang3.math.NumberUtils;
 
 /** Recognises the boxes of object detection in a table. Not thread-safe. */
 final class BoxColumns {
-  private static final List<Set<String>> CORNERS =
-      Stream.of(
-              "xmin ymin xmax ymax",
-              "minx miny maxx maxy",
-              "x1 y1 x2 y2",
-              "x0 y0 x1 y1",
-              "x y w h",
-              "xmin ymin w h",
-              "xcenter ycenter w h",
-              "centerx centery w h",
-              "cx cy w h",
-              "left top w h",
-              "left top right bottom",
-              "bbox",
-              "bboxes",
-              "boundingbox",
-              "regionshapeattributes")
-          .map(names -> Set.of(names.split(" ")))
+  private static final List<List<String>> CORNERS =
+      Stream.concat(
+              Stream.of(BoxForm.values()).flatMap(BoxForm::columns),
+              Stream.of("bbox", "bboxes", "boundingbox", "regionshapeattributes").map(List::of))
           .toList();
 
   /** Label Studio writes boxes, outlines, masks and stretches of time as a list of objects. */
@@ -45,7 +32,7 @@ final class BoxColumns {
   private long rectangles;
 
   BoxColumns(List<String> header) {
-    Set<String> names = header.stream().map(BoxColumns::plain).collect(Collectors.toSet());
+    Set<String> names = header.stream().map(BoxForm::plain).collect(Collectors.toSet());
     this.named = CORNERS.stream().anyMatch(names::containsAll);
     this.unnamed = header.equals(UNNAMED);
   }
@@ -62,7 +49,7 @@ final class BoxColumns {
   }
 
   static boolean isCoordinate(String column) {
-    String name = plain(column);
+    String name = BoxForm.plain(column);
     return CORNERS.stream().anyMatch(names -> names.contains(name))
         || UNNAMED.subList(1, 5).contains(name);
   }
@@ -75,12 +62,4 @@ final class BoxColumns {
     return NumberUtils.toDouble(low, Double.NaN) < NumberUtils.toDouble(high, Double.NaN);
   }
 
-  private static String plain(String column) {
-    return column
-        .toLowerCase(Locale.ROOT)
-        .replaceAll("[^a-z\\d]", "")
-        .replaceFirst("^(b?box|roi)(?!(es)?$)", "")
-        .replace("width", "w")
-        .replace("height", "h");
-  }
 }

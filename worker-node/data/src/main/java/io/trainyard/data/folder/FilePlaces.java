@@ -109,7 +109,7 @@ final class FilePlaces {
     unread.note().ifPresent(doubts::add);
     regions
         .filter(any -> kind.mayHaveBoxes())
-        .map(file -> ImportNote.BOXES_NOT_LEARNED.sentence(file.toString()))
+        .map(file -> ImportNote.BOXES_OFFERED.sentence(file.toString()))
         .ifPresent(doubts::add);
     tables.ofFiles().stream().flatMap(table -> offer(table).stream()).limit(1).forEach(doubts::add);
   }

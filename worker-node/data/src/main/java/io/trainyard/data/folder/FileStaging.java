@@ -1,5 +1,6 @@
 package io.trainyard.data.folder;
 
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.LabelKind;
@@ -62,6 +63,7 @@ public final class FileStaging {
   private LabelChoice choice;
   private @Nullable String numberName;
   private @Nullable StagedTags tags;
+ private @Nullable BoxLabel boxLabel;
   private @Nullable String groupColumn;
   private @Nullable NumberLabel numberLabel;
 
@@ -118,7 +120,19 @@ public final class FileStaging {
     numberName = name;
   }
 
+  /** Makes the label boxes, which the reader adds to the result. Call it before the first item. */
+  public void labelAsBoxes(BoxLabel label) {
+    boxLabel = label;
+  }
+
+  public @Nullable BoxLabel boxLabel() {
+    return boxLabel;
+  }
+
   public LabelKind labelKind() {
+    if (boxLabel != null) {
+      return LabelKind.BOXES;
+    }
     return tags != null
         ? LabelKind.TAGS
         : numberName != null ? LabelKind.NUMBER : LabelKind.CLASSES;

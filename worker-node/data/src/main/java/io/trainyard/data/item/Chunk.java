@@ -1,5 +1,6 @@
 package io.trainyard.data.item;
 
+import java.util.stream.IntStream;
 import io.trainyard.contract.dataset.NumberFormat;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -131,5 +132,10 @@ public final class Chunk {
   private int start(int index) {
     Objects.checkIndex(index, items);
     return index * recordBytes;
+  }
+
+  /** Returns all values of an item's label. */
+  public double[] labelOf(int index) {
+    return IntStream.range(0, labelValues()).mapToDouble(value -> labelValue(index, value)).toArray();
   }
 }

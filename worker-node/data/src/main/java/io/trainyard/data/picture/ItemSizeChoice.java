@@ -1,5 +1,6 @@
 package io.trainyard.data.picture;
 
+import io.trainyard.data.picture.file.PendingPicture;
 import io.trainyard.data.detection.Shares;
 import io.trainyard.data.picture.file.PendingPictures;
 import io.trainyard.data.picture.file.PictureDecoder;
@@ -34,9 +35,12 @@ final class ItemSizeChoice {
         PictureBatches.sample(
             archive,
             SAMPLES,
-            picture ->
-                PictureMemory.withFile(picture.bytes(), picture::unpack, ItemSizeChoice::of));
+            ItemSizeChoice::sizeOf);
     return sizes.isEmpty() ? Optional.empty() : Optional.of(choose(sizes, archive.pictures()));
+  }
+
+  static PictureSize sizeOf(PendingPicture picture) throws IOException, UnreadablePictureException {
+    return PictureMemory.withFile(picture.bytes(), picture::unpack, ItemSizeChoice::of);
   }
 
   private static PictureSize of(byte[] file) throws UnreadablePictureException {

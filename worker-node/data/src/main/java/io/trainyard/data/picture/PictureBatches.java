@@ -66,6 +66,13 @@ final class PictureBatches<P, T> implements IOConsumer<P> {
     }
   }
 
+  void readAll(List<P> pictures) throws IOException {
+    for (P picture : pictures) {
+      accept(picture);
+    }
+    finish();
+  }
+
   void finish() throws IOException {
     List<IORunnable> deliveries =
         ComputeThreads.shared().mapUntilInterrupted(waiting, waiting.size(), this::read);

@@ -1,5 +1,6 @@
 package io.trainyard.data.picture;
 
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.converter.HeifConverter;
 import io.trainyard.data.folder.FileKind;
 import io.trainyard.data.folder.FileStaging;
@@ -32,6 +33,14 @@ public final class PictureFolderReader implements DataReader {
 
   @Override
   public ParsedDataset read(Upload upload) throws IOException {
+    try {
+      return readWholePictures(upload);
+    } catch (TrainyardException refusal) {
+      return BoxFolderReader.readInstead(upload, refusal);
+    }
+  }
+
+  private static ParsedDataset readWholePictures(Upload upload) throws IOException {
     return FileStaging.read(
         upload,
         files -> {

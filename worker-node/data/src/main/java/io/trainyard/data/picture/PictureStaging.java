@@ -83,6 +83,11 @@ final class PictureStaging {
     }
   }
 
+  /** Sets the size of the items, whatever the user asked for. */
+  void useSize(PictureSize chosen) {
+    size = chosen;
+  }
+
   PicturePreparation preparation() {
     return new PicturePreparation(FIT, white);
   }
@@ -168,6 +173,9 @@ final class PictureStaging {
 
   /** Pictures that look like MNIST's are drawings, so that drawings on paper can be classified. */
   private PicturePreparation preparation(IndexedItems items) {
+    if (files.boxLabel() != null) {
+      return new PicturePreparation(FIT, white, null, null, null, null, files.boxLabel());
+    }
     PicturePreparation derived =
         PicturePreparationFinder.of(null, items.itemShape().dimensions(), files.classes());
     boolean drawings = derived.fit() == Fit.DRAWING && lightOnDark && scaled == 0 && !coloured;
@@ -177,7 +185,7 @@ final class PictureStaging {
 
   /** Stores one channel of pictures that were staged in colour but are all grey. */
   private IndexedItems stored(StagedItems staged, ItemShape shape) {
-    if (options.grey() || coloured) {
+    if (options.grey() || coloured || files.boxLabel() != null) {
       return StagedItemSource.unchanged(staged, shape, NumberFormat.BYTE);
     }
     ItemShape grey = ItemShape.of(shape.length(0), shape.length(1));

@@ -1,5 +1,9 @@
 package io.trainyard.data.staging;
 
+import io.trainyard.data.item.Split;
+import java.util.stream.IntStream;
+import io.trainyard.data.item.LabelCodec;
+import java.util.function.BiFunction;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.DatasetFault;
@@ -102,6 +106,45 @@ public record ParsedDataset(
         tableColumns,
         warned,
         stagedFiles);
+  }
+
+  /** Gives something for an item, by its position among the given items of a split. */
+  public interface OfItem<T> {
+    T of(Split split, int item);
+  }
+
+  /**
+   * Counts classes of which an item can have several. Held-out items count as test items only where
+   * the preview counts them so.
+   */
+  public ClassCounts count(List<String> names, OfItem<IntStream> classes) {
+    long[] trained = new long[names.size()];
+    long[] tested = new long[names.size()];
+    for (int item = 0; item < training.items(); item++) {
+      boolean drawn = testItems() > 0 && arrangement.splits().splitOf(item) == Split.TEST;
+      classes.of(Split.TRAINING, item).forEach(at -> (drawn ? tested : trained)[at]++);
+    }
+    for (int item = 0; item < validation.map(IndexedItems::items).orElse(0L); item++) {
+      classes.of(Split.VALIDATION, item).forEach(at -> trained[at]++);
+    }
+    for (int item = 0; item < test.map(IndexedItems::items).orElse(0L); item++) {
+      classes.of(Split.TEST, item).forEach(at -> tested[at]++);
+    }
+    return new ClassCounts(names, trained, tested, testItems());
+  }
+
+  /** Returns a copy with other labels and further warnings, for items staged in one class. */
+  public ParsedDataset relabelled(ClassCounts counts, LabelCodec codec, OfItem<double[]> labels, List<String> further) {
+    BiFunction<Split, IndexedItems, IndexedItems> labelled =
+        (split, items) -> new RelabelledItems(items, counts.names().size(), codec, item -> labels.of(split, item));
+    return new ParsedDataset(
+        kind,
+        labelled.apply(Split.TRAINING, training),
+        validation.map(items -> labelled.apply(Split.VALIDATION, items)),
+        test.map(items -> labelled.apply(Split.TEST, items)),
+        counts, features, columns, rows, faultCount, firstFaults,
+        Stream.concat(warnings.stream(), further.stream()).toList(),
+        preparation, tableColumns, arrangement, stagedFiles);
   }
 
   public long items() {

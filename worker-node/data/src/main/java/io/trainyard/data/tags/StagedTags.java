@@ -114,20 +114,13 @@ public final class StagedTags {
   public ParsedDataset applyTo(ParsedDataset staged) {
     List<String> names = numbering.sortedNames();
     int[] positions = numbering.sortedPositions();
-    long[] training = new long[names.size()];
-    long[] test = new long[names.size()];
-    for (Split split : Split.values()) {
-      Part part = part(split);
-      for (int item = 0; item < part.items; item++) {
-        long[] counts = isTested(staged, split, item) ? test : training;
-        part.tagsOf(item).forEach(tag -> counts[positions[tag]]++);
-      }
-    }
+    ParsedDataset.OfItem<IntStream> tags = (split, item) -> part(split).tagsOf(item).map(tag -> positions[tag]);
+    ClassCounts balance = staged.count(names, tags);
+    long[] training = balance.training();
     if (Arrays.stream(training).filter(count -> count > 0).count() < 2) {
       throw DatasetErrors.invalidOption("label", ReasonCode.TOO_FEW_TAGS, column());
     }
-    List<String> warnings = new ArrayList<>(staged.warnings());
-    warnings.addAll(numbering.warnings());
+    List<String> warnings = new ArrayList<>(numbering.warnings());
     List<String> rare =
         IntStream.range(0, names.size())
             .filter(tag -> training[tag] < MIN_ITEMS)
@@ -136,84 +129,17 @@ public final class StagedTags {
     if (!rare.isEmpty()) {
       warnings.add(ImportNote.RARE_TAGS.sentence(MIN_ITEMS, Words.some(rare, MAX_NAMED)));
     }
-    return new ParsedDataset(
-        staged.kind(),
-        tagged(staged.training(), Split.TRAINING, positions),
-        staged.validation().map(items -> tagged(items, Split.VALIDATION, positions)),
-        staged.test().map(items -> tagged(items, Split.TEST, positions)),
-        new ClassCounts(names, training, test, staged.testItems()),
-        staged.features(),
-        staged.columns(),
-        staged.rows(),
-        staged.faultCount(),
-        staged.firstFaults(),
-        warnings,
-        staged.preparation(),
-        staged.tableColumns(),
-        staged.arrangement(),
-        staged.stagedFiles());
+    return staged.relabelled(
+        balance, new LabelCodec.Tags(names.size()), (split, item) -> flags(tags.of(split, item), names.size()), warnings);
   }
 
-  /** Held-out items count as test items only where the preview counts them so. */
-  private static boolean isTested(ParsedDataset staged, Split split, int item) {
-    return split == Split.TRAINING
-        ? staged.testItems() > 0 && staged.arrangement().splits().splitOf(item) == Split.TEST
-        : split == Split.TEST;
-  }
-
-  private IndexedItems tagged(IndexedItems items, Split split, int[] positions) {
-    Part part = part(split);
-    return new TaggedItems(
-        items, positions.length, item -> part.tagsOf(item).map(tag -> positions[tag]));
+  private static double[] flags(IntStream tags, int all) {
+    double[] values = new double[all];
+    tags.forEach(tag -> values[tag] = 1);
+    return values;
   }
 
   private Part part(Split split) {
     return parts.computeIfAbsent(split, none -> new Part());
-  }
-
-  /** Items of one class, with tags as their labels. Thread-safe. */
-  private record TaggedItems(IndexedItems plain, int classes, IntFunction<IntStream> tagsOfItem)
-      implements IndexedItems {
-    @Override
-    public long items() {
-      return plain.items();
-    }
-
-    @Override
-    public ItemShape itemShape() {
-      return plain.itemShape();
-    }
-
-    @Override
-    public NumberFormat format() {
-      return plain.format();
-    }
-
-    @Override
-    public TextSlots texts() {
-      return plain.texts();
-    }
-
-    @Override
-    public void read(long index, ByteBuffer into) throws IOException {
-      plain.read(index, into);
-    }
-
-    @Override
-    public int label(long index) {
-      return 0;
-    }
-
-    @Override
-    public LabelCodec labelCodec() {
-      return new LabelCodec.Tags(classes);
-    }
-
-    @Override
-    public double[] labelValues(long index) {
-      double[] values = new double[classes];
-      tagsOfItem.apply(Math.toIntExact(index)).forEach(tag -> values[tag] = 1);
-      return values;
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
@@ -233,7 +234,7 @@ public final class DatasetPublisher {
         TagLabel.of(manifest.preparation()),
         manifest.version() == null ? null : manifest.version().info(),
         /* allowedChanges= */ null,
-        manifest.submittedBy());
+ manifest.submittedBy(), BoxLabel.of(manifest.preparation()));
   }
 
   /** Returns null instead of false, as the REST API does. */

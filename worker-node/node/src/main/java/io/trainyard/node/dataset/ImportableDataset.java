@@ -1,5 +1,12 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.contract.internal.label.PictureBoxes;
+import io.trainyard.contract.detection.PredictedObjects;
+import io.trainyard.contract.detection.BoundingBox;
+import io.trainyard.contract.internal.label.BoxSet;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.contract.internal.label.ClassBox;
+import java.util.stream.IntStream;
 import io.trainyard.contract.codec.Complete;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
@@ -140,7 +147,9 @@ public record ImportableDataset(
     boolean number = LabelType.of(manifest) instanceof OneNumber;
     require(!number || manifest.classes() == 1, "it has both classes and a number as its label");
     require(
-        manifest.labelFloats() == null || (manifest.labelFloats() == 1 && number),
+        LabelType.of(manifest) instanceof BoxSet
+            ? fitsBoxes(manifest)
+            : manifest.labelFloats() == null || (manifest.labelFloats() == 1 && number),
         "its labels do not fit what it predicts");
     var features = manifest.features();
     require(
@@ -172,13 +181,7 @@ public record ImportableDataset(
       // items.
       require(last || chunk.items() == codec.itemsPerChunk(), "a chunk is not full");
       for (int i = 0; i < chunk.items(); i++) {
-        if (LabelKind.of(manifest.preparation()) != LabelKind.TAGS) {
-          classItems[chunk.label(i)] += times;
-        } else {
-          for (int tag = 0; tag < classItems.length; tag++) {
-            classItems[tag] += times * (long) chunk.labelValue(i, tag);
-          }
-        }
+        classesOf(chunk, i, manifest).forEach(at -> classItems[at] += times);
         if (manifest.numberFormat() == NumberFormat.FLOAT) {
           checkFinite(chunk.item(i).asFloatBuffer());
         }
@@ -186,6 +189,34 @@ public record ImportableDataset(
       items += (long) times * chunk.items();
     }
     return items;
+  }
+
+  private static IntStream classesOf(Chunk chunk, int item, DatasetManifest manifest) {
+    return switch (LabelKind.of(manifest.preparation())) {
+      case CLASSES, NUMBER -> IntStream.of(chunk.label(item));
+      case TAGS -> IntStream.range(0, manifest.classes()).filter(tag -> chunk.labelValue(item, tag) > 0);
+      case BOXES -> {
+        PictureBoxes label = PictureBoxes.ofLabel(chunk.labelOf(item));
+        require(isInItem(label.picture()), "a picture lies outside its item");
+        for (ClassBox box : label.boxes()) {
+          require(box.classIndex() >= 0 && box.classIndex() < manifest.classes() && isInItem(box.bounds()), "a box is impossible");
+        }
+        yield label.boxes().stream().mapToInt(ClassBox::classIndex);
+      }
+    };
+  }
+
+  /** Rounding may put an edge just outside. */
+  private static boolean isInItem(BoundingBox box) {
+    return box.iou(box.clippedTo(BoundingBox.WHOLE)) > 0.999;
+  }
+
+  private static boolean fitsBoxes(DatasetManifest manifest) {
+    Integer values = manifest.labelFloats();
+    return values != null
+        && manifest.version() == null
+        && new ItemShape(manifest.itemShape()).pictureChannels() == 3
+        && IntStream.rangeClosed(1, PredictedObjects.MAX_BOXES).map(PictureBoxes::valuesFor).anyMatch(values::equals);
   }
 
   private static void checkFinite(FloatBuffer numbers) {

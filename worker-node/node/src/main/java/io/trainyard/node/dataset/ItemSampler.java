@@ -1,5 +1,8 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.contract.internal.label.PictureBoxes;
+import io.trainyard.contract.internal.label.BoxSet;
+import io.trainyard.contract.detection.ObjectBox;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.internal.label.LabelType;
@@ -21,6 +24,11 @@ import java.util.stream.IntStream;
 public final class ItemSampler {
   private static final int PICTURE_SIDE = 64;
 
+  /** People must be able to judge boxes, so their pictures are larger, and there are fewer. */
+  private static final int SIDE_WITH_BOXES = 256;
+
+  private static final int SAMPLES_WITH_BOXES = 12;
+
   private ItemSampler() {}
 
   public static List<ItemSample> pick(ParsedDataset dataset) throws IOException {
@@ -28,15 +36,14 @@ public final class ItemSampler {
     IndexedItems items = dataset.training();
     InterleavedOrder order = new InterleavedOrder(items.items());
     List<ItemSample> samples = new ArrayList<>();
-    for (long i = 0; i < Math.min(DataKind.MAX_SAMPLES, items.items()); i++) {
+    LabelType type = LabelType.of(dataset.preparation(), dataset.balance().names());
+    for (long i = 0; i < Math.min(most(type), items.items()); i++) {
       long index = order.indexAt(i);
       ByteBuffer bytes = ByteBuffer.allocate(items.itemBytes());
       items.read(index, bytes);
-      String label =
-          LabelType.of(dataset.preparation(), dataset.balance().names())
-              .text(items.labelValues(index));
+      
       StoredItem item = new StoredItem(items.itemShape(), bytes.flip(), List.of());
-      samples.add(kind.sample(label, item, PICTURE_SIDE));
+      samples.add(sample(kind, type, items.labelValues(index), item, side(type)));
     }
     return samples;
   }
@@ -47,7 +54,8 @@ public final class ItemSampler {
     if (!samples.isEmpty()) {
       return samples;
     }
-    for (int i : kind.chooseSamples(chunk, manifest.classes())) {
+    List<Integer> chosen = kind.chooseSamples(chunk, manifest.classes());
+    for (int i : chosen.subList(0, Math.min(chosen.size(), most(LabelType.of(manifest))))) {
       samples.add(sample(chunk, i, manifest));
     }
     return samples;
@@ -55,16 +63,32 @@ public final class ItemSampler {
 
   public static ItemSample sample(Chunk chunk, int index, DatasetManifest manifest)
       throws IOException {
-    return sample(chunk, index, manifest, PICTURE_SIDE);
+    return sample(chunk, index, manifest, side(LabelType.of(manifest)));
   }
 
   static ItemSample sample(Chunk chunk, int index, DatasetManifest manifest, int pictureSide)
       throws IOException {
-    double[] values =
-        IntStream.range(0, LabelCodec.of(manifest).values())
-            .mapToDouble(value -> chunk.labelValue(index, value))
-            .toArray();
-    String label = LabelType.of(manifest).text(values);
-    return DataKinds.of(manifest).sample(label, StoredItem.of(chunk, index, manifest), pictureSide);
+    
+    return sample(DataKinds.of(manifest), LabelType.of(manifest), chunk.labelOf(index), StoredItem.of(chunk, index, manifest), pictureSide);
+  }
+
+  private static ItemSample sample(DataKind kind, LabelType type, double[] label, StoredItem item, int side) throws IOException {
+    ItemSample plain = kind.sample(type.text(label), item, side);
+    if (!(type instanceof BoxSet classes)) {
+      return plain;
+    }
+    List<ObjectBox> boxes =
+        PictureBoxes.ofLabel(label).boxes().stream()
+            .map(box -> ObjectBox.of(classes.names().get(box.classIndex()), null, box.bounds()))
+            .toList();
+    return new ItemSample(plain.label(), plain.png(), null, null, null, null, null, null, null, boxes);
+  }
+
+  private static int most(LabelType type) {
+    return type instanceof BoxSet ? SAMPLES_WITH_BOXES : DataKind.MAX_SAMPLES;
+  }
+
+  private static int side(LabelType type) {
+    return type instanceof BoxSet ? SIDE_WITH_BOXES : PICTURE_SIDE;
   }
 }

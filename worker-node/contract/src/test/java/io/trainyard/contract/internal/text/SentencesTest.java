@@ -1,5 +1,6 @@
 package io.trainyard.contract.internal.text;
 
+import io.trainyard.contract.internal.label.BoxRefusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.ImportNote;
@@ -55,7 +56,7 @@ class SentencesTest {
             Stream.<Enum<?>[]>of(ReasonCode.values(), Denial.values(), DetectorRefusal.values())
                 .flatMap(Stream::of)
                 .map(Enum::name),
-            Stream.of(LayerFault.values()).map(LayerFault::code)));
+            Stream.concat(Stream.of(BoxRefusal.values()).map(BoxRefusal::code), Stream.of(LayerFault.values()).map(LayerFault::code))));
     assertKeysAre("error.", ErrorCode.values());
   }
 

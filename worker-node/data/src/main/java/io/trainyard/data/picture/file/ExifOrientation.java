@@ -1,5 +1,6 @@
 package io.trainyard.data.picture.file;
 
+import io.trainyard.contract.detection.BoundingBox;
 import com.drew.imaging.tiff.TiffProcessingException;
 import com.drew.imaging.tiff.TiffReader;
 import com.drew.lang.ByteArrayReader;
@@ -16,8 +17,8 @@ import java.util.Set;
  * Turns pictures upright. Cameras store pixels as the sensor saw them, and note in the EXIF data
  * how the camera was held: 1 upright, 3 upside down, 6 and 8 on its side, the others mirrored.
  */
-final class ExifOrientation {
-  private static final int UPRIGHT = 1;
+public final class ExifOrientation {
+  public static final int UPRIGHT = 1;
   private static final int MAX = 8;
   private static final int APP1 = 0xE1;
 
@@ -28,6 +29,10 @@ final class ExifOrientation {
   private static final int PNG_CHUNK = 0x65584966;
 
   private ExifOrientation() {}
+
+  public static int of(byte[] file) {
+    return PictureFormat.of(file).map(format -> of(format, file)).orElse(UPRIGHT);
+  }
 
   /** Returns the orientation, 1 to 8; 1 if the file does not have a valid one. */
   static int of(PictureFormat format, byte[] file) {
@@ -43,8 +48,25 @@ final class ExifOrientation {
   }
 
   /** Returns whether width and height are swapped when the picture is turned upright. */
-  static boolean isSideways(int orientation) {
+  public static boolean isSideways(int orientation) {
     return orientation >= 5;
+  }
+
+  private static boolean flipsColumns(int orientation) {
+    return orientation == 2 || orientation == 3 || orientation >= 7;
+  }
+
+  private static boolean flipsRows(int orientation) {
+    return orientation == 3 || orientation == 4 || orientation == 6 || orientation == 7;
+  }
+
+  /** Converts a box from fractions of the stored picture to fractions of the upright one. */
+  public static BoundingBox upright(BoundingBox box, int orientation) {
+    double x = flipsColumns(orientation) ? 1 - box.xmax() : box.xmin();
+    double y = flipsRows(orientation) ? 1 - box.ymax() : box.ymin();
+    return isSideways(orientation)
+        ? new BoundingBox(y, x, y + box.height(), x + box.width())
+        : new BoundingBox(x, y, x + box.width(), y + box.height());
   }
 
   static RgbPixels upright(RgbPixels picture, int orientation) {
@@ -52,8 +74,8 @@ final class ExifOrientation {
       return picture;
     }
     boolean sideways = isSideways(orientation);
-    boolean flipColumns = orientation == 2 || orientation == 3 || orientation >= 7;
-    boolean flipRows = orientation == 3 || orientation == 4 || orientation == 6 || orientation == 7;
+    boolean flipColumns = flipsColumns(orientation);
+    boolean flipRows = flipsRows(orientation);
     int rows = sideways ? picture.columns() : picture.rows();
     int columns = sideways ? picture.rows() : picture.columns();
     byte[] turned = new byte[picture.rgb().length];

@@ -17,7 +17,7 @@ public final class UnreadablePictureException extends Exception {
     translatable = false;
   }
 
-  UnreadablePictureException(ImportNote why, Object... values) {
+  public UnreadablePictureException(ImportNote why, Object... values) {
     super(why.sentence(values));
     translatable = true;
   }

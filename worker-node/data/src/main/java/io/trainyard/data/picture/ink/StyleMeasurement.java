@@ -1,5 +1,6 @@
 package io.trainyard.data.picture.ink;
 
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparationFinder;
@@ -65,7 +66,7 @@ public final class StyleMeasurement {
     IndexedItems training = dataset.training();
     ItemShape shape = training.itemShape();
     Preparation stored = dataset.preparation();
-    if ((stored != null && !(stored instanceof PicturePreparation)) || !arePictures(training)) {
+    if ((stored != null && !(stored instanceof PicturePreparation)) || BoxLabel.of(stored) != null || !arePictures(training)) {
       return dataset;
     }
     PicturePreparation known =

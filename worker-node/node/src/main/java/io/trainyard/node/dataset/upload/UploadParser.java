@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset.upload;
 
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
@@ -71,6 +72,9 @@ public record UploadParser(FreeDiskCheck disk) {
       throws IOException {
     StagingLimits limits = new StagingLimits(StagingLimits.MAX_FILE_BYTES, disk::check);
     if (content instanceof Content.Idx idx) {
+      if (options.predict() == LabelKind.BOXES) {
+        throw BoxRefusal.NONE.of(idx.name());
+      }
       IdxDatasetReader.checkOptions(options, "IDX files");
       IdxFilePaths files =
           new IdxFilePaths(

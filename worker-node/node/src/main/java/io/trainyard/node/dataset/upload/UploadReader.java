@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset.upload;
 
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
@@ -79,7 +80,7 @@ record UploadReader(
               dataset.balance().counts().size()),
           Optional.ofNullable(dataset.preparation()).map(Preparation::forecastHorizon).orElse(null),
           TagLabel.of(dataset.preparation()),
-          SeriesPreviews.of(dataset.preparation()));
+          SeriesPreviews.of(dataset.preparation()), BoxLabel.of(dataset.preparation()));
     } catch (IOException e) {
       throw new TrainyardException(ErrorCode.INTERNAL, "The upload cannot be previewed.", e);
     }

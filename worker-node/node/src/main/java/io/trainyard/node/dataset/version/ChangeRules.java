@@ -1,5 +1,7 @@
 package io.trainyard.node.dataset.version;
 
+import io.trainyard.contract.detection.BoxLabel;
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.dataset.AllowedChanges;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
@@ -17,6 +19,9 @@ public final class ChangeRules {
   private ChangeRules() {}
 
   public static AllowedChanges of(DatasetView dataset, DatasetManifest manifest) {
+    if (BoxLabel.of(manifest.preparation()) != null) {
+      return AllowedChanges.none(BoxRefusal.NO_VERSIONS.reason());
+    }
     AllowedChanges otherwise =
         manifest.groups() != null && manifest.groups().byTime()
             ? AllowedChanges.withoutAdditions(CodedReason.of(ReasonCode.ADD_TO_SPLIT_BY_TIME))

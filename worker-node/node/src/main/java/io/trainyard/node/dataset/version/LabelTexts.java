@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset.version;
 
+import io.trainyard.contract.internal.label.BoxRefusal;
 import static io.trainyard.node.dataset.version.VersionErrors.invalid;
 
 import io.trainyard.contract.dataset.DatasetManifest;
@@ -35,9 +36,8 @@ public record LabelTexts(DatasetManifest manifest) {
     return switch (kind()) {
       case CLASSES -> manifest.labels().get(chunk.label(item));
       case NUMBER -> Double.toString(chunk.labelValue(item, 0));
-      case BOXES -> throw new UnsupportedOperationException("SKELETON");
-      case TAGS ->
-          joined(
+      case BOXES -> LabelType.of(manifest).text(chunk.labelOf(item));
+ case TAGS -> joined(
               IntStream.range(0, manifest.classes())
                   .filter(tag -> chunk.labelValue(item, tag) > 0)
                   .mapToObj(manifest.labels()::get));
@@ -49,7 +49,7 @@ public record LabelTexts(DatasetManifest manifest) {
     return switch (kind()) {
       case CLASSES -> List.of(label);
       case NUMBER -> manifest.labels();
-      case BOXES -> throw new UnsupportedOperationException("SKELETON");
+      case BOXES -> throw BoxRefusal.NO_VERSIONS.of();
       case TAGS -> TagCells.split(label);
     };
   }

@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset.version;
 
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.dataset.FoldBasis;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.score.Estimate;
@@ -97,7 +98,7 @@ public final class OriginalLabels {
         switch (texts.kind()) {
           case NUMBER -> Optional.of(label);
           case CLASSES -> kept.findFirst();
-          case BOXES -> throw new UnsupportedOperationException("SKELETON");
+          case BOXES -> throw BoxRefusal.NO_VERSIONS.of();
           case TAGS -> Optional.of(kept.collect(Collectors.joining(TagLabel.JOINER)));
         };
     return present.map(text -> texts.values(text, indices));

@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset.version;
 
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.data.item.IndexedItems;
@@ -146,7 +147,7 @@ final class VersionLayout implements IndexedItems {
   public LabelCodec labelCodec() {
     return switch (texts.kind()) {
       case CLASSES -> new LabelCodec.ClassIndex(classes());
-      case BOXES -> throw new UnsupportedOperationException("SKELETON");
+      case BOXES -> throw BoxRefusal.NO_VERSIONS.of();
       case TAGS -> new LabelCodec.Tags(classes());
       case NUMBER -> LabelCodec.of(before);
     };

@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset.version;
 
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.FoldBasis;
@@ -202,7 +203,7 @@ record VersionPacker(
     Target target =
         switch (texts.kind()) {
           case CLASSES -> new ClassificationTarget(first.classes(), 0);
-          case BOXES -> throw new UnsupportedOperationException("SKELETON");
+          case BOXES -> throw BoxRefusal.NO_VERSIONS.of();
           case TAGS -> new MultiLabelTarget(first.classes());
           case NUMBER ->
               new RegressionTarget(Objects.requireNonNull(NumberLabel.of(first.preparation())));

@@ -1,0 +1,37 @@
+package io.trainyard.contract.internal.label;
+
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import java.util.List;
+/** Why files give no dataset with boxes, or such a dataset cannot be changed. */
+public enum BoxRefusal {
+  /** The upload has no boxes in a known format (its name). */
+  NONE,
+  /** No annotation fits a picture (a name in one of them). */
+  UNMATCHED,
+  /** No annotation can be read (a file, its fault). */
+  UNREADABLE,
+  /** There are too many boxes (the most). */
+  TOO_MANY,
+  NONE_TO_TRAIN,
+  /** An option does not apply to boxes (its field). */
+  OPTION,
+  NO_VERSIONS;
+
+  public String code() {
+    return "BOXES_" + name();
+  }
+
+  public CodedReason reason(Object... values) {
+    return new CodedReason(code(), List.of(values));
+  }
+
+  public TrainyardException of(Object... values) {
+    return TrainyardException.of(ErrorCode.INVALID_DATASET, reason(values));
+  }
+
+  public TrainyardException ofField(String field) {
+    return TrainyardException.ofField(ErrorCode.INVALID_DATASET, field, reason(field));
+  }
+}

@@ -1,0 +1,112 @@
+package io.trainyard.data.annotation;
+
+import java.util.List;
+import io.trainyard.data.staging.DatasetFaults;
+import io.trainyard.data.archive.UntrustedZipFile;
+import java.util.Set;
+import io.trainyard.contract.detection.BoxLabel;
+import java.util.ArrayList;
+import io.trainyard.data.staging.NamingNotes;
+import java.nio.file.Path;
+import io.trainyard.contract.internal.label.BoxRefusal;
+import java.util.function.Function;
+import io.trainyard.data.detection.Shares;
+import java.util.Optional;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.archive.ArchivePath;
+import java.io.IOException;
+import org.apache.commons.io.function.IOFunction;
+import io.trainyard.contract.dataset.ImportNote;
+import java.util.zip.ZipEntry;
+
+/** The pictures of an untrusted archive with their boxes, in the format that has the most. */
+public final class AnnotatedArchive {
+  /** Of formats with equally many pictures, the first one counts. */
+  private static final List<IOFunction<AnnotationFiles, Annotations>> FORMATS =
+      List.of(CocoFile::readAll, VocFile::readAll, CvatFile::readAll, YoloFiles::readAll, BoxTable::readAll);
+
+  private static final int MAX_NAMED = 3;
+
+  private final String name;
+  private final List<String> unused = new ArrayList<>();
+  private Annotations taken;
+  private Optional<TrainyardException> obstacle = Optional.empty();
+
+  public record Picture(ArchivePath path, ZipEntry entry, Split split, Annotation annotation) {}
+
+  /**
+   * Reads all annotations, but no picture. Blocking.
+   *
+   * @param folder for tables that are unpacked meanwhile
+   */
+  public AnnotatedArchive(UntrustedZipFile zip, Path folder) throws IOException {
+    AnnotationFiles files = new AnnotationFiles(zip, folder);
+    name = zip.file().name();
+    taken = new Annotations("", files);
+    for (IOFunction<AnnotationFiles, Annotations> format : FORMATS) {
+      consider(format.apply(files));
+    }
+    unused.remove(taken.format);
+  }
+
+  private void consider(Annotations read) {
+    if (read.pictures() > 0) {
+      unused.add(read.format);
+      taken = read.pictures() > taken.pictures() ? read : taken;
+    }
+    obstacle =
+        obstacle
+            .or(() -> read.notes.first(ImportNote.ANNOTATIONS_WITHOUT_PICTURE).map(BoxRefusal.UNMATCHED::of))
+            .or(() -> read.faults.stream().findFirst().map(fault -> BoxRefusal.UNREADABLE.of(fault.file(), read.format)));
+  }
+
+  public BoxLabel label() {
+    return new BoxLabel(taken.format);
+  }
+
+  public boolean hasBoxes() {
+    return taken.pictures() > 0;
+  }
+
+  public boolean annotatesMostPictures() {
+    return Shares.isMost(taken.pictures(), taken.files.pictures.size());
+  }
+
+  /** Returns why files that seem to have boxes gave none, if that is known. */
+  public Optional<TrainyardException> obstacle() {
+    return obstacle;
+  }
+
+  /**
+   * Returns the pictures that have an annotation, and notes all else. Call it once.
+   *
+   * @throws TrainyardException INVALID_DATASET if there is no box
+   */
+  public List<Picture> pictures(DatasetFaults faults, List<String> notes) throws IOException {
+    if (!hasBoxes()) {
+      throw obstacle.orElseGet(() -> BoxRefusal.NONE.of(name));
+    }
+    Function<ArchivePath, Split> splits = AnnotatedSplits.of(taken);
+    List<Picture> pictures = new ArrayList<>();
+    taken.files.pictures.forEach(
+        (path, entry) -> {
+          Annotation annotation = taken.ofPictures.get(path);
+          if (annotation == null) {
+            taken.notes.add(ImportNote.PICTURES_WITHOUT_ANNOTATION, path.whole());
+          } else {
+            pictures.add(new Picture(path, entry, splits.apply(path), annotation));
+          }
+        });
+    taken.faults.forEach(faults::add);
+    notes.add(ImportNote.BOXES_READ.sentence(taken.format, pictures.get(0).annotation.file.toString()));
+    NamingNotes.of(ImportNote.BOX_FORMATS_UNUSED, unused, MAX_NAMED).ifPresent(notes::add);
+    notes.addAll(taken.notes.sentences());
+    return pictures;
+  }
+
+  /** Returns the classes that the files list, with or without boxes. */
+  public Set<String> declaredClasses() {
+    return taken.declared;
+  }
+}

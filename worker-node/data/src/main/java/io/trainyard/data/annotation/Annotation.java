@@ -1,0 +1,61 @@
+package io.trainyard.data.annotation;
+
+import io.trainyard.data.archive.ArchivePath;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.ArrayList;
+/** What one file says about one picture. Its reader adds the boxes. */
+public final class Annotation {
+  /** Tools round fractions, and let boxes reach a little over the edge. */
+  private static final double MAX_FRACTION = 1.1;
+
+  final ArchivePath file;
+  final List<DrawnBox> boxes = new ArrayList<>();
+
+  /** How well the file fits the picture, in case another file has it too. */
+  final int fit;
+
+  /** The size of the picture that the boxes were drawn on; NaN or 0 if the file does not say. */
+  double width = Double.NaN;
+
+  double height = Double.NaN;
+
+  /** Whether the format has fractions of the picture's size. */
+  boolean fractions;
+
+  Annotation(ArchivePath file, int fit) {
+    this.file = file;
+    this.fit = fit;
+  }
+
+  Annotation sized(double pictureWidth, double pictureHeight) {
+    width = pictureWidth;
+    height = pictureHeight;
+    return this;
+  }
+
+  boolean hasSize() {
+    return width > 1 && height > 1;
+  }
+
+  /** Formats that usually have pixels are also written with fractions, as by Open Images. */
+  boolean hasFractions() {
+    return fractions || fitsInto(MAX_FRACTION, MAX_FRACTION);
+  }
+
+  boolean fitsInto(double right, double bottom) {
+    return boxes.stream()
+        .noneMatch(box -> box.bounds().xmax() > right || box.bounds().ymax() > bottom);
+  }
+
+  /** Returns for each box the root of its area, as a share of the longer side of its picture. */
+  public DoubleStream objectSizes(int pictureWidth, int pictureHeight) {
+    double whole =
+        hasFractions() ? 1 : hasSize() ? width * height : (double) pictureWidth * pictureHeight;
+    double proportions =
+        (double) Math.min(pictureWidth, pictureHeight) / Math.max(pictureWidth, pictureHeight);
+    return boxes.stream()
+        .mapToDouble(box -> Math.sqrt(box.bounds().area() / whole * proportions))
+        .filter(size -> size > 0);
+  }
+}

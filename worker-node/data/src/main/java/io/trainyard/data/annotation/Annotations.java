@@ -1,0 +1,117 @@
+package io.trainyard.data.annotation;
+
+import io.trainyard.contract.dataset.DatasetFault;
+import java.util.List;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.apache.commons.io.function.IOConsumer;
+import java.util.ArrayList;
+import java.io.IOException;
+import java.util.Map;
+import io.trainyard.data.staging.DatasetErrors;
+import io.trainyard.contract.internal.label.BoxRefusal;
+import io.trainyard.contract.error.ReasonCode;
+import java.util.HashMap;
+import io.trainyard.data.archive.SplitName;
+import java.util.Optional;
+import io.trainyard.data.staging.ClassNumbering;
+import java.io.EOFException;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.contract.dataset.ImportNote;
+import com.fasterxml.jackson.core.JacksonException;
+import java.io.CharConversionException;
+import java.util.zip.ZipException;
+
+/** The annotations of an archive in one format, as its reader finds them. Not thread-safe. */
+final class Annotations {
+  /** All boxes are in memory, with about 200 bytes each. */
+  static final int MAX_BOXES = 500_000;
+
+  /** The class of boxes that have none. */
+  private static final String UNNAMED = "object";
+
+  final String format;
+  final AnnotationFiles files;
+  final Map<ArchivePath, Annotation> ofPictures = new HashMap<>();
+  final CountedNotes notes = new CountedNotes();
+  final List<DatasetFault> faults = new ArrayList<>();
+
+  /** The classes that the files list, with or without boxes. */
+  final Set<String> declared = new LinkedHashSet<>();
+
+  private final Map<String, String> names = new HashMap<>();
+  private int boxes;
+
+  Annotations(String format, AnnotationFiles files) {
+    this.format = format;
+    this.files = files;
+  }
+
+  /** Lets a reader read each file; one that it cannot read is a fault. */
+  void read(List<ArchivePath> paths, IOConsumer<ArchivePath> reader) throws IOException {
+    for (ArchivePath path : paths) {
+      try {
+        reader.accept(path);
+      } catch (AnnotationFiles.TooLargeException e) {
+        faults.add(DatasetFault.ofFile(path.toString(), ImportNote.FAULT_ANNOTATION_TOO_LARGE.sentence()));
+      } catch (MalformedAnnotationException | JacksonException | CharConversionException | ZipException | EOFException e) {
+        faults.add(DatasetFault.ofFile(path.toString(), ImportNote.FAULT_NO_ANNOTATION.sentence(format)));
+      }
+    }
+  }
+
+  /**
+   * Returns the annotation that a file's boxes for a picture belong in. It is empty if the picture
+   * is missing, or if another file fits it better.
+   */
+  Optional<Annotation> of(String written, ArchivePath file) {
+    PictureIndex.Match match = files.index.find(written, file).orElse(null);
+    if (match == null) {
+      notes.add(ImportNote.ANNOTATIONS_WITHOUT_PICTURE, written);
+      return Optional.empty();
+    }
+    Annotation known = ofPictures.get(match.picture());
+    if (known != null && known.file.equals(file)) {
+      return Optional.of(known);
+    }
+    // Beside train.json and val.json, all.json would hide the splits.
+    int fit = 2 * match.fit() + (SplitName.of(file.file()).isPresent() ? 1 : 0);
+    if (known != null) {
+      notes.add(ImportNote.PICTURES_ANNOTATED_TWICE, match.picture().whole());
+      if (known.fit >= fit) {
+        return Optional.empty();
+      }
+    } else if (match.foreign()) {
+      notes.add(ImportNote.PICTURES_FOUND_BY_NAME, written);
+    }
+    Annotation annotation = new Annotation(file, fit);
+    ofPictures.put(match.picture(), annotation);
+    return Optional.of(annotation);
+  }
+
+  /** Throws INVALID_DATASET if there are too many boxes or classes. */
+  void add(Annotation annotation, DrawnBox box) {
+    checkCount(++boxes);
+    String name = box.name().strip();
+    if (!ClassNumbering.isValidName(name)) {
+      notes.add(ImportNote.BOXES_WITHOUT_CLASS, annotation.file.whole());
+      name = UNNAMED;
+    }
+    annotation.boxes.add(new DrawnBox(names.computeIfAbsent(name, same -> same), box.bounds(), box.crowd()));
+    if (names.size() > ClassNumbering.MAX_CLASSES) {
+      throw DatasetErrors.invalidFile(ReasonCode.TOO_MANY_CLASSES, ClassNumbering.MAX_CLASSES);
+    }
+  }
+
+  /** Throws INVALID_DATASET if a reader holds too many boxes, pictures or classes. */
+  static void checkCount(int entries) {
+    if (entries > MAX_BOXES) {
+      throw BoxRefusal.TOO_MANY.of(MAX_BOXES);
+    }
+  }
+
+  /** Returns how many pictures have an annotation, or 0 if none of them has a box. */
+  int pictures() {
+    return boxes == 0 ? 0 : ofPictures.size();
+  }
+}

@@ -1,0 +1,47 @@
+package io.trainyard.data.annotation;
+
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.Locale;
+import io.trainyard.contract.detection.BoundingBox;
+import java.util.Arrays;
+/** What the four numbers of a box stand for. */
+public enum BoxForm {
+  /** Left, top, right and bottom. */
+  CORNERS("xmin ymin xmax ymax", "minx miny maxx maxy", "x1 y1 x2 y2", "x0 y0 x1 y1", "left top right bottom"),
+  /** Left, top, width and height. */
+  CORNER_AND_SIZE("x y w h", "xmin ymin w h", "left top w h"),
+  /** The centre, width and height. */
+  CENTRE_AND_SIZE("xcenter ycenter w h", "centerx centery w h", "cx cy w h");
+
+  private final String spellings;
+
+  BoxForm(String... spellings) {
+    this.spellings = String.join(",", spellings);
+  }
+
+  /** Returns the sets of four {@linkplain #plain plain} names that tables give such columns. */
+  public Stream<List<String>> columns() {
+    return Stream.of(spellings.split(",")).map(names -> List.of(names.split(" ")));
+  }
+
+  /** Returns the name of a column without what differs between tools: bbox_width becomes w. */
+  public static String plain(String column) {
+    return column
+        .toLowerCase(Locale.ROOT)
+        .replaceAll("[^a-z\\d]", "")
+        .replaceFirst("^(b?box|roi)(?!(es)?$)", "")
+        .replace("width", "w")
+        .replace("height", "h");
+  }
+
+  /** Takes the first four numbers; with fewer, the box has no area. */
+  BoundingBox of(double... numbers) {
+    double[] n = numbers.length < 4 ? new double[4] : numbers;
+    return switch (this) {
+      case CORNERS -> DrawnBox.around(Arrays.copyOf(n, 4));
+      case CORNER_AND_SIZE -> CORNERS.of(n[0], n[1], n[0] + n[2], n[1] + n[3]);
+      case CENTRE_AND_SIZE -> CORNER_AND_SIZE.of(n[0] - n[2] / 2, n[1] - n[3] / 2, n[2], n[3]);
+    };
+  }
+}

@@ -1,0 +1,86 @@
+package io.trainyard.data.picture;
+
+import java.io.IOException;
+import io.trainyard.contract.error.CodedReason;
+import java.util.Map;
+import io.trainyard.contract.internal.label.BoxRefusal;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.table.column.UnclearLabelException;
+import io.trainyard.data.kind.Upload;
+import io.trainyard.data.kind.DataReader;
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.folder.FileStaging;
+import io.trainyard.data.annotation.AnnotatedArchive;
+import java.util.List;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.error.ErrorCode;
+/** Reads a zip archive of pictures with boxes, for object detection. Blocking. */
+public final class BoxFolderReader implements DataReader {
+  @Override
+  public boolean recognises(Upload upload) {
+    return upload.options().predict() == LabelKind.BOXES;
+  }
+
+  @Override
+  public ParsedDataset read(Upload upload) throws IOException {
+    if (upload.sentAs() != Upload.SentAs.ARCHIVE) {
+      throw BoxRefusal.NONE.of(upload.file().name());
+    }
+    try (UntrustedZipFile zip = UntrustedZipFile.open(upload.file())) {
+      return read(upload, zip, new AnnotatedArchive(zip, upload.folder()));
+    }
+  }
+
+  /**
+   * Reads the boxes of pictures that were refused because nothing gives them another label. Throws
+   * that refusal if there are none, or if the user asked for another label.
+   */
+  static ParsedDataset readInstead(Upload upload, TrainyardException refusal) throws IOException {
+    if (refusal.problem().code() != ErrorCode.INVALID_DATASET
+        || refusal instanceof UnclearLabelException
+        || upload.options().predict() != null
+        || upload.options().label() != null) {
+      throw refusal;
+    }
+    CodedReason reason = refusal.problem().codedReason();
+    boolean seen = reason != null && reason.code().equals(ReasonCode.LABELS_ARE_BOXES.name());
+    try (UntrustedZipFile zip = UntrustedZipFile.open(upload.file())) {
+      AnnotatedArchive archive = new AnnotatedArchive(zip, upload.folder());
+      if (seen ? archive.hasBoxes() : archive.annotatesMostPictures()) {
+        return read(upload, zip, archive);
+      }
+      throw archive.obstacle().filter(any -> seen).orElse(refusal);
+    }
+  }
+
+  private static ParsedDataset read(Upload upload, UntrustedZipFile zip, AnnotatedArchive archive) throws IOException {
+    checkOptions(upload.options());
+    return FileStaging.read(
+        upload,
+        files -> {
+          BoxStaging staging = new BoxStaging(files, upload.options(), archive.label());
+          staging.add(zip, archive, /* test= */ false);
+          if (upload.test().isPresent()) {
+            try (UntrustedZipFile test = UntrustedZipFile.open(upload.test().get())) {
+              staging.add(test, new AnnotatedArchive(test, upload.folder()), /* test= */ true);
+            }
+          }
+          return staging.toDataset();
+        });
+  }
+
+  /** Ignoring one of them would give another dataset than the user expects. */
+  private static void checkOptions(UploadOptions options) {
+    Map<String, String> given = options.fields();
+    given.remove("group", UploadOptions.NO_GROUP);
+    given.remove("grey", "false");
+    for (String option : List.of("grey", "label", "group", "horizon")) {
+      if (given.containsKey(option)) {
+        throw BoxRefusal.OPTION.ofField(option);
+      }
+    }
+  }
+}

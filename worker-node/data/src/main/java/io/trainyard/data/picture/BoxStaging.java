@@ -1,0 +1,144 @@
+package io.trainyard.data.picture;
+
+import io.trainyard.data.picture.folder.UnpackedSizeLimit;
+import io.trainyard.data.item.Split;
+import java.util.stream.IntStream;
+import io.trainyard.data.archive.ArchivePath;
+import org.apache.commons.io.function.IOConsumer;
+import io.trainyard.data.item.ItemShape;
+import java.io.IOException;
+import io.trainyard.data.picture.file.PendingPictures;
+import io.trainyard.data.folder.FileStaging;
+import io.trainyard.contract.detection.BoundingBox;
+import io.trainyard.data.annotation.UprightSize;
+import io.trainyard.data.picture.file.PictureDecoder;
+import java.util.List;
+import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.contract.internal.converter.HeifConverter;
+import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.picture.file.UnreadablePictureException;
+import java.nio.file.Files;
+import io.trainyard.data.archive.SplitAndClass;
+import java.util.stream.DoubleStream;
+import io.trainyard.contract.detection.BoxLabel;
+import java.util.ArrayList;
+import io.trainyard.data.picture.file.ExifOrientation;
+import io.trainyard.data.picture.folder.PictureArchive;
+import io.trainyard.data.picture.file.PendingPicture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.data.picture.file.HeifPictures;
+import io.trainyard.data.annotation.StagedBoxes;
+import java.util.Optional;
+import io.trainyard.data.annotation.AnnotatedArchive;
+import io.trainyard.data.picture.file.PictureMemory;
+import io.trainyard.data.picture.PictureStaging.Fitted;
+import io.trainyard.data.annotation.Annotation;
+
+/** Stages the pictures of archives with their boxes. Blocking; not thread-safe. */
+final class BoxStaging {
+  private static final int SAMPLES = 200;
+
+  private final FileStaging files;
+  private final PictureStaging pictures;
+  private final StagedBoxes boxes;
+  private final UploadOptions options;
+
+  private record Annotated(PictureArchive.Picture file, Annotation annotation) {}
+
+  private record Decoded(Fitted item, UprightSize size) {}
+
+  private record Sample(List<Annotated> all) implements PendingPictures {
+    @Override
+    public int pictures() {
+      return all.size();
+    }
+
+    @Override
+    public void forSome(int count, IOConsumer<PendingPicture> visitor) throws IOException {
+      for (Annotated picture : some(count)) {
+        visitor.accept(picture.file);
+      }
+    }
+
+    List<Annotated> some(int count) {
+      int step = Math.max(1, all.size() / count);
+      return IntStream.iterate(0, at -> at < all.size(), at -> at + step).mapToObj(all::get).toList();
+    }
+  }
+
+  BoxStaging(FileStaging files, UploadOptions options, BoxLabel label) {
+    this.files = files;
+    this.options = options;
+    this.pictures = new PictureStaging(files, options);
+    this.boxes = new StagedBoxes(options.mergesClasses());
+    files.labelAsBoxes(label);
+  }
+
+  /** Takes the training archive first. The paths of test pictures begin with their archive. */
+  void add(UntrustedZipFile zip, AnnotatedArchive archive, boolean test) throws IOException {
+    UnpackedSizeLimit limit = new UnpackedSizeLimit(zip.file(), Files.size(zip.file().path()));
+    zip.note().ifPresent(files.notes()::add);
+    boxes.declare(archive.declaredClasses());
+    List<Annotated> all = new ArrayList<>();
+    for (AnnotatedArchive.Picture own : archive.pictures(files.faults(), files.notes())) {
+      ArchivePath path = test ? ArchivePath.parse(zip.file().name() + "/" + own.path().whole()) : own.path();
+      SplitAndClass place = new SplitAndClass(test ? Split.TEST : own.split(), Optional.of("boxes"));
+      all.add(new Annotated(new PictureArchive.Picture(path, place, zip, own.entry(), limit, new AtomicBoolean()), own.annotation()));
+    }
+    if (!test) {
+      pictures.useSize(size(new Sample(all)));
+      pictures.prepareFor(new Sample(all)).ifPresent(files.notes()::add);
+    }
+    new PictureBatches<Annotated, Decoded>(
+            pictures::batchSize, this::decode, this::add, (picture, why) -> pictures.leaveOut(picture.file, why))
+        .readAll(all);
+  }
+
+  private PictureSize size(Sample sample) throws IOException {
+    if (options.rows() != null && options.columns() != null) {
+      return DetectionSize.nearest(new PictureSize(options.rows(), options.columns()));
+    }
+    List<PictureSize> sizes = new ArrayList<>();
+    DoubleStream.Builder objects = DoubleStream.builder();
+    new PictureBatches<Annotated, PictureSize>(
+            () -> PictureBatches.MAX_PICTURES,
+            picture -> ItemSizeChoice.sizeOf(picture.file),
+            (picture, size) -> {
+              sizes.add(size);
+              picture.annotation.objectSizes(size.columns(), size.rows()).forEach(objects);
+            },
+            // It is reported when all pictures are read.
+            (picture, why) -> {})
+        .readAll(sample.some(SAMPLES));
+    return DetectionSize.choose(sizes, objects.build().toArray());
+  }
+
+  private Decoded decode(Annotated picture) throws IOException, UnreadablePictureException {
+    return PictureMemory.withConvertedFile(
+        picture.file.bytes(),
+        picture.file::unpack,
+        file -> HeifPictures.convert(file, HeifConverter.INSTALLED),
+        file ->
+            PictureDecoder.decode(
+                file,
+                pictures.preparation(),
+                picture.file.limit(),
+                upright -> new Decoded(pictures.fit(upright), new UprightSize(upright.width(), upright.height(), ExifOrientation.of(file)))));
+  }
+
+  private void add(Annotated picture, Decoded decoded) throws IOException {
+    PictureSize item = decoded.item.size();
+    BoundingBox place = PaddedPicture.placeOf(decoded.size.width(), decoded.size.height(), ItemShape.of(item.rows(), item.columns()));
+    try {
+      boxes.add(picture.file.place().split(), picture.file.path().whole(), picture.annotation, decoded.size, place);
+      pictures.add(picture.file, Optional.of(decoded.item));
+    } catch (UnreadablePictureException why) {
+      pictures.leaveOut(picture.file, why);
+    }
+  }
+
+  ParsedDataset toDataset() throws IOException {
+    return boxes.applyTo(pictures.toDataset());
+  }
+}
