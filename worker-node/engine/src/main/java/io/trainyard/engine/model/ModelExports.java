@@ -3,6 +3,7 @@ package io.trainyard.engine.model;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.detection.DetectionTarget;
 import io.trainyard.engine.detection.export.DetectionExport;
 import io.trainyard.engine.export.KindExport;
 import io.trainyard.engine.export.LabelExport;
@@ -25,7 +26,11 @@ public final class ModelExports {
   public static LabelExport label(ModelProvenance model, @Nullable Double threshold) {
     return switch (LabelKind.of(model.preparation())) {
       case CLASSES -> new ClassificationExport(model.labels(), threshold);
-      case BOXES -> new DetectionExport(model);
+      case BOXES ->
+          new DetectionExport(
+              model.labels(),
+              model.calibration(),
+              ((DetectionTarget) model.layout().target()).grid());
       case TAGS -> new MultiLabelExport(model.labels(), model.calibration());
       case NUMBER ->
           new RegressionExport(

@@ -2,24 +2,24 @@ package io.trainyard.engine.detection.export;
 
 import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.engine.detection.BoxGrid;
-import io.trainyard.engine.detection.DetectionTarget;
 import io.trainyard.engine.detection.score.BoxThreshold;
+import io.trainyard.engine.encoder.TokenMapEmbedding;
 import io.trainyard.engine.export.LabelExport;
 import io.trainyard.engine.export.Templates;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
-import io.trainyard.engine.model.ModelProvenance;
+import io.trainyard.engine.targets.Calibration;
 import java.util.List;
 import java.util.Objects;
 
 /** Exports the outputs of a detector: the class, the probability and the box of each object. */
-public record DetectionExport(ModelProvenance model) implements LabelExport {
+public record DetectionExport(List<String> labels, Calibration calibration, BoxGrid grid)
+    implements LabelExport {
   @Override
   public void addOutputs(OnnxGraph graph, String logits) {
-    BoxGrid grid = ((DetectionTarget) model.layout().target()).grid();
-    double spacing = model.itemShape().get(1) / grid.frame().width();
+    double spacing = (double) TokenMapEmbedding.PATCH / BoxGrid.SPLIT;
     OnnxBoxDecoder.Boxes found = new OnnxBoxDecoder(graph, grid, spacing).decode(logits);
-    String names = graph.apply("Gather", graph.texts(model.labels()), found.classes());
+    String names = graph.apply("Gather", graph.texts(labels), found.classes());
     graph.outputOfObjects("labels", names, TensorType.STRING, List.of());
     graph.outputOfObjects("probabilities", found.probabilities(), TensorType.FLOAT, List.of());
     graph.outputOfObjects("boxes", found.corners(), TensorType.FLOAT, List.of(BoxGrid.SIDES));
@@ -31,10 +31,12 @@ public record DetectionExport(ModelProvenance model) implements LabelExport {
         .with(
             "contained",
             "the names of the classes, the decoding of the boxes and non-maximum suppression")
-        .with("threshold", Objects.requireNonNullElse(model.boxThreshold(), BoxThreshold.DEFAULT))
+        .with(
+            "threshold",
+            Objects.requireNonNullElse(calibration.boxThreshold(), BoxThreshold.DEFAULT))
         .with("least", PredictedObjects.MIN_THRESHOLD)
         .with("most", PredictedObjects.MAX_BOXES)
-        .withList("labels", model.labels().stream().map(Templates::cell));
+        .withList("labels", labels.stream().map(Templates::cell));
   }
 
   @Override
