@@ -97,7 +97,10 @@ public final class DatasetChanges implements AutoCloseable {
     return limit.get().isPresent() && versions.get().isEmpty();
   }
 
-  public boolean takesItems() {
+  /** Whether the labels are boxes, which only a labelling tool can change. */
+boolean hasBoxes() { return lastLoaded.stream().anyMatch(dataset -> shows(dataset) && dataset.boxLabel() != null); }
+
+public boolean takesItems() {
     return versions.get().filter(now -> allowed(now.shown()).additions()).isPresent();
   }
 

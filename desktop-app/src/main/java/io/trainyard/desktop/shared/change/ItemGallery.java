@@ -54,7 +54,7 @@ final class ItemGallery extends VBox {
     setVgrow(grid, Priority.ALWAYS);
     getChildren().addAll(actions, grid, keys);
     getStylesheets().add(StyleSheets.sheet("shared/change/change.css"));
-    Stream.of(grid.redraws(), changes.versions())
+    Stream.of(grid.redraws(), changes.versions(), changes.limit())
         .forEach(value -> value.addListener((o, before, now) -> showActions()));
     showActions();
   }
@@ -82,9 +82,9 @@ final class ItemGallery extends VBox {
         stored
             ? grid.source().answered() && !changes.labels().numbers()
             : changes.runId().isPresent());
-    keep.setVisible(stored);
+    keep.setVisible(stored); Nodes.setShown(actions, !changes.hasBoxes());
     chosen.setText(count == 0 ? "" : texts.get("runs.chosen", count));
-    keys.setText(changes.keysHint(stored));
+    keys.setText(changes.hasBoxes() ? texts.get("change.keys.enlarge") : changes.keysHint(stored));
   }
 
   private void selectAll() {

@@ -65,7 +65,10 @@ public final class ColumnChoice {
       UploadOptions options, UploadPreview preview, LabelKind kind) {
     Map<String, String> fields = options.fields();
     Optional.ofNullable(classColumn(preview)).ifPresent(label -> fields.put("label", label));
-    fields.put("predict", kind.word());
+    if (kind == LabelKind.BOXES) {
+ // Boxes come from annotations, and not from a column.
+ fields.remove("label"); }
+fields.put("predict", kind.word());
     return UploadOptions.of(fields);
   }
 
