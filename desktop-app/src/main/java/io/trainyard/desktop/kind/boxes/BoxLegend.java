@@ -45,7 +45,7 @@ public final class BoxLegend {
 
   private static Label outcome(String outcome, Translations texts) {
     Rectangle frame = new Rectangle(24, 14);
-    frame.setStrokeWidth(2);
+
     frame.getStyleClass().addAll("box-frame", "box-" + outcome);
     StackPane ground = new StackPane(frame);
     ground.getStyleClass().add("box-ground");

@@ -80,8 +80,7 @@ public final class BoxView extends Region {
 
   private void layoutMarks(BoundingBox picture) {
     boolean roomy = Math.max(picture.width(), picture.height()) >= MIN_LABELLED_SIDE;
-    List<BoundingBox> frames =
-        marks.stream().map(mark -> layoutFrame(mark, picture, roomy)).toList();
+    List<BoundingBox> frames = marks.stream().map(mark -> layoutFrame(mark, picture)).toList();
     LabelPlaces places = new LabelPlaces(picture, frames);
     for (int i = 0; i < marks.size(); i++) {
       Mark mark = marks.get(i);
@@ -101,7 +100,7 @@ public final class BoxView extends Region {
     }
   }
 
-  private static BoundingBox layoutFrame(Mark mark, BoundingBox picture, boolean roomy) {
+  private static BoundingBox layoutFrame(Mark mark, BoundingBox picture) {
     BoundingBox exact =
         mark.box().bounds().clippedTo(BoundingBox.WHOLE).mapped(BoundingBox.WHOLE, picture);
     Rectangle frame = mark.frame();
@@ -109,7 +108,7 @@ public final class BoxView extends Region {
     frame.setY(Math.rint(exact.ymin()));
     frame.setWidth(Math.max(2, Math.rint(exact.xmax()) - frame.getX()));
     frame.setHeight(Math.max(2, Math.rint(exact.ymax()) - frame.getY()));
-    frame.setStrokeWidth(roomy ? 2 : 1.5);
+
     return new BoundingBox(
         frame.getX(),
         frame.getY(),

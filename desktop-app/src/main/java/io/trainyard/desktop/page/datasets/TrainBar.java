@@ -194,9 +194,15 @@ final class TrainBar extends VBox {
         entry instanceof DatasetEntry.Stored stored
             ? stored.view().name()
             : preview.name().get().strip();
+    boolean boxes =
+        entry instanceof DatasetEntry.Stored stored
+            ? stored.view().boxLabel() != null
+            : entry instanceof DatasetEntry.Staged staged
+                && staged.upload().preview().boxLabel() != null;
     return RunNames.next(
         dataset,
         type,
+        boxes,
         context.snapshot().runs().stream().map(RunView::name).filter(Objects::nonNull));
   }
 

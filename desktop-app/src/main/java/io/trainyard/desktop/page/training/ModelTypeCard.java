@@ -140,6 +140,7 @@ final class ModelTypeCard extends VBox {
       name.setText(texts.get(detects ? "training.detector" : "training.pretrained"));
       purpose = detects ? texts.get("training.detector.purpose") : purpose;
       editable &= !detects;
+      edit.setManaged(!detects);
     }
   }
 

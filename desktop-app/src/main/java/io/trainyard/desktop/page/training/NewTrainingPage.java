@@ -175,7 +175,10 @@ public final class NewTrainingPage extends Page {
     return form.parent()
         .map(RunView::name)
         .map(original -> RunNames.ofClone(original, names.stream()))
-        .orElseGet(() -> RunNames.next(form.dataset().get(), model.type(), names.stream()));
+        .orElseGet(
+            () ->
+                RunNames.next(
+                    form.dataset().get(), model.type(), form.options().detects(), names.stream()));
   }
 
   private void updateButtons() {

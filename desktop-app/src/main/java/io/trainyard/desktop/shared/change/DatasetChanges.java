@@ -98,9 +98,11 @@ public final class DatasetChanges implements AutoCloseable {
   }
 
   /** Whether the labels are boxes, which only a labelling tool can change. */
-boolean hasBoxes() { return lastLoaded.stream().anyMatch(dataset -> shows(dataset) && dataset.boxLabel() != null); }
+  boolean hasBoxes() {
+    return lastLoaded.stream().anyMatch(dataset -> shows(dataset) && dataset.boxLabel() != null);
+  }
 
-public boolean takesItems() {
+  public boolean takesItems() {
     return versions.get().filter(now -> allowed(now.shown()).additions()).isPresent();
   }
 

@@ -3,6 +3,7 @@ package io.trainyard.desktop.shared.change;
 import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.Optional;
@@ -82,7 +83,8 @@ final class ItemGallery extends VBox {
         stored
             ? grid.source().answered() && !changes.labels().numbers()
             : changes.runId().isPresent());
-    keep.setVisible(stored); Nodes.setShown(actions, !changes.hasBoxes());
+    keep.setVisible(stored);
+    Nodes.setShown(actions, !changes.hasBoxes());
     chosen.setText(count == 0 ? "" : texts.get("runs.chosen", count));
     keys.setText(changes.hasBoxes() ? texts.get("change.keys.enlarge") : changes.keysHint(stored));
   }

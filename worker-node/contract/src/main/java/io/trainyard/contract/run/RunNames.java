@@ -17,6 +17,8 @@ public final class RunNames {
 
   private static final Pattern OF_SEARCH = Pattern.compile(".*-search-\\d{1,6}( \\d+)?");
 
+  private static final String DETECTOR = "-detector";
+
   private RunNames() {}
 
   /** The next name for a search, such as {@code titanic-search-2}; its trials add their numbers. */
@@ -36,7 +38,12 @@ public final class RunNames {
    * @param names the names of all runs
    */
   public static String next(String dataset, ModelType model, Stream<String> names) {
-    return next(shorten(dataset) + ending(model), 1, names);
+    return next(dataset, model, false, names);
+  }
+
+  /** The same, but a model that finds boxes is called a detector. */
+  public static String next(String dataset, ModelType model, boolean boxes, Stream<String> names) {
+    return next(shorten(dataset) + (boxes ? DETECTOR : ending(model)), 1, names);
   }
 
   /** The name for a copy of a run, such as {@code baseline-2}. */
@@ -48,7 +55,9 @@ public final class RunNames {
   /** Returns whether {@link #next} may have made this name for a run of this type. */
   public static boolean isGenerated(String name, ModelType model) {
     Matcher numbered = NUMBERED.matcher(name);
-    return isOfSearch(name) || (numbered.matches() && numbered.group(1).endsWith(ending(model)));
+    return isOfSearch(name)
+        || (numbered.matches()
+            && Stream.of(ending(model), DETECTOR).anyMatch(numbered.group(1)::endsWith));
   }
 
   private static String ending(ModelType model) {

@@ -15,6 +15,14 @@ class RunNamesTest {
   }
 
   @Test
+  void callsAModelOfBoxesADetector() {
+    String name = RunNames.next("fish", ModelType.MLP, true, Stream.of("fish-detector-1"));
+
+    assertThat(name).isEqualTo("fish-detector-2");
+    assertThat(RunNames.isGenerated(name, ModelType.MLP)).isTrue();
+  }
+
+  @Test
   void numbersTheCopiesOfARun() {
     assertThat(RunNames.ofClone("baseline", Stream.of("baseline"))).isEqualTo("baseline-2");
     assertThat(RunNames.ofClone("baseline-2", Stream.of("baseline", "baseline-2")))

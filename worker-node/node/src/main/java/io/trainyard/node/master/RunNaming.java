@@ -1,7 +1,7 @@
 package io.trainyard.node.master;
 
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunNames;
+import io.trainyard.contract.run.RunSpec;
 import io.trainyard.node.run.RunRegistry;
 import java.util.HashSet;
 import java.util.Objects;
@@ -15,10 +15,15 @@ import java.util.stream.Stream;
 final class RunNaming {
   private final Set<String> reserved = new HashSet<>();
 
-  synchronized String reserve(String dataset, ModelType model, RunRegistry registry) {
+  synchronized String reserve(String dataset, RunSpec spec, RunRegistry registry) {
     Stream<String> known =
         registry.newestFirst().map(run -> run.annotations().name()).filter(Objects::nonNull);
-    String name = RunNames.next(dataset, model, Stream.concat(known, reserved.stream()));
+    String name =
+        RunNames.next(
+            dataset,
+            spec.model(),
+            spec.predictsBoxes() != null,
+            Stream.concat(known, reserved.stream()));
     reserved.add(name);
     return name;
   }

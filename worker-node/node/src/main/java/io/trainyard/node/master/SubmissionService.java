@@ -183,7 +183,7 @@ public final class SubmissionService {
     if (spec.name() != null) {
       return append(event(runId, hash, newRun, spec), since);
     }
-    String name = naming.reserve(newRun.datasetName(), spec.model(), journal.registry());
+    String name = naming.reserve(newRun.datasetName(), spec, journal.registry());
     try {
       return append(event(runId, hash, newRun, spec.withName(name)), since);
     } finally {

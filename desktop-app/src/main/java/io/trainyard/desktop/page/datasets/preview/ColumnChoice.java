@@ -66,9 +66,10 @@ public final class ColumnChoice {
     Map<String, String> fields = options.fields();
     Optional.ofNullable(classColumn(preview)).ifPresent(label -> fields.put("label", label));
     if (kind == LabelKind.BOXES) {
- // Boxes come from annotations, and not from a column.
- fields.remove("label"); }
-fields.put("predict", kind.word());
+      // Boxes come from annotations, and not from a column.
+      fields.remove("label");
+    }
+    fields.put("predict", kind.word());
     return UploadOptions.of(fields);
   }
 

@@ -75,7 +75,10 @@ final class QuestionCard extends VBox {
     String names = classes.stream().limit(NAMED_CLASSES).collect(Collectors.joining(", "));
     int more = classes.size() - NAMED_CLASSES;
     String listed = more > 0 ? texts.get("datasets.moreValues", names, more) : names;
-    String key = label instanceof BoxSet ? "datasets.objectsOf" : label instanceof OneClass ? "datasets.oneOf" : "datasets.anyOf";
-return texts.get(key, classes.size(), listed);
+    String key =
+        label instanceof BoxSet
+            ? "datasets.objectsOf"
+            : label instanceof OneClass ? "datasets.oneOf" : "datasets.anyOf";
+    return texts.get(key, classes.size(), listed);
   }
 }

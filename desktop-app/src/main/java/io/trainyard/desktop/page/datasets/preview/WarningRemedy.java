@@ -31,8 +31,9 @@ public record WarningRemedy(String key, boolean mends, UnaryOperator<UploadOptio
               options -> ColumnChoice.predicting(options, preview, LabelKind.NUMBER);
           case LOOKS_LIKE_TAGS, FILES_LISTED_TWICE ->
               options -> ColumnChoice.predicting(options, preview, LabelKind.TAGS);
-          case BOXES_OFFERED -> options -> ColumnChoice.predicting(options, preview, LabelKind.BOXES);
- case FILES_APART -> options -> with(options, "joinFiles", "true");
+          case BOXES_OFFERED ->
+              options -> ColumnChoice.predicting(options, preview, LabelKind.BOXES);
+          case FILES_APART -> options -> with(options, "joinFiles", "true");
           case LABEL_GUESSED ->
               options ->
                   ColumnChoice.with(
