@@ -1,6 +1,5 @@
 package io.trainyard.data;
 
-import io.trainyard.data.picture.BoxFolderReader;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ForecastPreparation;
@@ -18,6 +17,7 @@ import io.trainyard.data.forecast.ForecastData;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
+import io.trainyard.data.picture.BoxFolderReader;
 import io.trainyard.data.picture.ParquetPictureReader;
 import io.trainyard.data.picture.PictureData;
 import io.trainyard.data.picture.PictureFolderReader;
@@ -69,7 +69,7 @@ public final class DataKinds {
 
   static DataReader readerOf(Upload upload) throws IOException {
     DataReader asked = new BoxFolderReader();
- return asked.recognises(upload) ? asked : readerOf(upload, READERS);
+    return asked.recognises(upload) ? asked : readerOf(upload, READERS);
   }
 
   private static DataReader readerOf(Upload upload, List<DataReader> readers) throws IOException {

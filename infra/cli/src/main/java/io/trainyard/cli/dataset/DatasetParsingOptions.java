@@ -24,7 +24,7 @@ final class DatasetParsingOptions {
 
   @Option(
       names = "--predict",
-      paramLabel = "classes|number|tags",
+      paramLabel = "classes|number|tags|boxes",
       descriptionKey = "reading.predict")
   private @Nullable String predict;
 

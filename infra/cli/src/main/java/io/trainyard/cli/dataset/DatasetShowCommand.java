@@ -5,6 +5,7 @@ import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.OneNumber;
 import picocli.CommandLine.Command;
@@ -77,11 +78,14 @@ public final class DatasetShowCommand extends ClusterCommand {
         QuantityFormat.count(view.items())
             + ", each with "
             + item
-            + (label instanceof OneNumber
+            + (label instanceof OneNumber || label instanceof BoxSet
                 ? ""
                 : "; " + view.classes() + " " + label.kind().word()));
     if (label instanceof OneNumber number) {
       line("label", DatasetText.numberLabel(number.column(), number.scale()));
+    }
+    if (label instanceof BoxSet boxes) {
+      line("boxes", DatasetText.boxes(boxes, view.classItems()));
     }
     if (texts) {
       line("texts", DatasetText.learnedAsText(view.textColumns()));

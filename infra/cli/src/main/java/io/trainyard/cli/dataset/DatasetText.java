@@ -9,10 +9,12 @@ import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.VersionChanges;
 import io.trainyard.contract.dataset.VersionInfo;
 import io.trainyard.contract.internal.kind.DatasetKind;
+import io.trainyard.contract.internal.label.BoxSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -118,5 +120,19 @@ public final class DatasetText {
             Words.amount(label.levels().lowest()),
             Words.amount(label.levels().highest()),
             Words.amount(label.median()));
+  }
+
+  /** Returns a text such as {@code 1,200 of 2 classes, read as COCO: fish 1,000, shark 200}. */
+  static String boxes(BoxSet label, List<Long> counts) {
+    List<String> classes =
+        IntStream.range(0, counts.size())
+            .mapToObj(i -> label.names().get(i) + " " + QuantityFormat.count(counts.get(i)))
+            .toList();
+    return "%s of %s, read as %s: %s"
+        .formatted(
+            QuantityFormat.count(counts.stream().mapToLong(Long::longValue).sum()),
+            classes.size() == 1 ? "1 class" : classes.size() + " classes",
+            label.source().format(),
+            Words.some(classes, UploadSummaryText.CLASSES_SHOWN));
   }
 }

@@ -7,6 +7,7 @@ import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.internal.kind.DatasetKind;
+import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.OneNumber;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 final class UploadSummaryText {
   static final int LABEL_WIDTH = 9;
 
-  private static final int CLASSES_SHOWN = 20;
+  static final int CLASSES_SHOWN = 20;
   private static final int COLUMNS_SHOWN = 8;
   private static final int VALUES_SHOWN = 3;
 
@@ -62,6 +63,10 @@ final class UploadSummaryText {
     LabelType label = LabelType.of(preview);
     if (label instanceof OneNumber number) {
       add("label", DatasetText.numberLabel(number.column(), number.scale()));
+    } else if (label instanceof BoxSet boxes) {
+      add(
+          "boxes",
+          DatasetText.boxes(boxes, preview.balance().stream().map(ClassCount::items).toList()));
     } else {
       add(label.kind().word(), classes());
     }

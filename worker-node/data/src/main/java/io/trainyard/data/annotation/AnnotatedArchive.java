@@ -1,30 +1,35 @@
 package io.trainyard.data.annotation;
 
-import java.util.List;
-import io.trainyard.data.staging.DatasetFaults;
-import io.trainyard.data.archive.UntrustedZipFile;
-import java.util.Set;
-import io.trainyard.contract.detection.BoxLabel;
-import java.util.ArrayList;
-import io.trainyard.data.staging.NamingNotes;
-import java.nio.file.Path;
-import io.trainyard.contract.internal.label.BoxRefusal;
-import java.util.function.Function;
-import io.trainyard.data.detection.Shares;
-import java.util.Optional;
-import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.item.Split;
-import io.trainyard.data.archive.ArchivePath;
-import java.io.IOException;
-import org.apache.commons.io.function.IOFunction;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.detection.BoxLabel;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.BoxRefusal;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.detection.Shares;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.staging.DatasetFaults;
+import io.trainyard.data.staging.NamingNotes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.zip.ZipEntry;
+import org.apache.commons.io.function.IOFunction;
 
 /** The pictures of an untrusted archive with their boxes, in the format that has the most. */
 public final class AnnotatedArchive {
   /** Of formats with equally many pictures, the first one counts. */
   private static final List<IOFunction<AnnotationFiles, Annotations>> FORMATS =
-      List.of(CocoFile::readAll, VocFile::readAll, CvatFile::readAll, YoloFiles::readAll, BoxTable::readAll);
+      List.of(
+          CocoFile::readAll,
+          VocFile::readAll,
+          CvatFile::readAll,
+          YoloFiles::readAll,
+          BoxTable::readAll);
 
   private static final int MAX_NAMED = 3;
 
@@ -57,8 +62,16 @@ public final class AnnotatedArchive {
     }
     obstacle =
         obstacle
-            .or(() -> read.notes.first(ImportNote.ANNOTATIONS_WITHOUT_PICTURE).map(BoxRefusal.UNMATCHED::of))
-            .or(() -> read.faults.stream().findFirst().map(fault -> BoxRefusal.UNREADABLE.of(fault.file(), read.format)));
+            .or(
+                () ->
+                    read.notes
+                        .first(ImportNote.ANNOTATIONS_WITHOUT_PICTURE)
+                        .map(BoxRefusal.UNMATCHED::of))
+            .or(
+                () ->
+                    read.faults.stream()
+                        .findFirst()
+                        .map(fault -> BoxRefusal.UNREADABLE.of(fault.file(), read.format)));
   }
 
   public BoxLabel label() {
@@ -99,7 +112,9 @@ public final class AnnotatedArchive {
           }
         });
     taken.faults.forEach(faults::add);
-    notes.add(ImportNote.BOXES_READ.sentence(taken.format, pictures.get(0).annotation.file.toString()));
+    notes.add(
+        ImportNote.BOXES_READ.sentence(
+            taken.format, CountedNotes.shown(pictures.get(0).annotation.file.whole())));
     NamingNotes.of(ImportNote.BOX_FORMATS_UNUSED, unused, MAX_NAMED).ifPresent(notes::add);
     notes.addAll(taken.notes.sentences());
     return pictures;

@@ -1,9 +1,10 @@
 package io.trainyard.data.annotation;
 
 import io.trainyard.data.archive.ArchivePath;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.DoubleStream;
-import java.util.ArrayList;
+
 /** What one file says about one picture. Its reader adds the boxes. */
 public final class Annotation {
   /** Tools round fractions, and let boxes reach a little over the edge. */

@@ -1,22 +1,22 @@
 package io.trainyard.data.annotation;
 
-import java.util.stream.Stream;
-import java.io.IOException;
-import java.util.Map;
-import java.util.List;
-import org.apache.commons.io.input.BoundedInputStream;
+import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.UntrustedZipFile;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import java.io.InputStream;
-import java.util.Objects;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.regex.Pattern;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
-import io.trainyard.data.archive.ArchivePath;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
+import org.apache.commons.io.input.BoundedInputStream;
 
 /** The pictures and other files of an untrusted archive. Limits what is read of the others. */
 final class AnnotationFiles {
@@ -35,7 +35,8 @@ final class AnnotationFiles {
   /** For files that are unpacked meanwhile. */
   final Path folder;
 
-  private final Map<ArchivePath, ZipEntry> others = new TreeMap<>(Comparator.comparing(ArchivePath::whole));
+  private final Map<ArchivePath, ZipEntry> others =
+      new TreeMap<>(Comparator.comparing(ArchivePath::whole));
   private final UntrustedZipFile zip;
   private long room = 2 * MAX_BYTES;
 

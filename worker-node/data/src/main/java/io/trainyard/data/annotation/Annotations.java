@@ -1,26 +1,26 @@
 package io.trainyard.data.annotation;
 
-import io.trainyard.contract.dataset.DatasetFault;
-import java.util.List;
-import java.util.LinkedHashSet;
-import java.util.Set;
-import org.apache.commons.io.function.IOConsumer;
-import java.util.ArrayList;
-import java.io.IOException;
-import java.util.Map;
-import io.trainyard.data.staging.DatasetErrors;
-import io.trainyard.contract.internal.label.BoxRefusal;
-import io.trainyard.contract.error.ReasonCode;
-import java.util.HashMap;
-import io.trainyard.data.archive.SplitName;
-import java.util.Optional;
-import io.trainyard.data.staging.ClassNumbering;
-import java.io.EOFException;
-import io.trainyard.data.archive.ArchivePath;
-import io.trainyard.contract.dataset.ImportNote;
 import com.fasterxml.jackson.core.JacksonException;
+import io.trainyard.contract.dataset.DatasetFault;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.label.BoxRefusal;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.SplitName;
+import io.trainyard.data.staging.ClassNumbering;
+import io.trainyard.data.staging.DatasetErrors;
 import java.io.CharConversionException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.zip.ZipException;
+import org.apache.commons.io.function.IOConsumer;
 
 /** The annotations of an archive in one format, as its reader finds them. Not thread-safe. */
 final class Annotations {
@@ -53,9 +53,15 @@ final class Annotations {
       try {
         reader.accept(path);
       } catch (AnnotationFiles.TooLargeException e) {
-        faults.add(DatasetFault.ofFile(path.toString(), ImportNote.FAULT_ANNOTATION_TOO_LARGE.sentence()));
-      } catch (MalformedAnnotationException | JacksonException | CharConversionException | ZipException | EOFException e) {
-        faults.add(DatasetFault.ofFile(path.toString(), ImportNote.FAULT_NO_ANNOTATION.sentence(format)));
+        faults.add(
+            DatasetFault.ofFile(path.toString(), ImportNote.FAULT_ANNOTATION_TOO_LARGE.sentence()));
+      } catch (MalformedAnnotationException
+          | JacksonException
+          | CharConversionException
+          | ZipException
+          | EOFException e) {
+        faults.add(
+            DatasetFault.ofFile(path.toString(), ImportNote.FAULT_NO_ANNOTATION.sentence(format)));
       }
     }
   }
@@ -97,7 +103,8 @@ final class Annotations {
       notes.add(ImportNote.BOXES_WITHOUT_CLASS, annotation.file.whole());
       name = UNNAMED;
     }
-    annotation.boxes.add(new DrawnBox(names.computeIfAbsent(name, same -> same), box.bounds(), box.crowd()));
+    annotation.boxes.add(
+        new DrawnBox(names.computeIfAbsent(name, same -> same), box.bounds(), box.crowd()));
     if (names.size() > ClassNumbering.MAX_CLASSES) {
       throw DatasetErrors.invalidFile(ReasonCode.TOO_MANY_CLASSES, ClassNumbering.MAX_CLASSES);
     }

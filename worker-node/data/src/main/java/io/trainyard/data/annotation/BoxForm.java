@@ -1,14 +1,20 @@
 package io.trainyard.data.annotation;
 
-import java.util.List;
-import java.util.stream.Stream;
-import java.util.Locale;
 import io.trainyard.contract.detection.BoundingBox;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
 /** What the four numbers of a box stand for. */
 public enum BoxForm {
   /** Left, top, right and bottom. */
-  CORNERS("xmin ymin xmax ymax", "minx miny maxx maxy", "x1 y1 x2 y2", "x0 y0 x1 y1", "left top right bottom"),
+  CORNERS(
+      "xmin ymin xmax ymax",
+      "minx miny maxx maxy",
+      "x1 y1 x2 y2",
+      "x0 y0 x1 y1",
+      "left top right bottom"),
   /** Left, top, width and height. */
   CORNER_AND_SIZE("x y w h", "xmin ymin w h", "left top w h"),
   /** The centre, width and height. */

@@ -1,22 +1,24 @@
 package io.trainyard.data.annotation;
 
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.error.ErrorCode;
-import java.util.stream.IntStream;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.data.archive.ArchivePath;
-import java.util.List;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.Files;
-import java.util.stream.Stream;
-import java.util.regex.MatchResult;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Path;
 import io.trainyard.data.staging.DatasetFile;
 import io.trainyard.data.table.predict.TableRows;
-import java.util.regex.Pattern;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Optional;
-import io.trainyard.contract.internal.file.PatientFiles;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Reads a CSV table with a row for each box, or one of Label Studio with a row for each picture. A
  * row without a box is a picture without objects.
@@ -25,7 +27,9 @@ final class BoxTable {
   /** A name, four coordinates and a class, as RetinaNet takes them without a header. */
   private static final List<String> UNNAMED = List.of("1", "2", "3", "4", "5", "6");
 
-  private static final List<String> RETINANET = List.of("file", "xmin", "ymin", "xmax", "ymax", "class");
+  private static final List<String> RETINANET =
+      List.of("file", "xmin", "ymin", "xmax", "ymax", "class");
+  private static final int MAX_TABLES = 1000;
   private static final String BOX_CELL = "bbox|boundingbox";
   private static final Pattern NUMBER = Pattern.compile("-?[\\d.]+(e-?\\d+)?");
 
@@ -36,24 +40,38 @@ final class BoxTable {
   private final int label;
   private final int width;
   private final int height;
-  private String written = "\n";
+  private @Nullable String written;
   private Optional<Annotation> picture = Optional.empty();
 
   private BoxTable(Annotations all, ArchivePath file, List<String> header) {
     this.all = all;
     this.file = file;
-    this.columns = header.equals(UNNAMED) ? RETINANET : header.stream().map(BoxForm::plain).toList();
-    this.name = Math.max(0, find("(image|img)?(file(name|path)?|path)", "(image|img|picture|photo|frame)(name|url)?", "(image|img|file)id"));
-    this.label = find("(class|label|category)name", "class|label|category", "(class|label|category).*", ".*(class|label|type)|species|object|name");
+    this.columns =
+        header.equals(UNNAMED) ? RETINANET : header.stream().map(BoxForm::plain).toList();
+    this.name =
+        Math.max(
+            0,
+            find(
+                "(image|img)?(file(name|path)?|path)",
+                "(image|img|picture|photo|frame)(name|url)?",
+                "(image|img|file)id"));
+    this.label =
+        find(
+            "(class|label|category)name",
+            "class|label|category",
+            "(class|label|category).*",
+            ".*(class|label|type)|species|object|name");
     // Beside a single corner, width and height are those of the box.
-    boolean ofPicture = find(BOX_CELL) >= 0 || BoxForm.CORNERS.columns().anyMatch(columns::containsAll);
+    boolean ofPicture =
+        find(BOX_CELL) >= 0 || BoxForm.CORNERS.columns().anyMatch(columns::containsAll);
     this.width = find("(image|img)w", ofPicture ? "w" : "imagew");
     this.height = find("(image|img)h", ofPicture ? "h" : "imageh");
   }
 
   static Annotations readAll(AnnotationFiles files) throws IOException {
     Annotations all = new Annotations("CSV", files);
-    all.read(files.named(".*\\.[ct]sv").stream().limit(1000).toList(), file -> read(file, all));
+    all.read(
+        files.named(".*\\.[ct]sv").stream().limit(MAX_TABLES).toList(), file -> read(file, all));
     return all;
   }
 
@@ -90,10 +108,15 @@ final class BoxTable {
       }
     }
     int cell = find(BOX_CELL);
-    if (cell >= 0) {
-      rows.forEach(row -> add(row, BoxForm.CORNER_AND_SIZE, NUMBER.matcher(row.get(cell)).results().map(MatchResult::group).toList()));
-    } else if (LabelStudioRegions.areIn(rows)) {
+    if (LabelStudioRegions.areIn(rows)) {
       rows.forEach(row -> LabelStudioRegions.add(row, pictureOf(row), all));
+    } else if (cell >= 0) {
+      rows.forEach(
+          row ->
+              add(
+                  row,
+                  BoxForm.CORNER_AND_SIZE,
+                  NUMBER.matcher(row.get(cell)).results().map(MatchResult::group).toList()));
     }
   }
 
@@ -101,7 +124,10 @@ final class BoxTable {
     Annotation annotation = pictureOf(row).orElse(null);
     if (annotation != null && !cells.stream().allMatch(String::isBlank)) {
       annotation.sized(DrawnBox.number(cell(row, width)), DrawnBox.number(cell(row, height)));
-      all.add(annotation, new DrawnBox(cell(row, label), form.of(cells.stream().mapToDouble(DrawnBox::number).toArray())));
+      all.add(
+          annotation,
+          new DrawnBox(
+              cell(row, label), form.of(cells.stream().mapToDouble(DrawnBox::number).toArray())));
     }
   }
 
@@ -109,7 +135,7 @@ final class BoxTable {
   private Optional<Annotation> pictureOf(List<String> row) {
     if (!row.get(name).equals(written)) {
       written = row.get(name);
-      picture = all.of(written, file);
+      picture = all.of(row.get(name), file);
     }
     return picture;
   }
@@ -122,7 +148,11 @@ final class BoxTable {
   private int find(String... expressions) {
     return Stream.of(expressions)
         .map(Pattern::compile)
-        .flatMap(wanted -> IntStream.range(0, columns.size()).filter(at -> wanted.matcher(columns.get(at)).matches()).boxed())
+        .flatMap(
+            wanted ->
+                IntStream.range(0, columns.size())
+                    .filter(at -> wanted.matcher(columns.get(at)).matches())
+                    .boxed())
         .findFirst()
         .orElse(-1);
   }

@@ -1,24 +1,33 @@
 package io.trainyard.data.annotation;
 
-import io.trainyard.data.archive.ArchivePath;
-import java.io.IOException;
-import io.trainyard.contract.dataset.ImportNote;
-import java.util.Map;
-import java.util.List;
-import java.util.Set;
-import io.trainyard.data.staging.ClassNumbering;
-import java.util.ArrayList;
-import java.io.InputStream;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
-import org.apache.commons.lang3.StringUtils;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.staging.ClassNumbering;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.commons.lang3.StringUtils;
 
 /** Reads one JSON file of COCO, whose three lists may come in any order. */
 final class CocoFile {
   private static final Set<String> FIELDS =
-      Set.of("id", "name", "file_name", "width", "height", "image_id", "category_id", "bbox", "iscrowd");
+      Set.of(
+          "id",
+          "name",
+          "file_name",
+          "width",
+          "height",
+          "image_id",
+          "category_id",
+          "bbox",
+          "iscrowd");
   private static final int MAX_ID_LENGTH = 40;
 
   private final List<Image> images = new ArrayList<>();
@@ -62,7 +71,12 @@ final class CocoFile {
   private void add(String list, JsonFields entry) {
     switch (list) {
       case "images" ->
-          images.add(new Image(id(entry, "id"), entry.text("file_name"), entry.number("width"), entry.number("height")));
+          images.add(
+              new Image(
+                  id(entry, "id"),
+                  entry.text("file_name"),
+                  entry.number("width"),
+                  entry.number("height")));
       case "categories" -> categories.put(id(entry, "id"), entry.text("name").strip());
       case "annotations" -> {
         double[] numbers = entry.numbers("bbox");
@@ -70,7 +84,8 @@ final class CocoFile {
         boolean crowd = entry.text("iscrowd").matches("1|true");
         boxes
             .computeIfAbsent(id(entry, "image_id"), image -> new ArrayList<>())
-            .add(new DrawnBox(id(entry, "category_id"), BoxForm.CORNER_AND_SIZE.of(numbers), crowd));
+            .add(
+                new DrawnBox(id(entry, "category_id"), BoxForm.CORNER_AND_SIZE.of(numbers), crowd));
       }
       default -> {
         return;
@@ -90,7 +105,9 @@ final class CocoFile {
       if (!categories.containsKey(box.name())) {
         all.notes.add(ImportNote.CLASS_NAMES_MISSING, annotation.file.whole());
       }
-      all.add(annotation, new DrawnBox(categories.getOrDefault(box.name(), box.name()), box.bounds(), box.crowd()));
+      all.add(
+          annotation,
+          new DrawnBox(categories.getOrDefault(box.name(), box.name()), box.bounds(), box.crowd()));
     }
   }
 }

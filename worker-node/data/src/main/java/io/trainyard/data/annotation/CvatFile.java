@@ -1,13 +1,14 @@
 package io.trainyard.data.annotation;
 
-import java.util.function.ToDoubleFunction;
-import java.util.regex.Pattern;
 import io.trainyard.contract.detection.BoundingBox;
-import java.util.Optional;
 import io.trainyard.data.archive.ArchivePath;
-import java.util.stream.Stream;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /** Reads the XML file that CVAT exports as "CVAT for images". */
 final class CvatFile implements XmlElements.Visitor {
   private static final Pattern SEPARATOR = Pattern.compile("[,;]");
@@ -23,7 +24,9 @@ final class CvatFile implements XmlElements.Visitor {
 
   static Annotations readAll(AnnotationFiles files) throws IOException {
     Annotations all = new Annotations("CVAT XML", files);
-    all.read(files.named(".*\\.xml"), file -> XmlElements.read(files, file, "annotations", new CvatFile(all, file)));
+    all.read(
+        files.named(".*\\.xml"),
+        file -> XmlElements.read(files, file, "annotations", new CvatFile(all, file)));
     return all;
   }
 
@@ -34,15 +37,24 @@ final class CvatFile implements XmlElements.Visitor {
       case "/annotations/image" ->
           picture =
               all.of(attributes.apply("name"), file)
-                  .map(own -> own.sized(number.applyAsDouble("width"), number.applyAsDouble("height")));
+                  .map(
+                      own ->
+                          own.sized(number.applyAsDouble("width"), number.applyAsDouble("height")));
       case "/annotations/image/box" -> {
-        BoundingBox box = BoxForm.CORNERS.of(Stream.of("xtl", "ytl", "xbr", "ybr").mapToDouble(number).toArray());
+        BoundingBox box =
+            BoxForm.CORNERS.of(Stream.of("xtl", "ytl", "xbr", "ybr").mapToDouble(number).toArray());
         double x = box.xmin() + box.width() / 2;
         double y = box.ymin() + box.height() / 2;
         add(attributes, DrawnBox.aroundTurned(box, number.applyAsDouble("rotation"), x, y));
       }
       case "/annotations/image/polygon" ->
-          add(attributes, DrawnBox.around(SEPARATOR.splitAsStream(attributes.apply("points")).mapToDouble(DrawnBox::number).toArray()));
+          add(
+              attributes,
+              DrawnBox.around(
+                  SEPARATOR
+                      .splitAsStream(attributes.apply("points"))
+                      .mapToDouble(DrawnBox::number)
+                      .toArray()));
       default -> {}
     }
   }

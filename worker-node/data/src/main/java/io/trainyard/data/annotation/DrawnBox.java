@@ -1,11 +1,11 @@
 package io.trainyard.data.annotation;
 
-import org.apache.commons.lang3.math.NumberUtils;
 import io.trainyard.contract.detection.BoundingBox;
-import org.jspecify.annotations.Nullable;
 import java.awt.geom.AffineTransform;
 import java.awt.geom.Rectangle2D;
 import java.util.DoubleSummaryStatistics;
+import org.apache.commons.lang3.math.NumberUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A box as an annotation has it, in the unit of its file. Its numbers may be NaN.

@@ -1,17 +1,17 @@
 package io.trainyard.data.annotation;
 
-import java.util.ArrayList;
-import java.io.IOException;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.function.Consumer;
-import org.apache.commons.lang3.StringUtils;
-import java.util.List;
-import java.util.Set;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * Some fields of a JSON object, each as the list of the plain values in it. All other fields are
@@ -28,7 +28,8 @@ record JsonFields(Map<String, List<String>> fields) {
   private static final int MAX_LENGTH = 300;
 
   /** Visits the objects of the array that the parser is at, or skips any other value. */
-  static void forEach(JsonParser parser, Set<String> wanted, Consumer<JsonFields> visitor) throws IOException {
+  static void forEach(JsonParser parser, Set<String> wanted, Consumer<JsonFields> visitor)
+      throws IOException {
     if (!parser.isExpectedStartArrayToken()) {
       parser.skipChildren();
       return;

@@ -1,22 +1,22 @@
 package io.trainyard.data.annotation;
 
-import org.apache.commons.lang3.StringUtils;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.SplitName;
+import io.trainyard.data.item.Split;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
-import io.trainyard.data.archive.ArchivePath;
-import java.util.List;
-import io.trainyard.data.item.Split;
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.regex.Pattern;
-import io.trainyard.data.archive.SplitName;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.net.URLDecoder;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * Finds the picture that an annotation means, which often has a path of another computer. The name
@@ -55,7 +55,9 @@ final class PictureIndex {
     }
     Optional<Match> match = best(parse(written), annotation);
     return match.isEmpty() && ESCAPED.matcher(written).matches()
-        ? best(parse(URLDecoder.decode(written.replace("+", "%2B"), StandardCharsets.UTF_8)), annotation)
+        ? best(
+            parse(URLDecoder.decode(written.replace("+", "%2B"), StandardCharsets.UTF_8)),
+            annotation)
         : match;
   }
 
@@ -73,15 +75,21 @@ final class PictureIndex {
     }
     List<Match> ranked =
         candidates.stream()
-            .map(picture -> new Match(picture, fit(picture, written, annotation), isForeign(written, picture)))
+            .map(
+                picture ->
+                    new Match(
+                        picture, fit(picture, written, annotation), isForeign(written, picture)))
             .sorted(Comparator.comparingInt(Match::fit).reversed())
             .toList();
-    return Optional.of(ranked.get(0)).filter(first -> ranked.size() == 1 || ranked.get(1).fit < first.fit);
+    return Optional.of(ranked.get(0))
+        .filter(first -> ranked.size() == 1 || ranked.get(1).fit < first.fit);
   }
 
   private static int fit(ArchivePath picture, ArchivePath written, ArchivePath annotation) {
-    Optional<Split> split = SplitName.of(annotation.file()).filter(any -> !key(annotation).equals(key(picture)));
-    boolean sameSplit = split.isPresent() && picture.folders().stream().map(SplitName::of).anyMatch(split::equals);
+    Optional<Split> split =
+        SplitName.of(annotation.file()).filter(any -> !key(annotation).equals(key(picture)));
+    boolean sameSplit =
+        split.isPresent() && picture.folders().stream().map(SplitName::of).anyMatch(split::equals);
     long shared = picture.folders().stream().filter(annotation.folders()::contains).count();
     return 1000 * commonEnd(picture.folders(), written.folders())
         + 10 * (int) (shared + (sameSplit ? 1 : 0))
@@ -107,17 +115,22 @@ final class PictureIndex {
   private static ArchivePath parse(String written) {
     String path = Normalizer.normalize(written.strip(), Normalizer.Form.NFC).replace("?d=", "/");
     List<String> parts =
-        Stream.of(StringUtils.split(path.contains("://") ? StringUtils.substringBefore(path, '?') : path, "/\\"))
+        Stream.of(
+                StringUtils.split(
+                    path.contains("://") ? StringUtils.substringBefore(path, '?') : path, "/\\"))
             .filter(part -> !part.equals("."))
             .toList();
     int last = parts.size() - 1;
-    return last < 0 ? new ArchivePath(parts, "") : new ArchivePath(parts.subList(0, last), parts.get(last));
+    return last < 0
+        ? new ArchivePath(parts, "")
+        : new ArchivePath(parts.subList(0, last), parts.get(last));
   }
 
   /** The lists of Pascal VOC have no endings, although their names may have dots. */
   private static String key(ArchivePath path) {
     boolean ending = path.hasEnding() && (path.isPicture() || path.ending().matches("txt|xml"));
-    return (ending ? StringUtils.substringBeforeLast(path.file(), ".") : path.file()).toLowerCase(Locale.ROOT);
+    return (ending ? StringUtils.substringBeforeLast(path.file(), ".") : path.file())
+        .toLowerCase(Locale.ROOT);
   }
 
   private static String plain(ArchivePath path) {

@@ -1,31 +1,32 @@
 package io.trainyard.data.annotation;
 
-import io.trainyard.data.item.LabelCodec;
-import java.util.Map;
-import io.trainyard.contract.internal.label.BoxRefusal;
-import io.trainyard.data.detection.Shares;
-import io.trainyard.contract.internal.label.PictureBoxes;
-import io.trainyard.data.staging.ClassCounts;
-import io.trainyard.data.staging.ParsedDataset;
-import io.trainyard.data.picture.file.UnreadablePictureException;
-import io.trainyard.data.staging.ClassNumbering;
-import java.util.EnumMap;
-import io.trainyard.data.staging.NamingNotes;
-import io.trainyard.contract.internal.label.ClassBox;
 import io.trainyard.contract.codec.Words;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import java.util.Optional;
-import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.contract.dataset.ImportNote;
-import java.util.List;
-import java.util.LinkedHashSet;
-import io.trainyard.data.item.Split;
-import java.util.Set;
-import java.util.stream.Stream;
+import io.trainyard.contract.detection.BoundingBox;
+import io.trainyard.contract.internal.label.BoxRefusal;
+import io.trainyard.contract.internal.label.ClassBox;
+import io.trainyard.contract.internal.label.PictureBoxes;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.picture.file.UnreadablePictureException;
+import io.trainyard.data.staging.ClassCounts;
+import io.trainyard.data.staging.ClassNumbering;
+import io.trainyard.data.staging.NamingNotes;
+import io.trainyard.data.staging.ParsedDataset;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /**
  * The boxes of staged pictures. A reader stages all pictures in one class, and lets this replace
  * the labels of the result. One thread adds.
@@ -63,11 +64,19 @@ public final class StagedBoxes {
    * @param place where the picture lies in the item
    * @throws UnreadablePictureException if the picture is to be left out
    */
-  public void add(Split split, String name, Annotation annotation, UprightSize size, BoundingBox place) throws UnreadablePictureException {
+  public void add(
+      Split split, String name, Annotation annotation, UprightSize size, BoundingBox place)
+      throws UnreadablePictureException {
     List<ClassBox> boxes =
-        new UprightBoxes(notes).of(annotation, size, name).stream()
-            .map(box -> new ClassBox(numbering.numberOf(box.name()), 1, box.bounds().mapped(BoundingBox.WHOLE, place)))
-            .toList();
+        new UprightBoxes(notes)
+            .of(annotation, size, name).stream()
+                .map(
+                    box ->
+                        new ClassBox(
+                            numbering.numberOf(box.name()),
+                            1,
+                            box.bounds().mapped(BoundingBox.WHOLE, place)))
+                .toList();
     part(split).add(new PictureBoxes(place, boxes));
   }
 
@@ -77,11 +86,14 @@ public final class StagedBoxes {
       throw BoxRefusal.NONE_TO_TRAIN.of();
     }
     int[] positions = numbering.sortedPositions();
-    int values = PictureBoxes.valuesFor(all().mapToInt(label -> label.boxes().size()).max().orElseThrow());
+    int values =
+        PictureBoxes.valuesFor(all().mapToInt(label -> label.boxes().size()).max().orElseThrow());
     ClassCounts balance =
         staged.count(
             numbering.sortedNames(),
-            (split, item) -> part(split).get(item).boxes().stream().mapToInt(box -> positions[box.classIndex()]));
+            (split, item) ->
+                part(split).get(item).boxes().stream()
+                    .mapToInt(box -> positions[box.classIndex()]));
     return staged.relabelled(
         balance,
         new LabelCodec.Floats(values),
@@ -92,17 +104,27 @@ public final class StagedBoxes {
   private static PictureBoxes sorted(PictureBoxes label, int[] positions) {
     return new PictureBoxes(
         label.picture(),
-        label.boxes().stream().map(box -> new ClassBox(positions[box.classIndex()], 1, box.bounds())).toList());
+        label.boxes().stream()
+            .map(box -> new ClassBox(positions[box.classIndex()], 1, box.bounds()))
+            .toList());
   }
 
   private List<String> warnings(ClassCounts balance, ItemShape item) {
     List<String> warnings = new ArrayList<>(notes.sentences());
     warnings.addAll(numbering.warnings());
-    Set<String> used = balance.names().stream().map(ClassNumbering::key).collect(Collectors.toSet());
-    List<String> unused = declared.stream().filter(name -> !used.contains(ClassNumbering.key(name))).map(Words::printable).toList();
+    Set<String> used =
+        balance.names().stream().map(ClassNumbering::key).collect(Collectors.toSet());
+    List<String> unused =
+        declared.stream()
+            .filter(name -> !used.contains(ClassNumbering.key(name)))
+            .map(Words::printable)
+            .toList();
     NamingNotes.of(ImportNote.CLASSES_WITHOUT_BOXES, unused, MAX_NAMED).ifPresent(warnings::add);
     List<String> rare =
-        IntStream.range(0, balance.names().size()).filter(at -> balance.training()[at] < FEW_BOXES).mapToObj(balance.names()::get).toList();
+        IntStream.range(0, balance.names().size())
+            .filter(at -> balance.training()[at] < FEW_BOXES)
+            .mapToObj(balance.names()::get)
+            .toList();
     if (!rare.isEmpty()) {
       warnings.add(ImportNote.FEW_BOXES.sentence(FEW_BOXES, Words.some(rare, MAX_NAMED)));
     }
@@ -113,8 +135,14 @@ public final class StagedBoxes {
   private Optional<String> smallObjects(ItemShape item) {
     double area = (double) SMALL_PIXELS * SMALL_PIXELS / item.length(0) / item.length(1);
     long boxes = all().mapToLong(label -> label.boxes().size()).sum();
-    long small = all().flatMap(label -> label.boxes().stream()).filter(box -> box.bounds().area() < area).count();
-    return Optional.of(ImportNote.SMALL_BOXES.sentence(small, boxes, SMALL_PIXELS, item.length(0) + "x" + item.length(1)))
+    long small =
+        all()
+            .flatMap(label -> label.boxes().stream())
+            .filter(box -> box.bounds().area() < area)
+            .count();
+    return Optional.of(
+            ImportNote.SMALL_BOXES.sentence(
+                small, boxes, SMALL_PIXELS, item.length(0) + "x" + item.length(1)))
         .filter(any -> Shares.reaches(small, boxes, MANY_SMALL_PERCENT));
   }
 

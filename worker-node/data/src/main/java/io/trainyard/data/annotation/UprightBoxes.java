@@ -1,13 +1,14 @@
 package io.trainyard.data.annotation;
 
-import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.contract.dataset.ImportNote;
-import java.util.List;
-import java.util.ArrayList;
-import io.trainyard.data.picture.file.ExifOrientation;
+import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.contract.detection.PredictedObjects;
+import io.trainyard.data.picture.file.ExifOrientation;
 import io.trainyard.data.picture.file.UnreadablePictureException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+
 /**
  * Converts the boxes of annotations to fractions of their upright pictures, and notes what it
  * guesses and leaves out. Not thread-safe.
@@ -23,9 +24,11 @@ final class UprightBoxes {
   }
 
   /** Throws if the picture is to be left out. */
-  List<DrawnBox> of(Annotation annotation, UprightSize picture, String name) throws UnreadablePictureException {
+  List<DrawnBox> of(Annotation annotation, UprightSize picture, String name)
+      throws UnreadablePictureException {
     if (annotation.boxes.size() > PredictedObjects.MAX_BOXES) {
-      throw new UnreadablePictureException(ImportNote.FAULT_TOO_MANY_BOXES, PredictedObjects.MAX_BOXES);
+      throw new UnreadablePictureException(
+          ImportNote.FAULT_TOO_MANY_BOXES, PredictedObjects.MAX_BOXES);
     }
     if (annotation.boxes.isEmpty()) {
       notes.add(ImportNote.PICTURES_WITHOUT_OBJECTS, name);
@@ -36,7 +39,8 @@ final class UprightBoxes {
     List<DrawnBox> boxes = new ArrayList<>();
     for (DrawnBox box : annotation.boxes) {
       BoundingBox fractions = box.bounds().mapped(frame, BoundingBox.WHOLE);
-      BoundingBox upright = asStored ? ExifOrientation.upright(fractions, picture.orientation()) : fractions;
+      BoundingBox upright =
+          asStored ? ExifOrientation.upright(fractions, picture.orientation()) : fractions;
       inside(box, upright, picture, name).ifPresent(boxes::add);
     }
     if (boxes.isEmpty()) {
@@ -47,11 +51,14 @@ final class UprightBoxes {
   }
 
   /** Some tools ignore how the camera was held. That shows only if the picture is on its side. */
-  private boolean isDrawnAsStored(Annotation annotation, UprightSize picture, String name) throws UnreadablePictureException {
+  private boolean isDrawnAsStored(Annotation annotation, UprightSize picture, String name)
+      throws UnreadablePictureException {
     boolean swapped =
         annotation.hasSize()
             ? (annotation.width - annotation.height) * (picture.width() - picture.height()) < 0
-            : !annotation.hasFractions() && !fits(annotation, picture) && fits(annotation, picture.swapped());
+            : !annotation.hasFractions()
+                && !fits(annotation, picture)
+                && fits(annotation, picture.swapped());
     if (swapped && ExifOrientation.isSideways(picture.orientation())) {
       notes.add(ImportNote.BOXES_TURNED, name);
       return true;
@@ -66,7 +73,8 @@ final class UprightBoxes {
   }
 
   private static boolean fits(Annotation annotation, UprightSize picture) {
-    return annotation.fitsInto(picture.width() + TOLERATED_PIXELS, picture.height() + TOLERATED_PIXELS);
+    return annotation.fitsInto(
+        picture.width() + TOLERATED_PIXELS, picture.height() + TOLERATED_PIXELS);
   }
 
   /** Returns the whole picture in the unit of the annotation. */
@@ -83,10 +91,12 @@ final class UprightBoxes {
     return new BoundingBox(0, 0, annotation.width, annotation.height);
   }
 
-  private Optional<DrawnBox> inside(DrawnBox box, BoundingBox upright, UprightSize picture, String name) {
+  private Optional<DrawnBox> inside(
+      DrawnBox box, BoundingBox upright, UprightSize picture, String name) {
     BoundingBox clipped = upright.clippedTo(BoundingBox.WHOLE);
     if (box.crowd() || !(clipped.area() > 0)) {
-      ImportNote empty = upright.area() > 0 ? ImportNote.BOXES_OUTSIDE : ImportNote.BOXES_WITHOUT_AREA;
+      ImportNote empty =
+          upright.area() > 0 ? ImportNote.BOXES_OUTSIDE : ImportNote.BOXES_WITHOUT_AREA;
       notes.add(box.crowd() ? ImportNote.BOXES_OF_CROWDS : empty, name);
       return Optional.empty();
     }

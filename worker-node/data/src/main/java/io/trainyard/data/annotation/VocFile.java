@@ -1,20 +1,22 @@
 package io.trainyard.data.annotation;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Objects;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.regex.Pattern;
-import org.apache.commons.lang3.StringUtils;
+import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.data.archive.ArchivePath;
 import java.io.IOException;
-import io.trainyard.contract.detection.BoundingBox;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.apache.commons.lang3.StringUtils;
+
 /** Reads the XML file of one picture in the format of Pascal VOC. */
 final class VocFile implements XmlElements.Visitor {
   private static final String OBJECT = "/annotation/object";
   private static final Pattern WANTED =
-      Pattern.compile("/annotation/(filename|size/(width|height)|object/(name|bndbox/[xy]m(in|ax)))");
+      Pattern.compile(
+          "/annotation/(filename|size/(width|height)|object/(name|bndbox/[xy]m(in|ax)))");
 
   /** By the name of the element. The parts of an object, such as a hand, are not among them. */
   private final Map<String, String> values = new HashMap<>();
@@ -47,7 +49,8 @@ final class VocFile implements XmlElements.Visitor {
     if (WANTED.matcher(path).matches()) {
       values.put(StringUtils.substringAfterLast(path, '/'), text);
     } else if (path.equals(OBJECT)) {
-      BoundingBox bounds = BoxForm.CORNERS.of(take("xmin"), take("ymin"), take("xmax"), take("ymax"));
+      BoundingBox bounds =
+          BoxForm.CORNERS.of(take("xmin"), take("ymin"), take("xmax"), take("ymax"));
       boxes.add(new DrawnBox(Objects.requireNonNullElse(values.remove("name"), ""), bounds));
       Annotations.checkCount(boxes.size());
     }

@@ -1,19 +1,19 @@
 package io.trainyard.data.annotation;
 
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.util.function.UnaryOperator;
-import java.nio.charset.StandardCharsets;
-import java.io.InputStream;
-import java.util.Objects;
-import java.io.Reader;
-import org.apache.commons.lang3.StringUtils;
 import io.trainyard.data.archive.ArchivePath;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import javax.xml.stream.XMLInputFactory;
-import org.apache.commons.io.input.BOMInputStream;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import org.apache.commons.io.input.BOMInputStream;
+import org.apache.commons.lang3.StringUtils;
 
 /** Visits the elements of an untrusted XML file in turn. Entities of its own are never resolved. */
 final class XmlElements {
@@ -30,21 +30,25 @@ final class XmlElements {
   private XmlElements() {}
 
   /** Reads nothing of a file with another root. */
-  static void read(AnnotationFiles files, ArchivePath file, String root, Visitor visitor) throws IOException {
+  static void read(AnnotationFiles files, ArchivePath file, String root, Visitor visitor)
+      throws IOException {
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     factory.setProperty("jdk.xml.maxElementDepth", MAX_DEPTH);
     // With a stream, the parser would fail at a path in the code page of Windows, and print that.
     try (InputStream in = files.open(file)) {
-      Reader text = new InputStreamReader(BOMInputStream.builder().setInputStream(in).get(), StandardCharsets.UTF_8);
+      Reader text =
+          new InputStreamReader(
+              BOMInputStream.builder().setInputStream(in).get(), StandardCharsets.UTF_8);
       visit(factory.createXMLStreamReader(text), "/" + root, visitor);
     } catch (XMLStreamException e) {
       throw new MalformedAnnotationException("no XML", e);
     }
   }
 
-  private static void visit(XMLStreamReader xml, String root, Visitor visitor) throws XMLStreamException {
+  private static void visit(XMLStreamReader xml, String root, Visitor visitor)
+      throws XMLStreamException {
     String path = "";
     String text = "";
     while (xml.hasNext() && (path.isEmpty() || path.equals(root) || path.startsWith(root + "/"))) {
@@ -52,7 +56,8 @@ final class XmlElements {
       if (event == XMLStreamConstants.START_ELEMENT) {
         path += "/" + xml.getLocalName();
         text = "";
-        visitor.start(path, name -> Objects.requireNonNullElse(xml.getAttributeValue(null, name), ""));
+        visitor.start(
+            path, name -> Objects.requireNonNullElse(xml.getAttributeValue(null, name), ""));
       } else if (event == XMLStreamConstants.END_ELEMENT) {
         visitor.end(path, text.strip());
         path = path.substring(0, path.lastIndexOf('/'));

@@ -1,15 +1,16 @@
 package io.trainyard.data.annotation;
 
-import java.util.regex.Pattern;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.data.archive.ArchivePath;
-import io.trainyard.contract.dataset.ImportNote;
-import java.util.Arrays;
-import java.util.List;
 import java.io.IOException;
-import java.util.Map;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
 /**
  * Reads YOLO's text file of each picture. A line is the number of a class, and the centre and size
  * of a box or the points of a polygon, as fractions of the picture.
@@ -28,7 +29,9 @@ final class YoloFiles {
 
   static Annotations readAll(AnnotationFiles files) throws IOException {
     YoloFiles yolo = new YoloFiles(new Annotations("YOLO", files));
-    yolo.all.read(files.named(YoloNames.FILES).stream().limit(MAX_NAME_FILES).toList(), file -> yolo.lists.put(file, YoloNames.read(files, file)));
+    yolo.all.read(
+        files.named(YoloNames.FILES).stream().limit(MAX_NAME_FILES).toList(),
+        file -> yolo.lists.put(file, YoloNames.read(files, file)));
     yolo.all.read(files.named(".*\\.txt"), yolo::read);
     return yolo.all;
   }

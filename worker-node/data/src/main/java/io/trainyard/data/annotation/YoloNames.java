@@ -3,13 +3,14 @@ package io.trainyard.data.annotation;
 import io.trainyard.data.archive.ArchivePath;
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Stream;
-import java.util.regex.MatchResult;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.TreeMap;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /**
  * The names of YOLO's class numbers, from a list such as classes.txt or from data.yaml.
  *
@@ -28,7 +29,8 @@ record YoloNames(Map<Integer, String> names, boolean keypoints) {
 
   private static final Pattern IN_BLOCK =
       Pattern.compile("(?:-\\s*|(?=['\"]?\\d+['\"]?\\s*:))" + ENTRY.formatted(".+"));
-  private static final Pattern IN_BRACKETS = Pattern.compile(ENTRY.formatted("[^,\\s\\]}][^,\\]}]*") + "|[\\]}]");
+  private static final Pattern IN_BRACKETS =
+      Pattern.compile(ENTRY.formatted("[^,\\s\\]}][^,\\]}]*") + "|[\\]}]");
 
   static YoloNames read(AnnotationFiles files, ArchivePath file) throws IOException {
     List<String> lines = files.lines(file).limit(MAX_LINES).toList();
@@ -46,17 +48,31 @@ record YoloNames(Map<Integer, String> names, boolean keypoints) {
         lines.stream()
             .map(line -> line.replaceFirst("(^|\\s)#[^'\"]*$|^#.*", "").strip())
             .dropWhile(NAMES.asMatchPredicate().negate())
-            .map(line -> NAMES.matcher(line).matches() ? line.substring(line.indexOf(':') + 1).strip() : line)
+            .map(
+                line ->
+                    NAMES.matcher(line).matches()
+                        ? line.substring(line.indexOf(':') + 1).strip()
+                        : line)
             .filter(line -> !line.isEmpty())
             .toList();
     Stream<MatchResult> entries =
         !rest.isEmpty() && rest.get(0).matches("[\\[{].*")
-            ? IN_BRACKETS.matcher(String.join(" ", rest).substring(1)).results().takeWhile(entry -> !entry.group().matches("[\\]}]"))
-            : rest.stream().map(IN_BLOCK::matcher).takeWhile(Matcher::lookingAt).map(Matcher::toMatchResult);
+            ? IN_BRACKETS
+                .matcher(String.join(" ", rest).substring(1))
+                .results()
+                .takeWhile(entry -> !entry.group().matches("[\\]}]"))
+            : rest.stream()
+                .map(IN_BLOCK::matcher)
+                .takeWhile(Matcher::lookingAt)
+                .map(Matcher::toMatchResult);
     Map<Integer, String> names = new TreeMap<>();
     entries
         .limit(MAX_LINES)
-        .forEach(entry -> names.put(entry.group(1) == null ? names.size() : Integer.parseInt(entry.group(1)), name(entry)));
+        .forEach(
+            entry ->
+                names.put(
+                    entry.group(1) == null ? names.size() : Integer.parseInt(entry.group(1)),
+                    name(entry)));
     return new YoloNames(names, lines.stream().anyMatch(line -> line.startsWith("kpt_shape")));
   }
 

@@ -4,7 +4,6 @@ import io.trainyard.data.annotation.BoxForm;
 import io.trainyard.data.detection.Shares;
 import io.trainyard.data.tags.TagSurvey;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -61,5 +60,4 @@ final class BoxColumns {
   private static boolean isBelow(String low, String high) {
     return NumberUtils.toDouble(low, Double.NaN) < NumberUtils.toDouble(high, Double.NaN);
   }
-
 }

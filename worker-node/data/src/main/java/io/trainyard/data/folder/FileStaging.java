@@ -1,12 +1,12 @@
 package io.trainyard.data.folder;
 
-import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.archive.SplitAndClass;
 import io.trainyard.data.copies.NearCopies;
@@ -63,7 +63,7 @@ public final class FileStaging {
   private LabelChoice choice;
   private @Nullable String numberName;
   private @Nullable StagedTags tags;
- private @Nullable BoxLabel boxLabel;
+  private @Nullable BoxLabel boxLabel;
   private @Nullable String groupColumn;
   private @Nullable NumberLabel numberLabel;
 

@@ -1,11 +1,11 @@
 package io.trainyard.data.item;
 
-import java.util.stream.IntStream;
 import io.trainyard.contract.dataset.NumberFormat;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * A validated raw chunk: whole items, each a label followed by its numbers and its texts.
@@ -136,6 +136,8 @@ public final class Chunk {
 
   /** Returns all values of an item's label. */
   public double[] labelOf(int index) {
-    return IntStream.range(0, labelValues()).mapToDouble(value -> labelValue(index, value)).toArray();
+    return IntStream.range(0, labelValues())
+        .mapToDouble(value -> labelValue(index, value))
+        .toArray();
   }
 }

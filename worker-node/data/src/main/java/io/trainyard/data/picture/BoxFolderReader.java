@@ -1,22 +1,23 @@
 package io.trainyard.data.picture;
 
-import java.io.IOException;
-import io.trainyard.contract.error.CodedReason;
-import java.util.Map;
-import io.trainyard.contract.internal.label.BoxRefusal;
-import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.data.archive.UntrustedZipFile;
-import io.trainyard.data.staging.ParsedDataset;
-import io.trainyard.data.table.column.UnclearLabelException;
-import io.trainyard.data.kind.Upload;
-import io.trainyard.data.kind.DataReader;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.UploadOptions;
-import io.trainyard.data.folder.FileStaging;
-import io.trainyard.data.annotation.AnnotatedArchive;
-import java.util.List;
-import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.BoxRefusal;
+import io.trainyard.data.annotation.AnnotatedArchive;
+import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.folder.FileStaging;
+import io.trainyard.data.kind.DataReader;
+import io.trainyard.data.kind.Upload;
+import io.trainyard.data.staging.ParsedDataset;
+import io.trainyard.data.table.column.UnclearLabelException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
 /** Reads a zip archive of pictures with boxes, for object detection. Blocking. */
 public final class BoxFolderReader implements DataReader {
   @Override
@@ -56,7 +57,8 @@ public final class BoxFolderReader implements DataReader {
     }
   }
 
-  private static ParsedDataset read(Upload upload, UntrustedZipFile zip, AnnotatedArchive archive) throws IOException {
+  private static ParsedDataset read(Upload upload, UntrustedZipFile zip, AnnotatedArchive archive)
+      throws IOException {
     checkOptions(upload.options());
     return FileStaging.read(
         upload,

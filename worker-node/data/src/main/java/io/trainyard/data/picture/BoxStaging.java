@@ -1,39 +1,39 @@
 package io.trainyard.data.picture;
 
-import io.trainyard.data.picture.folder.UnpackedSizeLimit;
-import io.trainyard.data.item.Split;
-import java.util.stream.IntStream;
-import io.trainyard.data.archive.ArchivePath;
-import org.apache.commons.io.function.IOConsumer;
-import io.trainyard.data.item.ItemShape;
-import java.io.IOException;
-import io.trainyard.data.picture.file.PendingPictures;
-import io.trainyard.data.folder.FileStaging;
-import io.trainyard.contract.detection.BoundingBox;
-import io.trainyard.data.annotation.UprightSize;
-import io.trainyard.data.picture.file.PictureDecoder;
-import java.util.List;
-import io.trainyard.data.archive.UntrustedZipFile;
-import io.trainyard.contract.internal.converter.HeifConverter;
-import io.trainyard.data.staging.ParsedDataset;
-import io.trainyard.data.picture.file.UnreadablePictureException;
-import java.nio.file.Files;
-import io.trainyard.data.archive.SplitAndClass;
-import java.util.stream.DoubleStream;
-import io.trainyard.contract.detection.BoxLabel;
-import java.util.ArrayList;
-import io.trainyard.data.picture.file.ExifOrientation;
-import io.trainyard.data.picture.folder.PictureArchive;
-import io.trainyard.data.picture.file.PendingPicture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.trainyard.contract.dataset.UploadOptions;
-import io.trainyard.data.picture.file.HeifPictures;
-import io.trainyard.data.annotation.StagedBoxes;
-import java.util.Optional;
+import io.trainyard.contract.detection.BoundingBox;
+import io.trainyard.contract.detection.BoxLabel;
+import io.trainyard.contract.internal.converter.HeifConverter;
 import io.trainyard.data.annotation.AnnotatedArchive;
-import io.trainyard.data.picture.file.PictureMemory;
-import io.trainyard.data.picture.PictureStaging.Fitted;
 import io.trainyard.data.annotation.Annotation;
+import io.trainyard.data.annotation.StagedBoxes;
+import io.trainyard.data.annotation.UprightSize;
+import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.archive.SplitAndClass;
+import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.folder.FileStaging;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.Split;
+import io.trainyard.data.picture.PictureStaging.Fitted;
+import io.trainyard.data.picture.file.ExifOrientation;
+import io.trainyard.data.picture.file.HeifPictures;
+import io.trainyard.data.picture.file.PendingPicture;
+import io.trainyard.data.picture.file.PendingPictures;
+import io.trainyard.data.picture.file.PictureDecoder;
+import io.trainyard.data.picture.file.PictureMemory;
+import io.trainyard.data.picture.file.UnreadablePictureException;
+import io.trainyard.data.picture.folder.PictureArchive;
+import io.trainyard.data.picture.folder.UnpackedSizeLimit;
+import io.trainyard.data.staging.ParsedDataset;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import org.apache.commons.io.function.IOConsumer;
 
 /** Stages the pictures of archives with their boxes. Blocking; not thread-safe. */
 final class BoxStaging {
@@ -63,7 +63,9 @@ final class BoxStaging {
 
     List<Annotated> some(int count) {
       int step = Math.max(1, all.size() / count);
-      return IntStream.iterate(0, at -> at < all.size(), at -> at + step).mapToObj(all::get).toList();
+      return IntStream.iterate(0, at -> at < all.size(), at -> at + step)
+          .mapToObj(all::get)
+          .toList();
     }
   }
 
@@ -82,16 +84,24 @@ final class BoxStaging {
     boxes.declare(archive.declaredClasses());
     List<Annotated> all = new ArrayList<>();
     for (AnnotatedArchive.Picture own : archive.pictures(files.faults(), files.notes())) {
-      ArchivePath path = test ? ArchivePath.parse(zip.file().name() + "/" + own.path().whole()) : own.path();
-      SplitAndClass place = new SplitAndClass(test ? Split.TEST : own.split(), Optional.of("boxes"));
-      all.add(new Annotated(new PictureArchive.Picture(path, place, zip, own.entry(), limit, new AtomicBoolean()), own.annotation()));
+      ArchivePath path =
+          test ? ArchivePath.parse(zip.file().name() + "/" + own.path().whole()) : own.path();
+      SplitAndClass place =
+          new SplitAndClass(test ? Split.TEST : own.split(), Optional.of("boxes"));
+      all.add(
+          new Annotated(
+              new PictureArchive.Picture(path, place, zip, own.entry(), limit, new AtomicBoolean()),
+              own.annotation()));
     }
     if (!test) {
       pictures.useSize(size(new Sample(all)));
       pictures.prepareFor(new Sample(all)).ifPresent(files.notes()::add);
     }
     new PictureBatches<Annotated, Decoded>(
-            pictures::batchSize, this::decode, this::add, (picture, why) -> pictures.leaveOut(picture.file, why))
+            pictures::batchSize,
+            this::decode,
+            this::add,
+            (picture, why) -> pictures.leaveOut(picture.file, why))
         .readAll(all);
   }
 
@@ -124,14 +134,25 @@ final class BoxStaging {
                 file,
                 pictures.preparation(),
                 picture.file.limit(),
-                upright -> new Decoded(pictures.fit(upright), new UprightSize(upright.width(), upright.height(), ExifOrientation.of(file)))));
+                upright ->
+                    new Decoded(
+                        pictures.fit(upright),
+                        new UprightSize(
+                            upright.width(), upright.height(), ExifOrientation.of(file)))));
   }
 
   private void add(Annotated picture, Decoded decoded) throws IOException {
     PictureSize item = decoded.item.size();
-    BoundingBox place = PaddedPicture.placeOf(decoded.size.width(), decoded.size.height(), ItemShape.of(item.rows(), item.columns()));
+    BoundingBox place =
+        PaddedPicture.placeOf(
+            decoded.size.width(), decoded.size.height(), ItemShape.of(item.rows(), item.columns()));
     try {
-      boxes.add(picture.file.place().split(), picture.file.path().whole(), picture.annotation, decoded.size, place);
+      boxes.add(
+          picture.file.place().split(),
+          picture.file.path().whole(),
+          picture.annotation,
+          decoded.size,
+          place);
       pictures.add(picture.file, Optional.of(decoded.item));
     } catch (UnreadablePictureException why) {
       pictures.leaveOut(picture.file, why);

@@ -1,10 +1,11 @@
 package io.trainyard.data.picture;
 
+import io.trainyard.data.detection.Shares;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import io.trainyard.data.detection.Shares;
 import java.util.stream.Collectors;
+
 /** Chooses the size of the items of a dataset with boxes. Small pictures are enlarged, too. */
 final class DetectionSize {
   /** The side of the encoder's patches, of which both sides of an item are multiples. */
@@ -27,7 +28,8 @@ final class DetectionSize {
    * @param objects for each box the root of its area, as a share of its picture's longer side
    */
   static PictureSize choose(List<PictureSize> pictures, double[] objects) {
-    double quartile = Arrays.stream(objects).sorted().skip(objects.length / 4).findFirst().orElse(1);
+    double quartile =
+        Arrays.stream(objects).sorted().skip(objects.length / 4).findFirst().orElse(1);
     int side = quartile < SMALL_OBJECT ? LONGER_SIDE_FOR_SMALL_OBJECTS : LONGER_SIDE;
     PictureSize square = new PictureSize(side, side);
     return pictures.stream()

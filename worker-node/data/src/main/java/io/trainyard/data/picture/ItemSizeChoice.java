@@ -1,7 +1,7 @@
 package io.trainyard.data.picture;
 
-import io.trainyard.data.picture.file.PendingPicture;
 import io.trainyard.data.detection.Shares;
+import io.trainyard.data.picture.file.PendingPicture;
 import io.trainyard.data.picture.file.PendingPictures;
 import io.trainyard.data.picture.file.PictureDecoder;
 import io.trainyard.data.picture.file.PictureMemory;
@@ -31,11 +31,7 @@ final class ItemSizeChoice {
 
   /** Chooses by some pictures of the archive; empty if none of them can be read. */
   static Optional<PictureSize> choose(PendingPictures archive) throws IOException {
-    List<PictureSize> sizes =
-        PictureBatches.sample(
-            archive,
-            SAMPLES,
-            ItemSizeChoice::sizeOf);
+    List<PictureSize> sizes = PictureBatches.sample(archive, SAMPLES, ItemSizeChoice::sizeOf);
     return sizes.isEmpty() ? Optional.empty() : Optional.of(choose(sizes, archive.pictures()));
   }
 

@@ -34,24 +34,37 @@ final class PictureScaling {
     int at = 0;
     for (int row = 0; row < size.rows(); row++) {
       for (int column = 0; column < size.columns(); column++) {
-        for (int channel = 0; channel < RgbPixels.CHANNELS; channel++) {
-          rgb[at++] = (byte) Math.round(mean(picture, rows[row], columns[column], channel));
-        }
+        writeMean(picture, rows[row], columns[column], rgb, at);
+        at += RgbPixels.CHANNELS;
       }
     }
     return new RgbPixels(size.rows(), size.columns(), rgb);
   }
 
-  private static float mean(RgbPixels picture, Weights rows, Weights columns, int channel) {
-    float sum = 0;
+  /** Takes the three channels in one pass, because large photos spend most of their time here. */
+  private static void writeMean(
+      RgbPixels picture, Weights rows, Weights columns, byte[] into, int at) {
+    byte[] from = picture.rgb();
+    float red = 0;
+    float green = 0;
+    float blue = 0;
     for (int i = 0; i < rows.values.length; i++) {
-      float line = 0;
-      for (int j = 0; j < columns.values.length; j++) {
-        line += columns.values[j] * picture.value(rows.first + i, columns.first + j, channel);
+      int pixel = ((rows.first + i) * picture.columns() + columns.first) * RgbPixels.CHANNELS;
+      float lineRed = 0;
+      float lineGreen = 0;
+      float lineBlue = 0;
+      for (float weight : columns.values) {
+        lineRed += weight * (from[pixel++] & 0xFF);
+        lineGreen += weight * (from[pixel++] & 0xFF);
+        lineBlue += weight * (from[pixel++] & 0xFF);
       }
-      sum += rows.values[i] * line;
+      red += rows.values[i] * lineRed;
+      green += rows.values[i] * lineGreen;
+      blue += rows.values[i] * lineBlue;
     }
-    return sum;
+    into[at] = (byte) Math.round(red);
+    into[at + 1] = (byte) Math.round(green);
+    into[at + 2] = (byte) Math.round(blue);
   }
 
   /** The weights of the old pixels, from the first one on, for one new pixel of a line. */

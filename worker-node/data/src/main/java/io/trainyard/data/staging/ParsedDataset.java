@@ -1,9 +1,5 @@
 package io.trainyard.data.staging;
 
-import io.trainyard.data.item.Split;
-import java.util.stream.IntStream;
-import io.trainyard.data.item.LabelCodec;
-import java.util.function.BiFunction;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.DatasetFault;
@@ -11,10 +7,14 @@ import io.trainyard.contract.dataset.Feature;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.LabelCodec;
+import io.trainyard.data.item.Split;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -134,17 +134,28 @@ public record ParsedDataset(
   }
 
   /** Returns a copy with other labels and further warnings, for items staged in one class. */
-  public ParsedDataset relabelled(ClassCounts counts, LabelCodec codec, OfItem<double[]> labels, List<String> further) {
+  public ParsedDataset relabelled(
+      ClassCounts counts, LabelCodec codec, OfItem<double[]> labels, List<String> further) {
     BiFunction<Split, IndexedItems, IndexedItems> labelled =
-        (split, items) -> new RelabelledItems(items, counts.names().size(), codec, item -> labels.of(split, item));
+        (split, items) ->
+            new RelabelledItems(
+                items, counts.names().size(), codec, item -> labels.of(split, item));
     return new ParsedDataset(
         kind,
         labelled.apply(Split.TRAINING, training),
         validation.map(items -> labelled.apply(Split.VALIDATION, items)),
         test.map(items -> labelled.apply(Split.TEST, items)),
-        counts, features, columns, rows, faultCount, firstFaults,
+        counts,
+        features,
+        columns,
+        rows,
+        faultCount,
+        firstFaults,
         Stream.concat(warnings.stream(), further.stream()).toList(),
-        preparation, tableColumns, arrangement, stagedFiles);
+        preparation,
+        tableColumns,
+        arrangement,
+        stagedFiles);
   }
 
   public long items() {

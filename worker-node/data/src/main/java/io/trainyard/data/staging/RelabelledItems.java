@@ -1,15 +1,17 @@
 package io.trainyard.data.staging;
 
-import io.trainyard.data.item.IndexedItems;
-import io.trainyard.data.item.TextSlots;
 import io.trainyard.contract.dataset.NumberFormat;
-import io.trainyard.data.item.LabelCodec;
-import java.nio.ByteBuffer;
+import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
+import io.trainyard.data.item.TextSlots;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
+
 /** Items that were staged in one class, with labels of several values. Thread-safe. */
-record RelabelledItems(IndexedItems plain, int classes, LabelCodec labelCodec, IntFunction<double[]> labels)
+record RelabelledItems(
+    IndexedItems plain, int classes, LabelCodec labelCodec, IntFunction<double[]> labels)
     implements IndexedItems {
   @Override
   public long items() {

@@ -2,28 +2,21 @@ package io.trainyard.data.tags;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.data.item.IndexedItems;
-import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.Split;
-import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.staging.ClassCounts;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
 import io.trainyard.data.staging.ParsedDataset;
 import io.trainyard.data.staging.StagedPool;
-import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -114,7 +107,8 @@ public final class StagedTags {
   public ParsedDataset applyTo(ParsedDataset staged) {
     List<String> names = numbering.sortedNames();
     int[] positions = numbering.sortedPositions();
-    ParsedDataset.OfItem<IntStream> tags = (split, item) -> part(split).tagsOf(item).map(tag -> positions[tag]);
+    ParsedDataset.OfItem<IntStream> tags =
+        (split, item) -> part(split).tagsOf(item).map(tag -> positions[tag]);
     ClassCounts balance = staged.count(names, tags);
     long[] training = balance.training();
     if (Arrays.stream(training).filter(count -> count > 0).count() < 2) {
@@ -130,7 +124,10 @@ public final class StagedTags {
       warnings.add(ImportNote.RARE_TAGS.sentence(MIN_ITEMS, Words.some(rare, MAX_NAMED)));
     }
     return staged.relabelled(
-        balance, new LabelCodec.Tags(names.size()), (split, item) -> flags(tags.of(split, item), names.size()), warnings);
+        balance,
+        new LabelCodec.Tags(names.size()),
+        (split, item) -> flags(tags.of(split, item), names.size()),
+        warnings);
   }
 
   private static double[] flags(IntStream tags, int all) {

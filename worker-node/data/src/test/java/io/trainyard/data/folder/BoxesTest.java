@@ -43,11 +43,12 @@ class BoxesTest extends ExportFixture {
         "bounding_boxes.labels|{'version':1,'type':'bounding-box-labels'}",
         "info.labels|{'files':[{'path':'1.png','label':{'label':'1'},'boundingBoxes':[{'label':'dog','x':1}]},{'path':'2.png','label':{'label':'2'}}]}"
       })
-  void filesOfBoxesAreRefusedAsSuch(String name, String content) throws IOException {
+  void filesOfBoxesGiveNoClasses(String name, String content) throws IOException {
     pictures();
     IntStream.range(0, 12).forEach(i -> text(name.replace("#", "" + i), content));
 
-    assertThatThrownBy(this::read).hasMessageContaining(name.replace('#', '0') + BOXES);
+    assertThatThrownBy(() -> read("predict=classes"))
+        .hasMessageContaining(name.replace('#', '0') + BOXES);
   }
 
   @Test
@@ -71,11 +72,11 @@ class BoxesTest extends ExportFixture {
         "image_id,source,bbox|%d,%s,\"[%d, 2, 3, 4]\"",
         "image,label|%d.png,\"[{\"\"x\"\":%3$d,\"\"rectanglelabels\"\":[\"\"%2$s\"\"]}]\""
       })
-  void tablesOfBoxesAreRefusedAsSuch(String header, String row) throws IOException {
+  void tablesOfBoxesGiveNoClasses(String header, String row) throws IOException {
     pictures();
     table("boxes.csv", header, 24, i -> row.formatted(i / 2, CLASSES.get(i % 3), i));
 
-    assertThatThrownBy(this::read).hasMessageContaining("boxes.csv" + BOXES);
+    assertThatThrownBy(() -> read("predict=classes")).hasMessageContaining("boxes.csv" + BOXES);
   }
 
   @ParameterizedTest
@@ -86,7 +87,7 @@ class BoxesTest extends ExportFixture {
     table("ImageSets/Main/nut_train.txt", "11 1", 11, i -> i + (i % 2 == 0 ? " -1" : " 1"));
     text("Annotations/0.xml", VOC);
 
-    assertThatThrownBy(this::read).hasMessageContaining(BOXES);
+    assertThatThrownBy(() -> read("predict=classes")).hasMessageContaining(BOXES);
   }
 
   @Test

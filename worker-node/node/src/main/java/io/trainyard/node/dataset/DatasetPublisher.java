@@ -1,12 +1,12 @@
 package io.trainyard.node.dataset;
 
-import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.TextColumn;
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -234,7 +234,8 @@ public final class DatasetPublisher {
         TagLabel.of(manifest.preparation()),
         manifest.version() == null ? null : manifest.version().info(),
         /* allowedChanges= */ null,
- manifest.submittedBy(), BoxLabel.of(manifest.preparation()));
+        manifest.submittedBy(),
+        BoxLabel.of(manifest.preparation()));
   }
 
   /** Returns null instead of false, as the REST API does. */

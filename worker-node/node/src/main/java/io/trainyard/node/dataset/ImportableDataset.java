@@ -1,12 +1,5 @@
 package io.trainyard.node.dataset;
 
-import io.trainyard.contract.internal.label.PictureBoxes;
-import io.trainyard.contract.detection.PredictedObjects;
-import io.trainyard.contract.detection.BoundingBox;
-import io.trainyard.contract.internal.label.BoxSet;
-import io.trainyard.data.item.ItemShape;
-import io.trainyard.contract.internal.label.ClassBox;
-import java.util.stream.IntStream;
 import io.trainyard.contract.codec.Complete;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
@@ -15,14 +8,20 @@ import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.detection.BoundingBox;
+import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.BoxSet;
+import io.trainyard.contract.internal.label.ClassBox;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.OneNumber;
+import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.CorruptChunkException;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.node.dataset.loading.CachedChunkSource;
@@ -37,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -194,12 +194,17 @@ public record ImportableDataset(
   private static IntStream classesOf(Chunk chunk, int item, DatasetManifest manifest) {
     return switch (LabelKind.of(manifest.preparation())) {
       case CLASSES, NUMBER -> IntStream.of(chunk.label(item));
-      case TAGS -> IntStream.range(0, manifest.classes()).filter(tag -> chunk.labelValue(item, tag) > 0);
+      case TAGS ->
+          IntStream.range(0, manifest.classes()).filter(tag -> chunk.labelValue(item, tag) > 0);
       case BOXES -> {
         PictureBoxes label = PictureBoxes.ofLabel(chunk.labelOf(item));
         require(isInItem(label.picture()), "a picture lies outside its item");
         for (ClassBox box : label.boxes()) {
-          require(box.classIndex() >= 0 && box.classIndex() < manifest.classes() && isInItem(box.bounds()), "a box is impossible");
+          require(
+              box.classIndex() >= 0
+                  && box.classIndex() < manifest.classes()
+                  && isInItem(box.bounds()),
+              "a box is impossible");
         }
         yield label.boxes().stream().mapToInt(ClassBox::classIndex);
       }
@@ -216,7 +221,9 @@ public record ImportableDataset(
     return values != null
         && manifest.version() == null
         && new ItemShape(manifest.itemShape()).pictureChannels() == 3
-        && IntStream.rangeClosed(1, PredictedObjects.MAX_BOXES).map(PictureBoxes::valuesFor).anyMatch(values::equals);
+        && IntStream.rangeClosed(1, PredictedObjects.MAX_BOXES)
+            .map(PictureBoxes::valuesFor)
+            .anyMatch(values::equals);
   }
 
   private static void checkFinite(FloatBuffer numbers) {

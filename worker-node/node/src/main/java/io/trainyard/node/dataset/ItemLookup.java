@@ -75,7 +75,8 @@ record ItemLookup(DatasetManifest manifest, Split split, Function<String, byte[]
         origin == null || origin.line() == 0 ? null : origin.line(),
         cells.isEmpty() ? null : cells,
         plain.recording(),
-        plain.wav(), plain.boxes());
+        plain.wav(),
+        plain.boxes());
   }
 
   private static void check(long position, long items) {

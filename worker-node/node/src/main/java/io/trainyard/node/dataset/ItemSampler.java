@@ -1,16 +1,15 @@
 package io.trainyard.node.dataset;
 
-import io.trainyard.contract.internal.label.PictureBoxes;
-import io.trainyard.contract.internal.label.BoxSet;
-import io.trainyard.contract.detection.ObjectBox;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.detection.ObjectBox;
+import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.InterleavedOrder;
-import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.data.kind.StoredItem;
 import io.trainyard.data.staging.ParsedDataset;
@@ -18,7 +17,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** Picks sample items from all parts of a dataset, which may be sorted by class. */
 public final class ItemSampler {
@@ -41,7 +39,7 @@ public final class ItemSampler {
       long index = order.indexAt(i);
       ByteBuffer bytes = ByteBuffer.allocate(items.itemBytes());
       items.read(index, bytes);
-      
+
       StoredItem item = new StoredItem(items.itemShape(), bytes.flip(), List.of());
       samples.add(sample(kind, type, items.labelValues(index), item, side(type)));
     }
@@ -68,11 +66,17 @@ public final class ItemSampler {
 
   static ItemSample sample(Chunk chunk, int index, DatasetManifest manifest, int pictureSide)
       throws IOException {
-    
-    return sample(DataKinds.of(manifest), LabelType.of(manifest), chunk.labelOf(index), StoredItem.of(chunk, index, manifest), pictureSide);
+
+    return sample(
+        DataKinds.of(manifest),
+        LabelType.of(manifest),
+        chunk.labelOf(index),
+        StoredItem.of(chunk, index, manifest),
+        pictureSide);
   }
 
-  private static ItemSample sample(DataKind kind, LabelType type, double[] label, StoredItem item, int side) throws IOException {
+  private static ItemSample sample(
+      DataKind kind, LabelType type, double[] label, StoredItem item, int side) throws IOException {
     ItemSample plain = kind.sample(type.text(label), item, side);
     if (!(type instanceof BoxSet classes)) {
       return plain;
@@ -81,7 +85,8 @@ public final class ItemSampler {
         PictureBoxes.ofLabel(label).boxes().stream()
             .map(box -> ObjectBox.of(classes.names().get(box.classIndex()), null, box.bounds()))
             .toList();
-    return new ItemSample(plain.label(), plain.png(), null, null, null, null, null, null, null, boxes);
+    return new ItemSample(
+        plain.label(), plain.png(), null, null, null, null, null, null, null, boxes);
   }
 
   private static int most(LabelType type) {

@@ -4,6 +4,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import java.util.List;
+
 /** Why files give no dataset with boxes, or such a dataset cannot be changed. */
 public enum BoxRefusal {
   /** The upload has no boxes in a known format (its name). */

@@ -1,12 +1,12 @@
 package io.trainyard.contract.internal.text;
 
-import io.trainyard.contract.internal.label.BoxRefusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.detection.DetectorRefusal;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.internal.layers.LayerFault;
 import io.trainyard.contract.run.PlainRunReasons;
 import io.trainyard.contract.score.FindingCode;
@@ -56,7 +56,9 @@ class SentencesTest {
             Stream.<Enum<?>[]>of(ReasonCode.values(), Denial.values(), DetectorRefusal.values())
                 .flatMap(Stream::of)
                 .map(Enum::name),
-            Stream.concat(Stream.of(BoxRefusal.values()).map(BoxRefusal::code), Stream.of(LayerFault.values()).map(LayerFault::code))));
+            Stream.concat(
+                Stream.of(BoxRefusal.values()).map(BoxRefusal::code),
+                Stream.of(LayerFault.values()).map(LayerFault::code))));
     assertKeysAre("error.", ErrorCode.values());
   }
 

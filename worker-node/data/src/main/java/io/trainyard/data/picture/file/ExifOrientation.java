@@ -1,6 +1,5 @@
 package io.trainyard.data.picture.file;
 
-import io.trainyard.contract.detection.BoundingBox;
 import com.drew.imaging.tiff.TiffProcessingException;
 import com.drew.imaging.tiff.TiffReader;
 import com.drew.lang.ByteArrayReader;
@@ -8,6 +7,7 @@ import com.drew.lang.RandomAccessReader;
 import com.drew.metadata.Metadata;
 import com.drew.metadata.exif.ExifIFD0Directory;
 import com.drew.metadata.exif.ExifTiffHandler;
+import io.trainyard.contract.detection.BoundingBox;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.trainyard.data.picture.ink;
 
-import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparationFinder;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.picture.PictureStyle;
 import io.trainyard.contract.dataset.picture.PictureStyle.Measure;
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.InterleavedOrder;
 import io.trainyard.data.item.ItemShape;
@@ -66,7 +66,9 @@ public final class StyleMeasurement {
     IndexedItems training = dataset.training();
     ItemShape shape = training.itemShape();
     Preparation stored = dataset.preparation();
-    if ((stored != null && !(stored instanceof PicturePreparation)) || BoxLabel.of(stored) != null || !arePictures(training)) {
+    if ((stored != null && !(stored instanceof PicturePreparation))
+        || BoxLabel.of(stored) != null
+        || !arePictures(training)) {
       return dataset;
     }
     PicturePreparation known =

@@ -25,7 +25,7 @@ public record MissedObjects(DetectorScores scores, int rows, int columns) {
   /** An object with less area than a square of this side is small. */
   private static final int SMALL_SIDE = 2 * PATCH;
 
-  private static final int MAX_SIDE = 73 * PATCH;
+  private static final int MAX_SIDE = 64 * PATCH;
   private static final double ADVISED_ZOOM = 1.5;
   private static final double MIN_ZOOM = 1.2;
 

@@ -1,9 +1,9 @@
 package io.trainyard.node.dataset.upload;
 
-import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.idx.IdxDatasetReader;
 import io.trainyard.data.idx.IdxFilePaths;

@@ -1,11 +1,11 @@
 package io.trainyard.node.dataset.upload;
 
-import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.forecast.SeriesPreviews;
@@ -80,7 +80,8 @@ record UploadReader(
               dataset.balance().counts().size()),
           Optional.ofNullable(dataset.preparation()).map(Preparation::forecastHorizon).orElse(null),
           TagLabel.of(dataset.preparation()),
-          SeriesPreviews.of(dataset.preparation()), BoxLabel.of(dataset.preparation()));
+          SeriesPreviews.of(dataset.preparation()),
+          BoxLabel.of(dataset.preparation()));
     } catch (IOException e) {
       throw new TrainyardException(ErrorCode.INTERNAL, "The upload cannot be previewed.", e);
     }

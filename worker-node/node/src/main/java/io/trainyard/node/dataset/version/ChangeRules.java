@@ -1,14 +1,14 @@
 package io.trainyard.node.dataset.version;
 
-import io.trainyard.contract.detection.BoxLabel;
-import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.dataset.AllowedChanges;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.node.dataset.DatasetName;

@@ -1,6 +1,5 @@
 package io.trainyard.node.dataset.version;
 
-import io.trainyard.contract.internal.label.BoxRefusal;
 import static io.trainyard.node.dataset.version.VersionErrors.invalid;
 
 import io.trainyard.contract.dataset.DatasetManifest;
@@ -8,6 +7,7 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.data.DataKinds;
@@ -37,7 +37,8 @@ public record LabelTexts(DatasetManifest manifest) {
       case CLASSES -> manifest.labels().get(chunk.label(item));
       case NUMBER -> Double.toString(chunk.labelValue(item, 0));
       case BOXES -> LabelType.of(manifest).text(chunk.labelOf(item));
- case TAGS -> joined(
+      case TAGS ->
+          joined(
               IntStream.range(0, manifest.classes())
                   .filter(tag -> chunk.labelValue(item, tag) > 0)
                   .mapToObj(manifest.labels()::get));

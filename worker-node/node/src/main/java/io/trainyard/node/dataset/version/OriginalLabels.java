@@ -1,8 +1,8 @@
 package io.trainyard.node.dataset.version;
 
-import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.dataset.FoldBasis;
 import io.trainyard.contract.dataset.TagLabel;
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.assessment.DataChanges;

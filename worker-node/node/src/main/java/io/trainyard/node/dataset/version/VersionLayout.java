@@ -1,8 +1,8 @@
 package io.trainyard.node.dataset.version;
 
-import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;

@@ -1,6 +1,5 @@
 package io.trainyard.node.dataset.version;
 
-import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.FoldBasis;
@@ -10,6 +9,7 @@ import io.trainyard.contract.dataset.StoredGroups;
 import io.trainyard.contract.dataset.StoredOrigins;
 import io.trainyard.contract.dataset.StoredVersion;
 import io.trainyard.contract.dataset.VersionInfo;
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.data.DataKinds;

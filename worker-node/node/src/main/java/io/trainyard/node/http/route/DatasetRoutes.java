@@ -70,11 +70,13 @@ public record DatasetRoutes(Datasets datasets) {
           "item",
           "Give item 1 to " + SampleList.MAX_ASKED + " times, each a whole number from 0.");
     }
+    // Small objects show only at the size of the item.
+    boolean boxes = datasets.find(ref(request)).boxLabel() != null;
     return datasets.items(
         ref(request),
         split.orElse(Split.TRAINING),
         items.stream().map(Long::valueOf).toList(),
-        SampleList.ASKED_PICTURE_SIDE);
+        boxes ? Integer.MAX_VALUE : SampleList.ASKED_PICTURE_SIDE);
   }
 
   private StoreAnswer storeMnist(RouteRequest request) {

@@ -22,7 +22,8 @@ multipart/form-data:
         format: binary
         description: >-
           A zip file of pictures: in one folder for each class, or with a table or file names that
-          give the classes, numbers or tags. Or a zip file of .txt files, in a folder for each class.
+          give the classes, numbers or tags, or with boxes as COCO, YOLO, Pascal VOC, CVAT XML or CSV.
+          Or a zip file of .txt files, in a folder for each class.
           Or a zip file of sound files, arranged like pictures. Or a zip file of IDX files, or a
           NumPy file (.npz) with arrays of pictures and labels.
       testPictures:
@@ -54,7 +55,7 @@ multipart/form-data:
           of the folders that are the classes, from 1, or a column of the table beside them.
       predict:
         type: string
-        description: Whether the label is `classes`, a `number` or `tags`.
+        description: Whether the label is `classes`, a `number`, `tags` or `boxes`.
       tagSeparator:
         type: string
         description: What stands between the tags of a cell, such as `/` or a blank.

@@ -1,0 +1,33 @@
+package io.trainyard.data.picture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.detection.BoundingBox;
+import io.trainyard.data.item.ItemShape;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DetectionSizeTest {
+  private static final PictureSize WIDE = new PictureSize(48, 64);
+  private static final PictureSize TALL = new PictureSize(4000, 3000);
+
+  @Test
+  void mostPicturesGiveTheProportionsAndSmallObjectsALargerSide() {
+    assertThat(DetectionSize.choose(List.of(WIDE, WIDE, TALL), new double[] {0.01, 0.2, 0.2, 0.2}))
+        .isEqualTo(new PictureSize(294, 392));
+    assertThat(DetectionSize.choose(List.of(WIDE, TALL), new double[] {0.01, 0.04, 0.2, 0.2}))
+        .isEqualTo(new PictureSize(448, 448));
+  }
+
+  @Test
+  void aWantedSizeIsLimited() {
+    assertThat(DetectionSize.nearest(new PictureSize(10, 1024)))
+        .isEqualTo(new PictureSize(56, 896));
+  }
+
+  @Test
+  void aPaddedPictureLiesAtWholePixels() {
+    assertThat(PaddedPicture.placeOf(16, 6, ItemShape.of(8, 8, 3)))
+        .isEqualTo(new BoundingBox(0, 0.25, 1, 0.625));
+  }
+}
