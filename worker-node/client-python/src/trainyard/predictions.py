@@ -35,7 +35,7 @@ def predict(
     inputs = rest.get(f"{route}/inputs")
     other = inputs.get("other", {})
     tags = "tagLabel" in (inputs.get("preparation") or other)
-    query = {"remarks": True, "strict": strict} | ({"totals": True} if totals else {})
+    query: Json = {"remarks": True, "strict": strict} | ({"totals": True} if totals else {})
     query |= {} if day_first is None else {"dayFirst": day_first}
     query |= {} if threshold is None else {"threshold": threshold}
     asker = _Asker(rest, f"{route}/predictions", query, inputs["labels"], tags)
