@@ -120,10 +120,15 @@ final class BoxTable {
     }
   }
 
-  private void add(List<String> row, BoxForm form, List<String> cells) {
+  private void add(List<String> row, BoxForm form, List<String> cells)
+      throws MalformedAnnotationException {
     Annotation annotation = pictureOf(row).orElse(null);
     if (annotation != null && !cells.stream().allMatch(String::isBlank)) {
       annotation.sized(DrawnBox.number(cell(row, width)), DrawnBox.number(cell(row, height)));
+      // A spreadsheet has saved 1280 as 1,280, and the coordinates would be misread like it.
+      if (annotation.width % 1 > 0 || annotation.height % 1 > 0) {
+        throw new MalformedAnnotationException("a size is no whole number", null);
+      }
       all.add(
           annotation,
           new DrawnBox(

@@ -71,7 +71,8 @@ class AnnotationFormatsTest extends AnnotatedFixture {
         Arguments.of(
             "CSV",
             "project-1.csv",
-            "id,image,label\n«9#,/data/local-files/?d=my%20set/#.jpg,\""
+            "annotation_id,annotator,lead_time,id,image,label\n"
+                + "«9#,1,2.5,9#,/data/local-files/?d=my%20set/#.jpg,\""
                 + "[{'x':40,'y':20,'width':20,'height':60,'rotation':90,'rectanglelabels':['nut'],'original_width':100,'original_height':50}]"
                     .replace("'", "\"\"")
                 + "\"\n»"));
@@ -159,6 +160,17 @@ class AnnotationFormatsTest extends AnnotatedFixture {
       assertThat(dataset.balance().names()).containsExactly("nut");
       assertThat(dataset.firstFaults()).extracting(DatasetFault::file).containsExactly("more.xml");
     }
+  }
+
+  @Test
+  void groupedDigitsAreNotTakenForFractions() {
+    pictures("#.jpg");
+    text(
+        "boxes.csv",
+        "file;width;height;class;xmin;ymin;xmax;ymax\n«#.jpg;1.280;960;nut;1;2;1.100;4\n»");
+
+    assertThatThrownBy(() -> read("predict", "boxes"))
+        .hasMessageContaining("boxes.csv cannot be read");
   }
 
   @Test
