@@ -102,7 +102,7 @@ class DetectorScoresTest {
 
     assertThat(new MissedObjects(scores(), 280, 392).tooSmall().orElseThrow().text())
         .contains("0 % of the 20 objects", "but 100 % of the larger", "--resize 420x588");
-    assertThat(new MissedObjects(scores(), 980, 980).tooSmall().orElseThrow().text())
+    assertThat(new MissedObjects(scores(), 840, 840).tooSmall().orElseThrow().text())
         .contains("tiles");
   }
 
