@@ -41,6 +41,8 @@ public record MissedObjects(DetectorScores scores, int rows, int columns) {
   /** A class is rare if the largest one has this many times its objects. */
   private static final int RARITY = 3;
 
+  private static final double POOR_AP50 = 0.6;
+
   /** Advises a larger size of the items, or tiles if they can hardly be larger. */
   public Optional<Finding> tooSmall() {
     Predicate<ClassBox> isSmall =
@@ -71,6 +73,8 @@ public record MissedObjects(DetectorScores scores, int rows, int columns) {
     ClassFigures largest = Collections.max(classes, Comparator.comparingLong(ClassFigures::items));
     return classes.stream()
         .filter(row -> RARITY * row.items() <= largest.items() && 2 * row.correct() < row.items())
+        // With a good AP50, only the threshold hides the objects.
+        .filter(row -> row.ap50() != null && row.ap50() < POOR_AP50)
         .filter(row -> isClearlyBelow(recall(row), recall(largest).value()))
         .min(Comparator.comparingDouble(row -> recall(row).value()))
         .map(

@@ -119,6 +119,7 @@ class DetectorScoresTest {
   void aRareClassIsReportedIfEnoughOfItsObjectsAreMissed() {
     add(40, List.of(fish(1, LARGE)), List.of(fish(0.9, LARGE)));
     add(2, List.of(new ClassBox(2, 1, LARGE)), List.of());
+    add(6, List.of(new ClassBox(2, 1, LARGE)), List.of(new ClassBox(2, 0.3, LARGE)));
     assertThat(new MissedObjects(scores(), 392, 392).rareClass()).isEmpty();
 
     add(8, List.of(new ClassBox(1, 1, LARGE)), List.of());
