@@ -6,6 +6,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
+import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.train.AppliedSteering;
 import io.trainyard.engine.train.BestEpoch;
 import io.trainyard.engine.train.EpochReport;
@@ -157,11 +158,15 @@ public final class Diagnosis implements TrainingListener {
     return new Causes(job, rate, highestRate, usual, length(epochs), loss, scale, layers);
   }
 
-  /** A run that keeps its best epoch takes no harm from the later ones. */
+  /**
+   * A run that keeps its best epoch takes no harm from the later ones. The validation loss of a
+   * detector rises as it grows confident, also while its mAP holds.
+   */
   private Optional<Finding> overfitting() {
     // The validation loss has no label smoothing, so the right answers give it 0.
     double gap = curve.last() / scale.guessing() - scale.unlearned(loss);
     return job.keepsBest()
+            || job.layout().target().metric() == ScoreMetric.MAP50
             || gap < (curve.hasRisen() ? HARMFUL_GAP : HUGE_GAP)
             || curve.bestEpoch() == epochsDone
         ? Optional.empty()
