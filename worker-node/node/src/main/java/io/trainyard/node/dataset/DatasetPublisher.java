@@ -230,7 +230,10 @@ public final class DatasetPublisher {
         NumberLabel.of(manifest.preparation()),
         manifest.preparation() == null ? null : manifest.preparation().learnedColumnCount(),
         foldsLearnAll(
-            Boolean.TRUE.equals(manifest.testDrawn()), manifest.items(), manifest.classes()),
+            Boolean.TRUE.equals(manifest.testDrawn())
+                && BoxLabel.of(manifest.preparation()) == null,
+            manifest.items(),
+            manifest.classes()),
         TagLabel.of(manifest.preparation()),
         manifest.version() == null ? null : manifest.version().info(),
         /* allowedChanges= */ null,

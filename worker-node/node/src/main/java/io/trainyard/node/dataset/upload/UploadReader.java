@@ -75,7 +75,8 @@ record UploadReader(
           NumberLabel.of(dataset.preparation()),
           dataset.arrangement().warnings(),
           DatasetPublisher.foldsLearnAll(
-              dataset.arrangement().splits().testDrawn(),
+              dataset.arrangement().splits().testDrawn()
+                  && BoxLabel.of(dataset.preparation()) == null,
               dataset.items(),
               dataset.balance().counts().size()),
           Optional.ofNullable(dataset.preparation()).map(Preparation::forecastHorizon).orElse(null),
