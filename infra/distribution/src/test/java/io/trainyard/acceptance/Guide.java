@@ -14,6 +14,7 @@ public enum Guide {
   TABLES,
   TEXTS,
   PICTURES,
+OBJECTS,
   SOUNDS,
   RECORDINGS,
   FORECASTS;

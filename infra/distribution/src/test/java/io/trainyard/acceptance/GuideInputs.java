@@ -29,7 +29,7 @@ final class GuideInputs {
 
   /** The words of an output whose choice and order depend on the data. */
   static final List<String> NAMES =
-      Stream.of(COLUMNS, ORIGINS, KINDS, FRUIT, WORDS, SPEAKERS, MOVES)
+      Stream.of(COLUMNS, ORIGINS, KINDS, FRUIT, DrawnCells.NAMES, WORDS, SPEAKERS, MOVES)
           .flatMap(List::stream)
           .toList();
 
@@ -45,7 +45,8 @@ final class GuideInputs {
       case TABLES -> cars();
       case TEXTS -> table("messages.csv", "text,kind", 30, GuideInputs::message);
       case PICTURES -> fruit();
-      case SOUNDS -> spoken();
+      case OBJECTS -> cells();
+case SOUNDS -> spoken();
       case RECORDINGS -> moves();
       case FORECASTS -> table("airline.csv", "month,passengers", 60, this::month);
     }
@@ -102,6 +103,12 @@ final class GuideInputs {
     }
     pen.dispose();
     ImageIO.write(image, "jpg", file(name).toFile());
+  }
+
+  private void cells() throws IOException {
+    DrawnCells.writeYolo(folder.resolve("cells"), 14);
+    DrawnCells.draw(folder.resolve("new-cells/a.jpg"), 100);
+    DrawnCells.draw(folder.resolve("new-cells/b.jpg"), 101);
   }
 
   private void spoken() throws IOException {

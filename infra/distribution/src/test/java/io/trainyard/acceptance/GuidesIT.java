@@ -23,7 +23,7 @@ class GuidesIT {
       Map.of(
           Guide.TEXTS, Encoder.MINILM,
           Guide.PICTURES, Encoder.DINOV2_SMALL,
-          Guide.SOUNDS, Encoder.WHISPER_TINY,
+          Guide.OBJECTS, Encoder.DINOV2_SMALL, Guide.SOUNDS, Encoder.WHISPER_TINY,
           Guide.FORECASTS, Encoder.CHRONOS_2);
   private static final String NAME = "\\b(?:" + String.join("|", GuideInputs.NAMES) + ")\\b";
 
@@ -56,7 +56,7 @@ class GuidesIT {
 
     String printed = run(python, "-c", program);
 
-    assertHasForm(printed, guide.find("(?m)^(Expect .+)").findFirst().orElseThrow());
+    assertHasForm(printed, guide.find("(?m)^((?:Expect|Finds) .+)").findFirst().orElseThrow());
     assertExported(guide);
   }
 

@@ -6,14 +6,17 @@ import java.util.Map;
 
 /** The default hyperparameters of a detector's head. */
 final class DetectionDefaults {
-  private static final int BATCH_SIZE = 4;
-  private static final double LEARNING_RATE = 0.004;
+  /** With fewer pictures, the statistics of batch norm are so noisy that the mAP suffers. */
+private static final int BATCH_SIZE = 8;
+
+  private static final double LEARNING_RATE = 0.008;
   private static final double WEIGHT_DECAY = 0.05;
   private static final List<Integer> CHANNELS = List.of(64, 64, 64);
-  private static final int EPOCHS = 12;
+  private static final int EPOCHS = 8;
+private static final double WARMUP_EPOCHS = 0.5;
 
   /** Few pictures get more epochs, so that the head makes about so many steps. */
-  private static final int MIN_ITERATIONS = 500;
+  private static final int MIN_ITERATIONS = 300;
 
   private static final int MAX_EPOCHS = 60;
 
@@ -37,7 +40,6 @@ final class DetectionDefaults {
             "muon",
             HyperparameterCatalog.WEIGHT_DECAY.key(),
             WEIGHT_DECAY,
-            HyperparameterCatalog.SCHEDULE.key(),
-            "linear"));
+            HyperparameterCatalog.SCHEDULE.key(), "linear", HyperparameterCatalog.WARMUP_EPOCHS.key(), WARMUP_EPOCHS));
   }
 }

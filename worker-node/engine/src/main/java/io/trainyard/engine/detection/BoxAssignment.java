@@ -62,10 +62,17 @@ final class BoxAssignment {
     }
   }
 
-  /** The weights keep a large object from drowning out the small ones with its many places. */
+  double totalWeight() { return Arrays.stream(counts()).mapToDouble(count -> Math.sqrt(USUAL_PLACES * count)).sum(); }
+
+private int[] counts() {
+int[] counts = new int[boxes.size()];
+for (int box : owners) { if (box >= 0) { counts[box]++; } }
+return counts;
+}
+
+/** The weights keep a large object from drowning out the small ones with its many places. */
   void writeTo(float[] targets, int offset) {
-    int[] counts = new int[boxes.size()];
-    Arrays.stream(owners).filter(box -> box >= 0).forEach(box -> counts[box]++);
+    int[] counts = counts();
     Arrays.fill(targets, offset, offset + grid.outputSize(), 0);
     for (int place = 0; place < owners.length; place++) {
       if (owners[place] >= 0) {

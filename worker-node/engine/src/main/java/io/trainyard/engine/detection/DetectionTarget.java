@@ -1,5 +1,6 @@
 package io.trainyard.engine.detection;
 
+import java.util.stream.IntStream;
 import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.internal.label.ClassBox;
 import io.trainyard.contract.score.Score;
@@ -79,7 +80,8 @@ public record DetectionTarget(BoxGrid grid) implements Target {
   public double lossAndGradient(Batch batch, int item, float weight, float[] outputs) {
     float[] targets = new float[outputSize()];
     new BoxAssignment(grid, batch.labelOf(item)).writeTo(targets, 0);
-    return DetectionLoss.withGradient(grid, targets, outputs);
+    double weights = IntStream.range(0, batch.items()).mapToDouble(each -> new BoxAssignment(grid, batch.labelOf(each)).totalWeight()).sum();
+return DetectionLoss.withGradient(grid, targets, outputs, weights / batch.items());
   }
 
   @Override

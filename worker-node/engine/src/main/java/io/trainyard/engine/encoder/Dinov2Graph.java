@@ -149,10 +149,7 @@ final class Dinov2Graph {
   /** The last block computes only the class token, which saves most of its work. */
   private String block(String layer, String hiddenStates, int tokens, boolean last) {
     String normalized = layers.layerNorm(layer + ".norm1", hiddenStates, EPSILON);
-    Tokens allTokens = withHeadShape(normalized, tokens);
-    Tokens queryTokens = last ? withHeadShape(classTokens(normalized), 1) : allTokens;
-    String context =
-        layers.attention(layer + ".attention.attention", HEADS, queryTokens, allTokens, null);
+    String context = attention(layer + ".attention.attention", normalized, tokens, last);
     String afterAttention =
         addScaled(
             last ? classTokens(hiddenStates) : hiddenStates,
@@ -165,6 +162,15 @@ final class Dinov2Graph {
         afterAttention,
         layers.linear(layer + ".mlp.fc2", layers.gelu(hidden)),
         layer + ".layer_scale2");
+  }
+
+  private String attention(String layer, String normalized, int tokens, boolean last) {
+    if (tokens == ONE_PICTURE && !weights.areContained()) {
+      return layers.fusedAttention(layer, HEADS, normalized);
+    }
+    Tokens allTokens = withHeadShape(normalized, tokens);
+    Tokens queryTokens = last ? withHeadShape(classTokens(normalized), 1) : allTokens;
+    return layers.attention(layer, HEADS, queryTokens, allTokens, null);
   }
 
   private Tokens withHeadShape(String hiddenStates, int count) {

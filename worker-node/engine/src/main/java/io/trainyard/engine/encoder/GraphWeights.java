@@ -56,7 +56,10 @@ final class GraphWeights {
     return graph;
   }
 
-  Path folder() {
+  /** Returns whether the graph is an export, which other runtimes may read. */
+boolean areContained() { return content != null; }
+
+Path folder() {
     return Objects.requireNonNull(tensors.path().getParent());
   }
 

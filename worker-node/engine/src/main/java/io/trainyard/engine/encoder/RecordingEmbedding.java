@@ -1,5 +1,6 @@
 package io.trainyard.engine.encoder;
 
+import io.trainyard.engine.encoder.signal.RandomConvolutions;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.graph.OnnxGraph;

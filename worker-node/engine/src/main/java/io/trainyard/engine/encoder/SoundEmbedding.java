@@ -1,5 +1,7 @@
 package io.trainyard.engine.encoder;
 
+import io.trainyard.engine.encoder.signal.BandStatistics;
+import io.trainyard.engine.encoder.signal.LogMelSpectrogram;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ItemShape;

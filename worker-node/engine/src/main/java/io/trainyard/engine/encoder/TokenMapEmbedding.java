@@ -9,26 +9,28 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * What a detector sees of a picture: DINOv2's tokens after some of its blocks, as a map of
- * (channel, row, column). Each token is normalized and quantized to bytes, which makes the map a
- * quarter as large on disk and on the network.
- */
+/** What a detector sees of a picture: the sum of DINOv2's normalized tokens after three of its blocks, as a map of (channel, row, column). It is quantized to bytes, which makes it a quarter as large on disk and on the network. */
 public record TokenMapEmbedding(ItemShape picture) implements Embedding {
   public static final Encoder ENCODER = Encoder.DINOV2_SMALL;
 
   /** The side of the square of pixels that makes a token. */
   public static final int PATCH = Dinov2Graph.PATCH;
 
-  /** A larger map would not fit into a chunk. */
+  /** The time of the attention grows with the square of this number. */
   private static final int MAX_TOKENS = 64 * 64;
 
-  /** The earlier block knows where edges are, and the later one what an object is. */
-  private static final List<Integer> BLOCKS = List.of(6, 10);
+  /** The early blocks know where edges are, and the last one what an object is. */
+  private static final List<Integer> BLOCKS = List.of(4, 8, Dinov2Graph.BLOCKS);
 
-  private static final int LEVELS_PER_DEVIATION = 32;
+  /** A few channels have outliers, which are clipped at this many standard deviations. */
+private static final int CLIP = 4;
+
+private static final int LEVELS_PER_UNIT = 16;
   private static final int ZERO_LEVEL = 128;
   private static final int TOP_LEVEL = 255;
+
+/** A picture needs about so much memory for each token while it is encoded. */
+private static final long BYTES_PER_TOKEN = 60_000;
 
   @Override
   public void check(ItemShape item) {
@@ -42,7 +44,7 @@ public record TokenMapEmbedding(ItemShape picture) implements Embedding {
 
   @Override
   public ItemShape shape() {
-    return ItemShape.of(BLOCKS.size() * ENCODER.embeddingSize(), rows(), columns());
+    return ItemShape.of(ENCODER.embeddingSize(), rows(), columns());
   }
 
   @Override
@@ -68,8 +70,7 @@ public record TokenMapEmbedding(ItemShape picture) implements Embedding {
   @Override
   public double gigaflopsPerItem() {
     double width = ENCODER.embeddingSize();
-    return BLOCKS.get(BLOCKS.size() - 1)
-        * tokens()
+    return Dinov2Graph.BLOCKS * tokens()
         * (24 * width * width + 4 * width * tokens())
         / 1e9;
   }
@@ -79,11 +80,8 @@ public record TokenMapEmbedding(ItemShape picture) implements Embedding {
     OnnxGraph graph = OnnxGraph.forEncoders();
     GraphWeights file = GraphWeights.referredToBy(graph, weights, ENCODER);
     String pixels = EncoderSession.input(graph, TensorType.FLOAT, List.of(picture.size()));
-    // The attention weights, before and after the softmax, take most of the memory.
-    long workingBytes =
-        2L * Float.BYTES * (Dinov2Graph.HEADS * (long) tokens() * tokens() + 4L * size());
     return new TensorEmbedder(
-        EncoderSession.open(file, add(file, pixels), size()), picture.size(), workingBytes);
+        EncoderSession.open(file, add(file, pixels), size()), picture.size(), BYTES_PER_TOKEN * tokens());
   }
 
   /**
@@ -105,16 +103,15 @@ public record TokenMapEmbedding(ItemShape picture) implements Embedding {
     List<String> states =
         new Dinov2Graph(weights, picture.length(0), picture.length(1))
             .hiddenStates(PictureEmbedding.standardized(graph, planes), kept, BLOCKS);
+    String sum = graph.add("Sum", states.stream().map(tokens -> normalized(graph, tokens)).toList());
+    return graph.reshape(
+        graph.transpose(quantized(graph, inPlace(graph, sum, kept)), 1, 0), 1, size());
+  }
+
+  private static String normalized(OnnxGraph graph, String tokens) {
     float[] ones = new float[ENCODER.embeddingSize()];
     Arrays.fill(ones, 1);
-    String normalized =
-        graph.concat(
-            1,
-            states.stream()
-                .map(tokens -> graph.apply("LayerNormalization", tokens, graph.row(ones)))
-                .toList());
-    return graph.reshape(
-        graph.transpose(quantized(graph, inPlace(graph, normalized, kept)), 1, 0), 1, size());
+    return graph.apply("Clip", graph.apply("LayerNormalization", tokens, graph.row(ones)), graph.scalar(-CLIP), graph.scalar(CLIP));
   }
 
   /**
@@ -149,7 +146,7 @@ public record TokenMapEmbedding(ItemShape picture) implements Embedding {
 
   /** Returns the values that a network receives from the stored bytes. */
   private static String quantized(OnnxGraph graph, String values) {
-    String scaled = graph.apply("Mul", values, graph.scalar(LEVELS_PER_DEVIATION));
+    String scaled = graph.apply("Mul", values, graph.scalar(LEVELS_PER_UNIT));
     String levels = graph.apply("Round", graph.apply("Add", scaled, graph.scalar(ZERO_LEVEL)));
     String clipped = graph.apply("Clip", levels, graph.scalar(0), graph.scalar(TOP_LEVEL));
     return graph.apply("Mul", clipped, graph.scalar(1f / TOP_LEVEL));

@@ -1,5 +1,6 @@
 package io.trainyard.engine.encoder;
 
+import io.trainyard.engine.encoder.signal.LogMelSpectrogram;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 

@@ -35,7 +35,7 @@ class DetectionNetworkTest {
           PicturePreparation.Fit.PAD, null, null, null, null, null, new BoxLabel("YOLO"));
 
   private static Hyperparameters settings(String layers, String optimizer) {
-    return new Hyperparameters(1, 3, 0.004, 1)
+    return new Hyperparameters(1, 3, 0.01, 1)
         .with(HyperparameterCatalog.UNITS, List.of(9, 9, 17))
         .with(HyperparameterCatalog.LAYERS, layers)
         .with(HyperparameterCatalog.OPTIMIZER, optimizer);
@@ -101,7 +101,7 @@ class DetectionNetworkTest {
     Batch batch = batch(network);
 
     double first = network.trainStep(batch);
-    IntStream.range(0, 150).forEach(step -> network.trainStep(batch));
+    IntStream.range(0, 60).forEach(step -> network.trainStep(batch));
 
     assertThat(first).isCloseTo(network.layout().target().baselineLoss(), within(1.0));
     assertThat(network.trainingScore()).isEqualTo(ScoreMetric.MAP50.of(1));

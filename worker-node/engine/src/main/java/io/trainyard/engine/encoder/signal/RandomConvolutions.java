@@ -1,4 +1,4 @@
-package io.trainyard.engine.encoder;
+package io.trainyard.engine.encoder.signal;
 
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
@@ -14,10 +14,10 @@ import java.util.stream.Stream;
  * Hydra (Dempster et al., 2020, 2021 and 2023). The algorithms of {@link Random} are specified, so
  * every Java draws the same kernels.
  */
-record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
-  static final int KERNELS = 64;
-  static final int LENGTH = 9;
-  static final int FEATURES_OF_KERNEL = 4;
+public record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
+  public static final int KERNELS = 64;
+  public static final int LENGTH = 9;
+  public static final int FEATURES_OF_KERNEL = 4;
 
   /**
    * The kernels compete in groups of this size for the largest output at each step, as in Hydra.
@@ -45,7 +45,7 @@ record RandomConvolutions(OnnxGraph graph, int channels, Random random) {
    *     the fraction of steps at which a kernel wins in its group, the mean magnitude of its
    *     output, and its maximum
    */
-  List<String> features(String series, int dilation) {
+  public List<String> features(String series, int dilation) {
     String outputs = convolved(series, dilation);
     String magnitude = overTime("ReduceMean", graph.apply("Abs", outputs));
     String thresholdFactors =

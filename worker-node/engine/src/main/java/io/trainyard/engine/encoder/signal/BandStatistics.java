@@ -1,4 +1,4 @@
-package io.trainyard.engine.encoder;
+package io.trainyard.engine.encoder.signal;
 
 import io.trainyard.engine.graph.OnnxGraph;
 import java.util.List;
@@ -7,14 +7,14 @@ import java.util.List;
  * Adds a simple embedding of sounds to a graph: the mean, the standard deviation and the mean
  * absolute change over time of each band of a {@link LogMelSpectrogram}.
  */
-record BandStatistics(OnnxGraph graph) {
-  static final int SIZE = 3 * LogMelSpectrogram.BANDS;
+public record BandStatistics(OnnxGraph graph) {
+  public static final int SIZE = 3 * LogMelSpectrogram.BANDS;
 
   /**
    * Turns (clips, bands, frames) into (clips, 3 * bands). The constants give each statistic about a
    * mean of 0 and a deviation of 1 in everyday sounds.
    */
-  String of(String spectrogram) {
+  public String of(String spectrogram) {
     String mean = overTime(spectrogram);
     String centred = graph.apply("Sub", spectrogram, mean);
     String deviation = graph.apply("Sqrt", overTime(graph.apply("Mul", centred, centred)));

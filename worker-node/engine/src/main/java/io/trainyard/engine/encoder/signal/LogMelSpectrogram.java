@@ -1,4 +1,4 @@
-package io.trainyard.engine.encoder;
+package io.trainyard.engine.encoder.signal;
 
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.engine.graph.OnnxAttribute;
@@ -6,8 +6,8 @@ import io.trainyard.engine.graph.OnnxGraph;
 import java.util.List;
 
 /** Adds Whisper's log-mel spectrogram to a graph: 80 bands for each 10 ms. */
-record LogMelSpectrogram(OnnxGraph graph) {
-  static final int BANDS = 80;
+public record LogMelSpectrogram(OnnxGraph graph) {
+  public static final int BANDS = 80;
 
   private static final int WINDOW_LENGTH = 400;
   private static final int HOP_LENGTH = 160;
@@ -20,7 +20,7 @@ record LogMelSpectrogram(OnnxGraph graph) {
   private static final double LOG_STEP = StrictMath.log(6.4) / 27;
 
   /** Turns (clips, samples) into (clips, bands, frames), with values from about -1 to 1. */
-  String of(String clips) {
+  public String of(String clips) {
     // Less padding at the end leaves out the last frame, as the publisher does.
     String padded =
         graph.add(
