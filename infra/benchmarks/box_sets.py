@@ -1,6 +1,7 @@
 """Reads public sets with boxes independently of Trainyard, and scores answers with pycocotools."""
 
 import contextlib
+import csv
 import io
 import json
 from collections.abc import Iterator
@@ -12,6 +13,8 @@ import yaml
 from PIL import Image
 from pycocotools.coco import COCO
 from pycocotools.cocoeval import COCOeval
+
+CORNERS = ("xmin", "ymin", "xmax", "ymax")
 
 
 class Box(NamedTuple):
@@ -30,7 +33,8 @@ class Picture(NamedTuple):
 
 def read(folder: Path) -> list[Picture]:
     """The splits are train, val and test. Boxes without an area are left out."""
-    pictures = [*_voc(folder)] or [*_coco(folder)] or [*_yolo(folder)]
+    layouts = (list(layout(folder)) for layout in (_voc, _label_img, _tables, _coco, _yolo))
+    pictures = next(found for found in layouts if found)
     return [
         Picture(file, split.replace("valid", "val"), [box for box in boxes if _area(box) > 0])
         for file, split, boxes in pictures
@@ -52,9 +56,25 @@ def _voc(folder: Path) -> Iterator[Picture]:
                 yield Picture(root / f"JPEGImages/{name}.jpg", split, boxes)
 
 
+def _label_img(folder: Path) -> Iterator[Picture]:
+    for file in sorted(folder.glob("*/*.xml")):
+        picture = next(other for other in file.parent.glob(f"{file.stem}.*") if other != file)
+        boxes = [_voc_box(element) for element in ElementTree.parse(file).findall("object")]
+        yield Picture(picture, file.parent.name, boxes)
+
+
+def _tables(folder: Path) -> Iterator[Picture]:
+    for file in sorted(folder.glob("data/*_labels.csv")):
+        boxes: dict[str, list[Box]] = {}
+        for row in csv.DictReader(file.read_text().splitlines()):
+            box = Box(row["class"], [float(row[key]) for key in CORNERS])
+            boxes.setdefault(row["filename"], []).append(box)
+        for name, own in boxes.items():
+            yield Picture(folder / "images" / name, file.name.split("_")[0], own)
+
+
 def _voc_box(element: ElementTree.Element) -> Box:
-    keys = ("xmin", "ymin", "xmax", "ymax")
-    corners = [float(element.findtext(f"bndbox/{key}", "")) for key in keys]
+    corners = [float(element.findtext(f"bndbox/{key}", "")) for key in CORNERS]
     return Box(element.findtext("name", ""), corners)
 
 

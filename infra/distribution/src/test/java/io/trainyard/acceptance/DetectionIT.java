@@ -3,9 +3,21 @@ package io.trainyard.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.trainyard.contract.detection.BoundingBox;
+import io.trainyard.contract.detection.ObjectBox;
+import io.trainyard.contract.encoder.Encoder;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A folder with boxes, from the files to the answers. */
 @Tag("long")
@@ -36,7 +48,8 @@ class DetectionIT {
     List<String> rows = Files.readAllLines(answers);
     assertThat(rows).hasSize(3).startsWith("file,prediction,probability,xmin,ymin,xmax,ymax");
     for (ObjectBox cell : drawn) {
-      assertThat(rows.stream().map(row -> row.split(",", -1))).anyMatch(row -> row[1].equals(cell.label()) && boundsOf(row).iou(cell.bounds()) > 0.6);
+      assertThat(rows.stream().map(row -> row.split(",", -1)))
+          .anyMatch(row -> row[1].equals(cell.label()) && boundsOf(row).iou(cell.bounds()) > 0.6);
     }
   }
 
@@ -52,7 +65,8 @@ class DetectionIT {
     cluster.post(paused + "/pause", Map.of());
     await().until(() -> cluster.getJson(paused).path("state").asText().equals("PAUSED"));
     int epochs = cluster.getJson(paused).at("/progress/epoch").asInt() + 5;
-    assertThat(cluster.post(paused + "/steer", Map.of("epochs", epochs)).statusCode()).isLessThan(300);
+    assertThat(cluster.post(paused + "/steer", Map.of("epochs", epochs)).statusCode())
+        .isLessThan(300);
     cluster.post(paused + "/resume", Map.of());
 
     assertThat(testLoss(paused)).isEqualTo(testLoss(submit(epochs)));
@@ -61,7 +75,8 @@ class DetectionIT {
   /** A constant learning rate does not depend on the planned epochs. */
   private String submit(int epochs) {
     Map<String, Object> task = Map.of("dataset", dataset, "epochs", epochs, "schedule", "constant");
-    return "/api/v1/runs/" + TestCluster.json(cluster.post("/send_task/mlp", task)).required("runId").asText();
+    return "/api/v1/runs/"
+        + TestCluster.json(cluster.post("/send_task/mlp", task)).required("runId").asText();
   }
 
   private double testLoss(String run) {
@@ -80,7 +95,9 @@ class DetectionIT {
     "--layers=dense=8, a detector needs a map"
   })
   void refusesWhatADetectorCannotDo(String option, String reason) {
-    assertThat(cluster.trainyard("train", option, "--dataset", dataset).err().replaceAll("\\s+", " ")).contains(reason);
+    assertThat(
+            cluster.trainyard("train", option, "--dataset", dataset).err().replaceAll("\\s+", " "))
+        .contains(reason);
   }
 
   private String succeed(String... arguments) {

@@ -1,10 +1,17 @@
 package io.trainyard.acceptance;
 
+import io.trainyard.contract.detection.BoundingBox;
+import io.trainyard.contract.detection.ObjectBox;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
+import javax.imageio.ImageIO;
 
 /** Pictures of 160 x 120 pixels with a disc in each half, whose colour is its class. */
 final class DrawnCells {
@@ -28,7 +35,13 @@ final class DrawnCells {
   }
 
   private static String line(ObjectBox cell) {
-    return "%s %s %s %s %s".formatted(NAMES.indexOf(cell.label()), (cell.xmin() + cell.xmax()) / 2 / WIDTH, (cell.ymin() + cell.ymax()) / 2 / HEIGHT, cell.bounds().width() / WIDTH, cell.bounds().height() / HEIGHT);
+    return "%s %s %s %s %s"
+        .formatted(
+            NAMES.indexOf(cell.label()),
+            (cell.xmin() + cell.xmax()) / 2 / WIDTH,
+            (cell.ymin() + cell.ymax()) / 2 / HEIGHT,
+            cell.bounds().width() / WIDTH,
+            cell.bounds().height() / HEIGHT);
   }
 
   /** Returns the boxes in pixels. */

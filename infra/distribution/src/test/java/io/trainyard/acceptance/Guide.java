@@ -14,7 +14,7 @@ public enum Guide {
   TABLES,
   TEXTS,
   PICTURES,
-OBJECTS,
+  OBJECTS,
   SOUNDS,
   RECORDINGS,
   FORECASTS;

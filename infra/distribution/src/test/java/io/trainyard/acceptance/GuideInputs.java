@@ -46,7 +46,7 @@ final class GuideInputs {
       case TEXTS -> table("messages.csv", "text,kind", 30, GuideInputs::message);
       case PICTURES -> fruit();
       case OBJECTS -> cells();
-case SOUNDS -> spoken();
+      case SOUNDS -> spoken();
       case RECORDINGS -> moves();
       case FORECASTS -> table("airline.csv", "month,passengers", 60, this::month);
     }

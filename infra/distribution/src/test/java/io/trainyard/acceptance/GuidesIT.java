@@ -21,10 +21,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 class GuidesIT {
   private static final Map<Guide, Encoder> ENCODERS =
       Map.of(
-          Guide.TEXTS, Encoder.MINILM,
-          Guide.PICTURES, Encoder.DINOV2_SMALL,
-          Guide.OBJECTS, Encoder.DINOV2_SMALL, Guide.SOUNDS, Encoder.WHISPER_TINY,
-          Guide.FORECASTS, Encoder.CHRONOS_2);
+          Guide.TEXTS,
+          Encoder.MINILM,
+          Guide.PICTURES,
+          Encoder.DINOV2_SMALL,
+          Guide.OBJECTS,
+          Encoder.DINOV2_SMALL,
+          Guide.SOUNDS,
+          Encoder.WHISPER_TINY,
+          Guide.FORECASTS,
+          Encoder.CHRONOS_2);
   private static final String NAME = "\\b(?:" + String.join("|", GuideInputs.NAMES) + ")\\b";
 
   private final TestCluster cluster = TestCluster.shared();

@@ -24,7 +24,13 @@ record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String
 
   /** The kinds that need weights, by name. */
   static final Map<String, Encoder> WEIGHTS =
-      Map.of(WITH_ENCODER, Encoder.RESNET18, "sounds", Encoder.WHISPER_TINY, "boxes", Encoder.DINOV2_SMALL);
+      Map.of(
+          WITH_ENCODER,
+          Encoder.RESNET18,
+          "sounds",
+          Encoder.WHISPER_TINY,
+          "boxes",
+          Encoder.DINOV2_SMALL);
 
   /** {@link ReleasedClientIT} tests each entry. */
   static final List<KindOfRun> ALL =
@@ -67,7 +73,8 @@ record KindOfRun(String name, TinyDataset dataset, Creation creation, Map<String
               "forecast", TinyDataset.SALES, train("mlp --epochs 2"), succeeded("MLP", 2)),
           new KindOfRun("sounds", TinyDataset.CLIPS, train("--epochs 2"), succeeded("MLP", 2)),
           new KindOfRun("boxes", TinyDataset.BOXES, train("--epochs 2"), succeeded("MLP", 2)),
-new KindOfRun("failed",
+          new KindOfRun(
+              "failed",
               TABLE,
               train("mlp --optimizer sgd --learning-rate 10 --weight-decay 1 --batch-size 2"),
               Map.of("/view/state", "FAILED", "/view/error/code", "DIVERGED")),

@@ -54,9 +54,11 @@ record TinyDataset(String name, Content content, List<String> options) {
 
   static final TinyDataset CLIPS = new TinyDataset("tiny-clips", SoundIT::writeClips, List.of());
 
-  static final TinyDataset BOXES = new TinyDataset("tiny-boxes", folder -> DrawnCells.writeYolo(folder, 40), List.of("--resize", "84x112"));
+  static final TinyDataset BOXES =
+      new TinyDataset(
+          "tiny-boxes", folder -> DrawnCells.writeYolo(folder, 40), List.of("--resize", "84x112"));
 
-interface Content {
+  interface Content {
     /** Writes into an empty folder, and returns the path for {@code trainyard dataset add}. */
     Path write(Path folder) throws IOException;
   }

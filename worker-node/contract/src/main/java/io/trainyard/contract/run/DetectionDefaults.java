@@ -7,13 +7,13 @@ import java.util.Map;
 /** The default hyperparameters of a detector's head. */
 final class DetectionDefaults {
   /** With fewer pictures, the statistics of batch norm are so noisy that the mAP suffers. */
-private static final int BATCH_SIZE = 8;
+  private static final int BATCH_SIZE = 8;
 
   private static final double LEARNING_RATE = 0.008;
   private static final double WEIGHT_DECAY = 0.05;
   private static final List<Integer> CHANNELS = List.of(64, 64, 64);
   private static final int EPOCHS = 8;
-private static final double WARMUP_EPOCHS = 0.5;
+  private static final double WARMUP_EPOCHS = 0.5;
 
   /** Few pictures get more epochs, so that the head makes about so many steps. */
   private static final int MIN_ITERATIONS = 300;
@@ -40,6 +40,9 @@ private static final double WARMUP_EPOCHS = 0.5;
             "muon",
             HyperparameterCatalog.WEIGHT_DECAY.key(),
             WEIGHT_DECAY,
-            HyperparameterCatalog.SCHEDULE.key(), "linear", HyperparameterCatalog.WARMUP_EPOCHS.key(), WARMUP_EPOCHS));
+            HyperparameterCatalog.SCHEDULE.key(),
+            "linear",
+            HyperparameterCatalog.WARMUP_EPOCHS.key(),
+            WARMUP_EPOCHS));
   }
 }

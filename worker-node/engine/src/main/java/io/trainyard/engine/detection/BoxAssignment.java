@@ -62,15 +62,21 @@ final class BoxAssignment {
     }
   }
 
-  double totalWeight() { return Arrays.stream(counts()).mapToDouble(count -> Math.sqrt(USUAL_PLACES * count)).sum(); }
+  double totalWeight() {
+    return Arrays.stream(counts()).mapToDouble(count -> Math.sqrt(USUAL_PLACES * count)).sum();
+  }
 
-private int[] counts() {
-int[] counts = new int[boxes.size()];
-for (int box : owners) { if (box >= 0) { counts[box]++; } }
-return counts;
-}
+  private int[] counts() {
+    int[] counts = new int[boxes.size()];
+    for (int box : owners) {
+      if (box >= 0) {
+        counts[box]++;
+      }
+    }
+    return counts;
+  }
 
-/** The weights keep a large object from drowning out the small ones with its many places. */
+  /** The weights keep a large object from drowning out the small ones with its many places. */
   void writeTo(float[] targets, int offset) {
     int[] counts = counts();
     Arrays.fill(targets, offset, offset + grid.outputSize(), 0);

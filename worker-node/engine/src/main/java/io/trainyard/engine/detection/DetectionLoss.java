@@ -16,16 +16,19 @@ final class DetectionLoss {
   private final float[] outputs;
   private final double scale;
 
-  private DetectionLoss(BoxGrid grid, float[] targets, float[] outputs, double meanWeight) { this.grid = grid;
+  private DetectionLoss(BoxGrid grid, float[] targets, float[] outputs, double meanWeight) {
+    this.grid = grid;
     this.targets = targets;
     this.outputs = outputs;
-    this.scale = 1 / Math.max(BoxAssignment.USUAL_PLACES, meanWeight); }
+    this.scale = 1 / Math.max(BoxAssignment.USUAL_PLACES, meanWeight);
+  }
 
   /**
    * Returns the loss, and replaces the activated outputs with its gradient with respect to the
    * logits.
    */
-  static double withGradient(BoxGrid grid, float[] targets, float[] outputs, double meanWeight) { DetectionLoss picture = new DetectionLoss(grid, targets, outputs, meanWeight);
+  static double withGradient(BoxGrid grid, float[] targets, float[] outputs, double meanWeight) {
+    DetectionLoss picture = new DetectionLoss(grid, targets, outputs, meanWeight);
     double loss = 0;
     for (int place = 0; place < grid.places(); place++) {
       loss += picture.ofPlace(place);

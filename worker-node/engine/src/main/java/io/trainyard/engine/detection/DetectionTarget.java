@@ -1,6 +1,5 @@
 package io.trainyard.engine.detection;
 
-import java.util.stream.IntStream;
 import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.internal.label.ClassBox;
 import io.trainyard.contract.score.Score;
@@ -16,6 +15,7 @@ import io.trainyard.engine.targets.Scorer;
 import io.trainyard.engine.targets.Target;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 
 /**
@@ -80,8 +80,11 @@ public record DetectionTarget(BoxGrid grid) implements Target {
   public double lossAndGradient(Batch batch, int item, float weight, float[] outputs) {
     float[] targets = new float[outputSize()];
     new BoxAssignment(grid, batch.labelOf(item)).writeTo(targets, 0);
-    double weights = IntStream.range(0, batch.items()).mapToDouble(each -> new BoxAssignment(grid, batch.labelOf(each)).totalWeight()).sum();
-return DetectionLoss.withGradient(grid, targets, outputs, weights / batch.items());
+    double weights =
+        IntStream.range(0, batch.items())
+            .mapToDouble(each -> new BoxAssignment(grid, batch.labelOf(each)).totalWeight())
+            .sum();
+    return DetectionLoss.withGradient(grid, targets, outputs, weights / batch.items());
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.trainyard.engine.detection;
 
-import java.util.stream.IntStream;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.nd4j.linalg.activations.IActivation;
 import org.nd4j.linalg.api.ndarray.INDArray;
 import org.nd4j.linalg.factory.Nd4j;
@@ -33,10 +33,18 @@ public final class Dl4jDetectionLoss extends LossL2 {
   private float[][] compute(INDArray targets, INDArray logits, float[] losses) {
     float[][] wanted = targets.toFloatMatrix();
     float[][] outputs = logits.toFloatMatrix();
-    double weights = Arrays.stream(wanted).flatMapToDouble(item -> IntStream.range(0, grid.distance(0, 0)).mapToDouble(i -> item[i])).sum();
-for (int item = 0; item < outputs.length; item++) {
+    double weights =
+        Arrays.stream(wanted)
+            .flatMapToDouble(
+                item -> IntStream.range(0, grid.distance(0, 0)).mapToDouble(i -> item[i]))
+            .sum();
+    for (int item = 0; item < outputs.length; item++) {
       grid.activate(outputs[item], 0);
-      losses[item] = (float) DetectionLoss.withGradient(grid, wanted[item], outputs[item], weights / wanted.length); }
+      losses[item] =
+          (float)
+              DetectionLoss.withGradient(
+                  grid, wanted[item], outputs[item], weights / wanted.length);
+    }
     return outputs;
   }
 }

@@ -1,11 +1,11 @@
 package io.trainyard.engine.encoder;
 
-import java.util.stream.Stream;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.simd.transformer.LoraLinear;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,11 +97,20 @@ final class EncoderLayers {
         graph.transpose(graph.apply("MatMul", attentionWeights, value), 0, 2, 1, 3), -1, width);
   }
 
-  /** Self-attention within one item. It never holds all attention weights at once, which saves time and memory with many tokens. */
+  /**
+   * Self-attention within one item. It never holds all attention weights at once, which saves time
+   * and memory with many tokens.
+   */
   String fusedAttention(String layer, int headCount, String rows) {
     int width = weights.shape(layer + ".query.bias").get(0);
-    List<String> projected = Stream.of(".query", ".key", ".value").map(name -> graph.reshape(linear(layer + name, rows), 1, -1, width)).toList();
-    return graph.reshape(graph.add(OnnxGraph.FUSED_ATTENTION, projected, OnnxAttribute.of("num_heads", headCount)), -1, width);
+    List<String> projected =
+        Stream.of(".query", ".key", ".value")
+            .map(name -> graph.reshape(linear(layer + name, rows), 1, -1, width))
+            .toList();
+    return graph.reshape(
+        graph.add(OnnxGraph.FUSED_ATTENTION, projected, OnnxAttribute.of("num_heads", headCount)),
+        -1,
+        width);
   }
 
   private String projectToHeads(String layer, Tokens tokens) {

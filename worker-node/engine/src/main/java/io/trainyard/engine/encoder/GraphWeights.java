@@ -57,9 +57,11 @@ final class GraphWeights {
   }
 
   /** Returns whether the graph is an export, which other runtimes may read. */
-boolean areContained() { return content != null; }
+  boolean areContained() {
+    return content != null;
+  }
 
-Path folder() {
+  Path folder() {
     return Objects.requireNonNull(tensors.path().getParent());
   }
 

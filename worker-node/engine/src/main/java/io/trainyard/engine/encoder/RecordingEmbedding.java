@@ -1,8 +1,8 @@
 package io.trainyard.engine.encoder;
 
-import io.trainyard.engine.encoder.signal.RandomConvolutions;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.encoder.signal.RandomConvolutions;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import java.io.IOException;

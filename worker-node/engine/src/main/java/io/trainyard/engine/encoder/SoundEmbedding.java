@@ -1,11 +1,11 @@
 package io.trainyard.engine.encoder;
 
-import io.trainyard.engine.encoder.signal.BandStatistics;
-import io.trainyard.engine.encoder.signal.LogMelSpectrogram;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.encoder.EncoderArchitecture.ForSounds;
+import io.trainyard.engine.encoder.signal.BandStatistics;
+import io.trainyard.engine.encoder.signal.LogMelSpectrogram;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;

@@ -9,7 +9,11 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 
-/** What a detector sees of a picture: the sum of DINOv2's normalized tokens after three of its blocks, as a map of (channel, row, column). It is quantized to bytes, which makes it a quarter as large on disk and on the network. */
+/**
+ * What a detector sees of a picture: the sum of DINOv2's normalized tokens after three of its
+ * blocks, as a map of (channel, row, column). It is quantized to bytes, which makes it a quarter as
+ * large on disk and on the network.
+ */
 public record TokenMapEmbedding(ItemShape picture) implements Embedding {
   public static final Encoder ENCODER = Encoder.DINOV2_SMALL;
 
@@ -23,14 +27,14 @@ public record TokenMapEmbedding(ItemShape picture) implements Embedding {
   private static final List<Integer> BLOCKS = List.of(4, 8, Dinov2Graph.BLOCKS);
 
   /** A few channels have outliers, which are clipped at this many standard deviations. */
-private static final int CLIP = 4;
+  private static final int CLIP = 4;
 
-private static final int LEVELS_PER_UNIT = 16;
+  private static final int LEVELS_PER_UNIT = 16;
   private static final int ZERO_LEVEL = 128;
   private static final int TOP_LEVEL = 255;
 
-/** A picture needs about so much memory for each token while it is encoded. */
-private static final long BYTES_PER_TOKEN = 60_000;
+  /** A picture needs about so much memory for each token while it is encoded. */
+  private static final long BYTES_PER_TOKEN = 60_000;
 
   @Override
   public void check(ItemShape item) {
@@ -70,9 +74,7 @@ private static final long BYTES_PER_TOKEN = 60_000;
   @Override
   public double gigaflopsPerItem() {
     double width = ENCODER.embeddingSize();
-    return Dinov2Graph.BLOCKS * tokens()
-        * (24 * width * width + 4 * width * tokens())
-        / 1e9;
+    return Dinov2Graph.BLOCKS * tokens() * (24 * width * width + 4 * width * tokens()) / 1e9;
   }
 
   @Override
@@ -81,7 +83,9 @@ private static final long BYTES_PER_TOKEN = 60_000;
     GraphWeights file = GraphWeights.referredToBy(graph, weights, ENCODER);
     String pixels = EncoderSession.input(graph, TensorType.FLOAT, List.of(picture.size()));
     return new TensorEmbedder(
-        EncoderSession.open(file, add(file, pixels), size()), picture.size(), BYTES_PER_TOKEN * tokens());
+        EncoderSession.open(file, add(file, pixels), size()),
+        picture.size(),
+        BYTES_PER_TOKEN * tokens());
   }
 
   /**
@@ -103,7 +107,8 @@ private static final long BYTES_PER_TOKEN = 60_000;
     List<String> states =
         new Dinov2Graph(weights, picture.length(0), picture.length(1))
             .hiddenStates(PictureEmbedding.standardized(graph, planes), kept, BLOCKS);
-    String sum = graph.add("Sum", states.stream().map(tokens -> normalized(graph, tokens)).toList());
+    String sum =
+        graph.add("Sum", states.stream().map(tokens -> normalized(graph, tokens)).toList());
     return graph.reshape(
         graph.transpose(quantized(graph, inPlace(graph, sum, kept)), 1, 0), 1, size());
   }
@@ -111,7 +116,11 @@ private static final long BYTES_PER_TOKEN = 60_000;
   private static String normalized(OnnxGraph graph, String tokens) {
     float[] ones = new float[ENCODER.embeddingSize()];
     Arrays.fill(ones, 1);
-    return graph.apply("Clip", graph.apply("LayerNormalization", tokens, graph.row(ones)), graph.scalar(-CLIP), graph.scalar(CLIP));
+    return graph.apply(
+        "Clip",
+        graph.apply("LayerNormalization", tokens, graph.row(ones)),
+        graph.scalar(-CLIP),
+        graph.scalar(CLIP));
   }
 
   /**

@@ -26,11 +26,12 @@ public final class OnnxGraph {
 
   private static final String ITEMS = "items";
   private static final int ML_OPSET = 2;
-  /** Only ONNX Runtime has this operator, so no export may use it. */
-public static final String FUSED_ATTENTION = "MultiHeadAttention";
 
-private static final String RUNTIME_DOMAIN = "com.microsoft";
-private static final String ML_DOMAIN = "ai.onnx.ml";
+  /** Only ONNX Runtime has this operator, so no export may use it. */
+  public static final String FUSED_ATTENTION = "MultiHeadAttention";
+
+  private static final String RUNTIME_DOMAIN = "com.microsoft";
+  private static final String ML_DOMAIN = "ai.onnx.ml";
   private static final Set<String> ML_OPERATOR_NAMES =
       Set.of("LabelEncoder", "TreeEnsembleRegressor");
 
@@ -153,7 +154,10 @@ private static final String ML_DOMAIN = "ai.onnx.ml";
     NodeProto.Builder node = graph.addNodeBuilder().setOpType(operator);
     node.addAllInput(inputs).addAllOutput(outputs).addAllAttribute(List.of(attributes));
     if (ML_OPERATOR_NAMES.contains(operator)) {
-      node.setDomain(ML_DOMAIN); } else if (operator.equals(FUSED_ATTENTION)) { node.setDomain(RUNTIME_DOMAIN); }
+      node.setDomain(ML_DOMAIN);
+    } else if (operator.equals(FUSED_ATTENTION)) {
+      node.setDomain(RUNTIME_DOMAIN);
+    }
   }
 
   /** Adds floats that are little-endian already, without copying them. */
@@ -248,8 +252,10 @@ private static final String ML_DOMAIN = "ai.onnx.ml";
         ModelProto.newBuilder().setIrVersion(patterns ? 9 : irVersion).setGraph(graph);
     model.addOpsetImportBuilder().setVersion(patterns ? 20 : opset);
     model.addOpsetImportBuilder().setDomain(ML_DOMAIN).setVersion(ML_OPSET);
-    if (names.contains(FUSED_ATTENTION)) { model.addOpsetImportBuilder().setDomain(RUNTIME_DOMAIN).setVersion(1); }
-metadata.forEach((key, text) -> model.addMetadataPropsBuilder().setKey(key).setValue(text));
+    if (names.contains(FUSED_ATTENTION)) {
+      model.addOpsetImportBuilder().setDomain(RUNTIME_DOMAIN).setVersion(1);
+    }
+    metadata.forEach((key, text) -> model.addMetadataPropsBuilder().setKey(key).setValue(text));
     return model.setProducerName("Trainyard").setProducerVersion(version).build();
   }
 }

@@ -1,10 +1,10 @@
 package io.trainyard.engine.encoder;
 
-import io.trainyard.engine.encoder.signal.LogMelSpectrogram;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.data.item.ItemContent;
+import io.trainyard.engine.encoder.signal.LogMelSpectrogram;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
