@@ -57,7 +57,7 @@ def _voc(folder: Path) -> Iterator[Picture]:
 
 
 def _label_img(folder: Path) -> Iterator[Picture]:
-    for file in sorted(folder.glob("*/*.xml")):
+    for file in sorted(folder.glob("**/t*/*.xml")):
         picture = next(other for other in file.parent.glob(f"{file.stem}.*") if other != file)
         boxes = [_voc_box(element) for element in ElementTree.parse(file).findall("object")]
         yield Picture(picture, file.parent.name, boxes)
