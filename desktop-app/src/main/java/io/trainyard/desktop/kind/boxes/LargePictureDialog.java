@@ -65,7 +65,8 @@ final class LargePictureDialog {
 
   void show(Node over, int first) {
     Window owner = over.getScene().getWindow();
-    view.setPrefSize(SHARE_OF_WINDOW * owner.getWidth(), SHARE_OF_WINDOW * owner.getHeight());
+    // The theme limits the width of a dialog, unless its content needs more.
+    view.setMinSize(SHARE_OF_WINDOW * owner.getWidth(), SHARE_OF_WINDOW * owner.getHeight());
     dialog.initOwner(owner);
     moveTo(first);
     dialog.show();

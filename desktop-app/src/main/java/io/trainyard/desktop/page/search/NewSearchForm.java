@@ -234,7 +234,11 @@ final class NewSearchForm extends ScrollPane {
     ModelOption chosen = form.model().get();
     return chosen.pretrained()
         ? form.encoder()
-            .map(encoder -> texts.modelNames().of(chosen.type(), encoder.key(), false, false))
+            .map(
+                encoder ->
+                    form.detects()
+                        ? texts.modelNames().detector(encoder.key())
+                        : texts.modelNames().of(chosen.type(), encoder.key(), false, false))
             .orElse("")
         : chosen.type().label(texts.locale());
   }

@@ -99,6 +99,10 @@ final class NewSearchViewModel {
     check();
   }
 
+  boolean detects() {
+    return suitable.detects();
+  }
+
   boolean isUnsuitable(ModelOption type) {
     return !suitable.offers(type) || reasonAgainst(type).isPresent();
   }

@@ -1,11 +1,9 @@
 package io.trainyard.desktop.page.run.result;
 
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.detection.DetectionRates;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.Estimate;
-import io.trainyard.desktop.control.KeyFigureLabel;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.kind.TileLine;
 import io.trainyard.desktop.kind.all.KindViews;
@@ -18,7 +16,6 @@ import java.util.List;
 import java.util.Objects;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
@@ -52,9 +49,6 @@ final class ClassFiguresView extends BarList {
             objects
                 ? "result.classes.objectsHint"
                 : tags ? "result.classes.tagsHint" : "result.classes.hint"));
-    if (estimate != null && estimate.boxes() != null) {
-      addAcross(keyFigures(estimate, estimate.boxes()), 0);
-    }
     add(
         heading(tags ? "tag" : "class"),
         heading("recall"),
@@ -81,20 +75,6 @@ final class ClassFiguresView extends BarList {
               add(figures);
               addSamples(figures, samples);
             });
-  }
-
-  private Node keyFigures(Estimate estimate, DetectionRates rates) {
-    return new HBox(
-        40,
-        keyFigure("score.map50.name", estimate.value()),
-        keyFigure("result.classes.map50to95", rates.map50to95()),
-        keyFigure("result.classes.threshold", rates.threshold()));
-  }
-
-  private Node keyFigure(String key, double share) {
-    KeyFigureLabel figure = new KeyFigureLabel(texts.get(key));
-    figure.show(texts.formats().percent(share));
-    return figure;
   }
 
   private void addSamples(ClassFigures figures, List<ItemSample> samples) {
