@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,15 +115,5 @@ record ClassifiedFile(
 
   List<ObjectBox> boxes() {
     return objects == null ? List.of() : objects.boxes();
-  }
-
-  /** Its lines in the CSV file of a detector: one for each box, and at least one. */
-  Stream<List<String>> boxLines() {
-    List<List<String>> rows =
-        objects == null
-            ? List.of(Collections.nCopies(PredictedObjects.COLUMNS.size(), ""))
-            : objects.rows();
-    return rows.stream()
-        .map(cells -> Stream.concat(Stream.of(file.toString()), cells.stream()).toList());
   }
 }

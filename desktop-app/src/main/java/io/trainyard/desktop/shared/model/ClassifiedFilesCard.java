@@ -115,7 +115,7 @@ final class ClassifiedFilesCard extends TitledCard {
     new AnswerSaving(context)
         .saveCoco(
             this,
-            folder(),
+            CocoFile.commonFolder(pictures.keySet()).orElseGet(this::folder),
             destination -> Files.write(destination, CocoFile.of(classes, pictures)));
   }
 

@@ -2,7 +2,7 @@ package io.trainyard.desktop.shared.model;
 
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.detection.PredictedObjects;
+import io.trainyard.contract.internal.label.BoxCsv;
 import io.trainyard.contract.internal.label.CocoFile;
 import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
@@ -127,13 +127,10 @@ final class ClassifiedFilesViewModel {
   }
 
   private String csvOfBoxes() {
-    List<String> columns =
-        Stream.concat(Stream.of("file"), PredictedObjects.COLUMNS.stream()).toList();
     return pictures.stream()
         .sorted(Comparator.comparing(ClassifiedFile::file))
-        .flatMap(ClassifiedFile::boxLines)
-        .map(Csv::lineWithoutFormulas)
-        .collect(Collectors.joining("", Csv.line(columns), ""));
+        .map(picture -> BoxCsv.lines(picture.file(), picture.objects()))
+        .collect(Collectors.joining("", BoxCsv.HEADER, ""));
   }
 
   private String csvOfFiles() {

@@ -3,21 +3,19 @@ package io.trainyard.cli.predict;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
-import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.detection.PredictedObjects;
+import io.trainyard.contract.internal.label.BoxCsv;
 import io.trainyard.contract.internal.label.CocoFile;
 import io.trainyard.contract.model.Prediction;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /** Saves the objects that a detector finds, as COCO or as CSV with a row for each box. */
 final class DetectionFile implements PredictionView {
@@ -25,7 +23,7 @@ final class DetectionFile implements PredictionView {
   private final List<String> classes;
   private final int expected;
   private final TerminalOutput terminal;
-  private final StringBuilder csv = new StringBuilder();
+  private final StringBuilder csv = new StringBuilder(BoxCsv.HEADER);
   private final Map<Path, CocoFile.Picture> pictures = new LinkedHashMap<>();
   private final ObjectTotals totals = new ObjectTotals();
   private final FailedFiles failed = new FailedFiles();
@@ -38,14 +36,13 @@ final class DetectionFile implements PredictionView {
     this.classes = classes;
     this.expected = expected;
     this.terminal = terminal;
-    addRow("file", PredictedObjects.COLUMNS);
     showProgress();
   }
 
   @Override
   public void show(Path file, Prediction prediction) {
     PredictedObjects objects = Objects.requireNonNull(prediction.objects());
-    objects.rows().forEach(cells -> addRow(file.toString(), cells));
+    csv.append(BoxCsv.lines(file, objects));
     pictures.put(
         file, new CocoFile.Picture(Objects.requireNonNull(prediction.picture()), objects.boxes()));
     totals.add(objects);
@@ -60,11 +57,7 @@ final class DetectionFile implements PredictionView {
   @Override
   public void failed(Path file, String sentence) {
     failed.add(file, sentence);
-    addRow(file.toString(), Collections.nCopies(PredictedObjects.COLUMNS.size(), ""));
-  }
-
-  private void addRow(String first, List<String> others) {
-    csv.append(Csv.lineWithoutFormulas(Stream.concat(Stream.of(first), others.stream()).toList()));
+    csv.append(BoxCsv.lines(file, null));
   }
 
   private void showProgress() {

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param columnUses for a table: what becomes of single columns, by name or by number from 1
  * @param textColumns for a table: columns that are used as text, by name or by number from 1,
  *     unless {@code label} or {@code columnUses} names them
- * @param predict whether the label is classes, a number or tags
+ * @param predict whether the label is classes, a number, tags or boxes
  * @param mergeClasses whether classes are one if their names differ only in letter case or a final
  *     period
  * @param group of a table: the column, by name or by number from 1 (beside files, by name), whose

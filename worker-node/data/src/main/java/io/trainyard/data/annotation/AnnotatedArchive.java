@@ -2,6 +2,8 @@ package io.trainyard.data.annotation;
 
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.detection.BoxLabel;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.data.archive.ArchivePath;
@@ -31,6 +33,8 @@ public final class AnnotatedArchive {
           YoloFiles::readAll,
           BoxTable::readAll);
 
+  private static final Set<String> LIMITS =
+      Set.of(BoxRefusal.TOO_MANY.code(), ReasonCode.TOO_MANY_CLASSES.name());
   private static final int MAX_NAMED = 3;
 
   private final String name;
@@ -49,8 +53,21 @@ public final class AnnotatedArchive {
     AnnotationFiles files = new AnnotationFiles(zip, folder);
     name = zip.file().name();
     taken = new Annotations("", files);
+    TrainyardException excess = null;
     for (IOFunction<AnnotationFiles, Annotations> format : FORMATS) {
-      consider(format.apply(files));
+      try {
+        consider(format.apply(files));
+      } catch (TrainyardException e) {
+        CodedReason reason = e.problem().codedReason();
+        if (reason == null || !LIMITS.contains(reason.code())) {
+          throw e;
+        }
+        excess = e;
+      }
+    }
+    // A format that exceeds a limit does not matter if another one can take its place.
+    if (excess != null && !annotatesMostPictures()) {
+      throw excess;
     }
     unused.remove(taken.format);
   }

@@ -7,11 +7,12 @@ import java.util.stream.DoubleStream;
 
 /** What one file says about one picture. Its reader adds the boxes. */
 public final class Annotation {
-  /** Tools round fractions, and let boxes reach a little over the edge. */
-  private static final double MAX_FRACTION = 1.1;
 
   final ArchivePath file;
   final List<DrawnBox> boxes = new ArrayList<>();
+
+  /** The path that the file has for the picture. */
+  final ArchivePath written;
 
   /** How well the file fits the picture, in case another file has it too. */
   final int fit;
@@ -21,11 +22,12 @@ public final class Annotation {
 
   double height = Double.NaN;
 
-  /** Whether the format has fractions of the picture's size. */
+  /** Whether the file has fractions of the picture's size. */
   boolean fractions;
 
-  Annotation(ArchivePath file, int fit) {
+  Annotation(ArchivePath file, ArchivePath written, int fit) {
     this.file = file;
+    this.written = written;
     this.fit = fit;
   }
 
@@ -39,11 +41,6 @@ public final class Annotation {
     return width > 1 && height > 1;
   }
 
-  /** Formats that usually have pixels are also written with fractions, as by Open Images. */
-  boolean hasFractions() {
-    return fractions || fitsInto(MAX_FRACTION, MAX_FRACTION);
-  }
-
   boolean fitsInto(double right, double bottom) {
     return boxes.stream()
         .noneMatch(box -> box.bounds().xmax() > right || box.bounds().ymax() > bottom);
@@ -52,7 +49,7 @@ public final class Annotation {
   /** Returns for each box the root of its area, as a share of the longer side of its picture. */
   public DoubleStream objectSizes(int pictureWidth, int pictureHeight) {
     double whole =
-        hasFractions() ? 1 : hasSize() ? width * height : (double) pictureWidth * pictureHeight;
+        fractions ? 1 : hasSize() ? width * height : (double) pictureWidth * pictureHeight;
     double proportions =
         (double) Math.min(pictureWidth, pictureHeight) / Math.max(pictureWidth, pictureHeight);
     return boxes.stream()

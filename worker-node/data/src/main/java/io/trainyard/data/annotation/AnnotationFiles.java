@@ -2,9 +2,10 @@ package io.trainyard.data.annotation;
 
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.table.file.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -27,6 +29,8 @@ final class AnnotationFiles {
       Map.of("json", MAX_BYTES, "xml", 64L << 20, "csv", 64L << 20, "tsv", 64L << 20);
 
   private static final long MAX_TEXT_BYTES = 16L << 20;
+  private static final Pattern CODE_PAGE =
+      Pattern.compile("(?i)<\\?xml[^>]*encoding=[\"'](?!utf)([a-z][\\w-]*)");
   private static final Pattern MASKS = Pattern.compile("(?i)segmentation(class|object)");
 
   final Map<ArchivePath, ZipEntry> pictures = new LinkedHashMap<>();
@@ -69,15 +73,23 @@ final class AnnotationFiles {
     return BoundedInputStream.builder().setInputStream(zip.open(entry)).setMaxCount(bytes).get();
   }
 
-  /** Returns the lines of a text in UTF-8 that are not blank, without blanks around them. */
-  Stream<String> lines(ArchivePath path) throws IOException {
+  /**
+   * The encoding that XML declares counts only for what is no Unicode: tools declare wrong ones.
+   */
+  String text(ArchivePath path) throws IOException {
     try (InputStream in = open(path)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-          .replace("\uFEFF", "")
-          .lines()
-          .map(String::strip)
-          .filter(line -> !line.isEmpty());
+      byte[] bytes = in.readAllBytes();
+      TextFile found = TextFile.of(path.file(), bytes);
+      Matcher declared = CODE_PAGE.matcher(found.text());
+      return found.doubt() != null && declared.lookingAt() && Charset.isSupported(declared.group(1))
+          ? new String(bytes, Charset.forName(declared.group(1)))
+          : found.text().replace("\uFEFF", "");
     }
+  }
+
+  /** Returns the lines of a text that are not blank, without blanks around them. */
+  Stream<String> lines(ArchivePath path) throws IOException {
+    return text(path).lines().map(String::strip).filter(line -> !line.isEmpty());
   }
 
   static final class TooLargeException extends ZipException {

@@ -7,6 +7,7 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.SplitName;
+import io.trainyard.data.detection.Shares;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.staging.DatasetErrors;
 import java.io.CharConversionException;
@@ -27,6 +28,9 @@ final class Annotations {
   /** All boxes are in memory, with about 200 bytes each. */
   static final int MAX_BOXES = 500_000;
 
+  /** Tools round fractions, and let boxes reach a little over the edge. */
+  private static final double MAX_FRACTION = 1.1;
+
   /** The class of boxes that have none. */
   private static final String UNNAMED = "object";
 
@@ -42,16 +46,22 @@ final class Annotations {
   private final Map<String, String> names = new HashMap<>();
   private int boxes;
 
+  /** The pictures of the file that is being read, with what earlier files said about them. */
+  private Map<ArchivePath, Optional<Annotation>> earlier = new HashMap<>();
+
   Annotations(String format, AnnotationFiles files) {
     this.format = format;
     this.files = files;
   }
 
-  /** Lets a reader read each file; one that it cannot read is a fault. */
+  /** Lets a reader read each file; one that it cannot read is a fault, and annotates nothing. */
   void read(List<ArchivePath> paths, IOConsumer<ArchivePath> reader) throws IOException {
     for (ArchivePath path : paths) {
+      earlier = new HashMap<>();
+      int boxesBefore = boxes;
       try {
         reader.accept(path);
+        decideUnit();
       } catch (AnnotationFiles.TooLargeException e) {
         faults.add(
             DatasetFault.ofFile(path.toString(), ImportNote.FAULT_ANNOTATION_TOO_LARGE.sentence()));
@@ -60,15 +70,26 @@ final class Annotations {
           | CharConversionException
           | ZipException
           | EOFException e) {
+        boxes = boxesBefore;
+        earlier.forEach(
+            (picture, old) -> ofPictures.compute(picture, (same, now) -> old.orElse(null)));
         faults.add(
             DatasetFault.ofFile(path.toString(), ImportNote.FAULT_NO_ANNOTATION.sentence(format)));
       }
     }
   }
 
+  /** Formats that usually have pixels are also written with fractions, as by Open Images. */
+  private void decideUnit() {
+    List<Annotation> own =
+        earlier.keySet().stream().map(ofPictures::get).filter(any -> !any.boxes.isEmpty()).toList();
+    long small = own.stream().filter(any -> any.fitsInto(MAX_FRACTION, MAX_FRACTION)).count();
+    own.forEach(annotation -> annotation.fractions |= Shares.isMost(small, own.size()));
+  }
+
   /**
    * Returns the annotation that a file's boxes for a picture belong in. It is empty if the picture
-   * is missing, or if another file fits it better.
+   * is missing, or if another file or path fits it better.
    */
   Optional<Annotation> of(String written, ArchivePath file) {
     PictureIndex.Match match = files.index.find(written, file).orElse(null);
@@ -77,11 +98,14 @@ final class Annotations {
       return Optional.empty();
     }
     Annotation known = ofPictures.get(match.picture());
-    if (known != null && known.file.equals(file)) {
+    if (known != null && known.file.equals(file) && known.written.equals(match.written())) {
       return Optional.of(known);
     }
     // Beside train.json and val.json, all.json would hide the splits.
-    int fit = 2 * match.fit() + (SplitName.of(file.file()).isPresent() ? 1 : 0);
+    int fit =
+        4 * match.fit()
+            + (SplitName.of(file.file()).isPresent() ? 2 : 0)
+            + (match.foreign() ? 0 : 1);
     if (known != null) {
       notes.add(ImportNote.PICTURES_ANNOTATED_TWICE, match.picture().whole());
       if (known.fit >= fit) {
@@ -90,7 +114,8 @@ final class Annotations {
     } else if (match.foreign()) {
       notes.add(ImportNote.PICTURES_FOUND_BY_NAME, written);
     }
-    Annotation annotation = new Annotation(file, fit);
+    Annotation annotation = new Annotation(file, match.written(), fit);
+    earlier.putIfAbsent(match.picture(), Optional.ofNullable(known));
     ofPictures.put(match.picture(), annotation);
     return Optional.of(annotation);
   }

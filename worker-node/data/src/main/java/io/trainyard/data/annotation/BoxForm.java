@@ -20,6 +20,9 @@ public enum BoxForm {
   /** The centre, width and height. */
   CENTRE_AND_SIZE("xcenter ycenter w h", "centerx centery w h", "cx cy w h");
 
+  /** A name, four coordinates and a class, as RetinaNet takes them without a header. */
+  public static final List<String> UNNAMED = List.of("1", "2", "3", "4", "5", "6");
+
   private final String spellings;
 
   BoxForm(String... spellings) {

@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
  * row without a box is a picture without objects.
  */
 final class BoxTable {
-  /** A name, four coordinates and a class, as RetinaNet takes them without a header. */
-  private static final List<String> UNNAMED = List.of("1", "2", "3", "4", "5", "6");
 
   private static final List<String> RETINANET =
       List.of("file", "xmin", "ymin", "xmax", "ymax", "class");
   private static final int MAX_TABLES = 1000;
   private static final String BOX_CELL = "bbox|boundingbox";
-  private static final Pattern NUMBER = Pattern.compile("-?[\\d.]+(e-?\\d+)?");
+
+  /** The 64 of {@code np.float64(12.0)} is part of a word. */
+  private static final Pattern NUMBER = Pattern.compile("(?<![\\w.])-?[\\d.]+([eE][-+]?\\d+)?");
 
   private final Annotations all;
   private final ArchivePath file;
@@ -47,7 +47,7 @@ final class BoxTable {
     this.all = all;
     this.file = file;
     this.columns =
-        header.equals(UNNAMED) ? RETINANET : header.stream().map(BoxForm::plain).toList();
+        header.equals(BoxForm.UNNAMED) ? RETINANET : header.stream().map(BoxForm::plain).toList();
     this.name =
         Math.max(
             0,
@@ -56,7 +56,8 @@ final class BoxTable {
                 "(image|img|picture|photo|frame)(name|url)?",
                 "(image|img|file)id"));
     this.label =
-        find(
+        findExcept(
+            name,
             "(class|label|category)name",
             "class|label|category",
             "(class|label|category).*",
@@ -124,6 +125,9 @@ final class BoxTable {
       throws MalformedAnnotationException {
     Annotation annotation = pictureOf(row).orElse(null);
     if (annotation != null && !cells.stream().allMatch(String::isBlank)) {
+      if (cells.size() != 4) {
+        throw new MalformedAnnotationException("a box has not four numbers", null);
+      }
       annotation.sized(DrawnBox.number(cell(row, width)), DrawnBox.number(cell(row, height)));
       // A spreadsheet has saved 1280 as 1,280, and the coordinates would be misread like it.
       if (annotation.width % 1 > 0 || annotation.height % 1 > 0) {
@@ -151,12 +155,16 @@ final class BoxTable {
 
   /** Returns the first column that the earliest of the expressions matches, or -1. */
   private int find(String... expressions) {
+    return findExcept(-1, expressions);
+  }
+
+  private int findExcept(int taken, String... expressions) {
     return Stream.of(expressions)
         .map(Pattern::compile)
         .flatMap(
             wanted ->
                 IntStream.range(0, columns.size())
-                    .filter(at -> wanted.matcher(columns.get(at)).matches())
+                    .filter(at -> at != taken && wanted.matcher(columns.get(at)).matches())
                     .boxed())
         .findFirst()
         .orElse(-1);

@@ -27,6 +27,7 @@ final class CocoFile {
           "image_id",
           "category_id",
           "bbox",
+          "caption",
           "iscrowd");
   private static final int MAX_ID_LENGTH = 40;
 
@@ -80,6 +81,9 @@ final class CocoFile {
       case "categories" -> categories.put(id(entry, "id"), entry.text("name").strip());
       case "annotations" -> {
         double[] numbers = entry.numbers("bbox");
+        if (numbers.length == 0 && entry.fields().containsKey("caption")) {
+          return;
+        }
         hasBoxes |= numbers.length > 0;
         boolean crowd = entry.text("iscrowd").matches("1|true");
         boxes

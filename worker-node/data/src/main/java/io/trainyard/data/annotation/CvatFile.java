@@ -47,6 +47,16 @@ final class CvatFile implements XmlElements.Visitor {
         double y = box.ymin() + box.height() / 2;
         add(attributes, DrawnBox.aroundTurned(box, number.applyAsDouble("rotation"), x, y));
       }
+      case "/annotations/image/mask" ->
+          add(
+              attributes,
+              BoxForm.CORNER_AND_SIZE.of(
+                  Stream.of("left", "top", "width", "height").mapToDouble(number).toArray()));
+      case "/annotations/image/ellipse" ->
+          add(
+              attributes,
+              aroundEllipse(
+                  Stream.of("cx", "cy", "rx", "ry", "rotation").mapToDouble(number).toArray()));
       case "/annotations/image/polygon" ->
           add(
               attributes,
@@ -57,6 +67,14 @@ final class CvatFile implements XmlElements.Visitor {
                       .toArray()));
       default -> {}
     }
+  }
+
+  private static BoundingBox aroundEllipse(double[] n) {
+    double angle = Double.isNaN(n[4]) ? 0 : Math.toRadians(n[4]);
+    double cos = 2 * Math.cos(angle);
+    double sin = 2 * Math.sin(angle);
+    return BoxForm.CENTRE_AND_SIZE.of(
+        n[0], n[1], Math.hypot(n[2] * cos, n[3] * sin), Math.hypot(n[2] * sin, n[3] * cos));
   }
 
   private void add(UnaryOperator<String> attributes, BoundingBox bounds) {

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
 
@@ -33,16 +35,23 @@ final class PictureIndex {
 
   private static final int MAX_PATH_LENGTH = 1000;
 
+  private static final Set<String> ANNOTATIONS = Set.of("txt", "xml");
+
+  private final Map<ArchivePath, List<ArchivePath>> byPath = new HashMap<>();
   private final Map<String, List<ArchivePath>> byName = new HashMap<>();
   private final Map<String, List<ArchivePath>> withoutHash = new HashMap<>();
 
   /**
    * @param foreign whether the annotation has another path than the picture
    */
-  record Match(ArchivePath picture, int fit, boolean foreign) {}
+  record Match(ArchivePath picture, ArchivePath written, int fit, boolean foreign) {}
 
   PictureIndex(Collection<ArchivePath> pictures) {
     for (ArchivePath picture : pictures) {
+      byPath
+          .computeIfAbsent(
+              new ArchivePath(picture.folders(), key(picture)), path -> new ArrayList<>())
+          .add(picture);
       byName.computeIfAbsent(key(picture), name -> new ArrayList<>()).add(picture);
       withoutHash.computeIfAbsent(plain(picture), name -> new ArrayList<>()).add(picture);
     }
@@ -62,7 +71,7 @@ final class PictureIndex {
   }
 
   private Optional<Match> best(ArchivePath written, ArchivePath annotation) {
-    List<ArchivePath> named = byName.get(key(written));
+    List<ArchivePath> named = atPath(written, annotation).orElse(byName.get(key(written)));
     List<ArchivePath> candidates =
         named != null
             ? named
@@ -78,11 +87,26 @@ final class PictureIndex {
             .map(
                 picture ->
                     new Match(
-                        picture, fit(picture, written, annotation), isForeign(written, picture)))
+                        picture,
+                        written,
+                        fit(picture, written, annotation),
+                        isForeign(written, picture)))
             .sorted(Comparator.comparingInt(Match::fit).reversed())
             .toList();
     return Optional.of(ranked.get(0))
         .filter(first -> ranked.size() == 1 || ranked.get(1).fit < first.fit);
+  }
+
+  /** A path may start in the annotation's folder or, if it has folders, in any above. */
+  private Optional<List<ArchivePath>> atPath(ArchivePath written, ArchivePath annotation) {
+    List<String> own = annotation.folders();
+    return IntStream.rangeClosed(0, written.folders().isEmpty() ? 0 : own.size())
+        .mapToObj(
+            up -> Stream.concat(own.stream().limit(own.size() - up), written.folders().stream()))
+        .flatMap(
+            folders ->
+                Stream.ofNullable(byPath.get(new ArchivePath(folders.toList(), key(written)))))
+        .findFirst();
   }
 
   private static int fit(ArchivePath picture, ArchivePath written, ArchivePath annotation) {
@@ -128,7 +152,7 @@ final class PictureIndex {
 
   /** The lists of Pascal VOC have no endings, although their names may have dots. */
   private static String key(ArchivePath path) {
-    boolean ending = path.hasEnding() && (path.isPicture() || path.ending().matches("txt|xml"));
+    boolean ending = path.hasEnding() && (path.isPicture() || ANNOTATIONS.contains(path.ending()));
     return (ending ? StringUtils.substringBeforeLast(path.file(), ".") : path.file())
         .toLowerCase(Locale.ROOT);
   }

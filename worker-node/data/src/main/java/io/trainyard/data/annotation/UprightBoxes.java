@@ -56,7 +56,7 @@ final class UprightBoxes {
     boolean swapped =
         annotation.hasSize()
             ? (annotation.width - annotation.height) * (picture.width() - picture.height()) < 0
-            : !annotation.hasFractions()
+            : !annotation.fractions
                 && !fits(annotation, picture)
                 && fits(annotation, picture.swapped());
     if (swapped && ExifOrientation.isSideways(picture.orientation())) {
@@ -79,7 +79,7 @@ final class UprightBoxes {
 
   /** Returns the whole picture in the unit of the annotation. */
   private BoundingBox frame(Annotation annotation, UprightSize picture, String name) {
-    if (annotation.hasFractions()) {
+    if (annotation.fractions) {
       return BoundingBox.WHOLE;
     }
     if (!annotation.hasSize()) {

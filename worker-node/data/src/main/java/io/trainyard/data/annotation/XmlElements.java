@@ -2,17 +2,13 @@ package io.trainyard.data.annotation;
 
 import io.trainyard.data.archive.ArchivePath;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
+import java.io.StringReader;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
-import org.apache.commons.io.input.BOMInputStream;
 import org.apache.commons.lang3.StringUtils;
 
 /** Visits the elements of an untrusted XML file in turn. Entities of its own are never resolved. */
@@ -37,11 +33,8 @@ final class XmlElements {
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     factory.setProperty("jdk.xml.maxElementDepth", MAX_DEPTH);
     // With a stream, the parser would fail at a path in the code page of Windows, and print that.
-    try (InputStream in = files.open(file)) {
-      Reader text =
-          new InputStreamReader(
-              BOMInputStream.builder().setInputStream(in).get(), StandardCharsets.UTF_8);
-      visit(factory.createXMLStreamReader(text), "/" + root, visitor);
+    try {
+      visit(factory.createXMLStreamReader(new StringReader(files.text(file))), "/" + root, visitor);
     } catch (XMLStreamException e) {
       throw new MalformedAnnotationException("no XML", e);
     }

@@ -33,12 +33,14 @@ record YoloNames(Map<Integer, String> names, boolean keypoints) {
       Pattern.compile(ENTRY.formatted("[^,\\s\\]}][^,\\]}]*") + "|[\\]}]");
 
   static YoloNames read(AnnotationFiles files, ArchivePath file) throws IOException {
-    List<String> lines = files.lines(file).limit(MAX_LINES).toList();
+    List<String> lines = files.text(file).lines().map(String::strip).limit(MAX_LINES).toList();
     if (file.ending().matches("ya?ml")) {
       return ofYaml(lines);
     }
     Map<Integer, String> names = new TreeMap<>();
     lines.forEach(line -> names.put(names.size(), line));
+    // A blank line has a number, too.
+    names.values().removeIf(String::isEmpty);
     return new YoloNames(names, false);
   }
 

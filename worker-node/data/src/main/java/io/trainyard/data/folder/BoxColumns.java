@@ -22,9 +22,6 @@ final class BoxColumns {
   private static final Pattern REGIONS =
       Pattern.compile("\\[\\s*\\{[^{}]*[\"'](x|xmin|points|rle|start)[\"']\\s*:");
 
-  /** A name, four coordinates and a class, as RetinaNet takes them without a header. */
-  private static final List<String> UNNAMED = List.of("1", "2", "3", "4", "5", "6");
-
   private final boolean named;
   private final boolean unnamed;
   private long rows;
@@ -33,7 +30,7 @@ final class BoxColumns {
   BoxColumns(List<String> header) {
     Set<String> names = header.stream().map(BoxForm::plain).collect(Collectors.toSet());
     this.named = CORNERS.stream().anyMatch(names::containsAll);
-    this.unnamed = header.equals(UNNAMED);
+    this.unnamed = header.equals(BoxForm.UNNAMED);
   }
 
   void add(List<String> row) {
@@ -50,7 +47,7 @@ final class BoxColumns {
   static boolean isCoordinate(String column) {
     String name = BoxForm.plain(column);
     return CORNERS.stream().anyMatch(names -> names.contains(name))
-        || UNNAMED.subList(1, 5).contains(name);
+        || BoxForm.UNNAMED.subList(1, 5).contains(name);
   }
 
   static boolean hasRegions(TagSurvey column) {

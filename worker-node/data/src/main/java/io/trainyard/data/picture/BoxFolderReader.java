@@ -3,7 +3,6 @@ package io.trainyard.data.picture;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.BoxRefusal;
@@ -13,13 +12,20 @@ import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
 import io.trainyard.data.staging.ParsedDataset;
-import io.trainyard.data.table.column.UnclearLabelException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Reads a zip archive of pictures with boxes, for object detection. Blocking. */
 public final class BoxFolderReader implements DataReader {
+  /** With any other reason, the pictures have labels that the user must repair. */
+  private static final Set<String> UNLABELLED =
+      Set.of(
+          ReasonCode.LABELS_ARE_BOXES.name(),
+          ReasonCode.PICTURES_WITHOUT_CLASSES.name(),
+          ReasonCode.ONE_CLASS.name());
+
   @Override
   public boolean recognises(Upload upload) {
     return upload.options().predict() == LabelKind.BOXES;
@@ -40,14 +46,14 @@ public final class BoxFolderReader implements DataReader {
    * that refusal if there are none, or if the user asked for another label.
    */
   static ParsedDataset readInstead(Upload upload, TrainyardException refusal) throws IOException {
-    if (refusal.problem().code() != ErrorCode.INVALID_DATASET
-        || refusal instanceof UnclearLabelException
+    CodedReason reason = refusal.problem().codedReason();
+    if (reason == null
+        || !UNLABELLED.contains(reason.code())
         || upload.options().predict() != null
         || upload.options().label() != null) {
       throw refusal;
     }
-    CodedReason reason = refusal.problem().codedReason();
-    boolean seen = reason != null && reason.code().equals(ReasonCode.LABELS_ARE_BOXES.name());
+    boolean seen = reason.code().equals(ReasonCode.LABELS_ARE_BOXES.name());
     try (UntrustedZipFile zip = UntrustedZipFile.open(upload.file())) {
       AnnotatedArchive archive = new AnnotatedArchive(zip, upload.folder());
       if (seen ? archive.hasBoxes() : archive.annotatesMostPictures()) {

@@ -57,6 +57,18 @@ class AnnotationFormatsTest extends AnnotatedFixture {
             """
             <annotations>«<image name="#.jpg"><polygon label="nut" points="10,10;40,20;20,30"/></image>»</annotations>"""),
         Arguments.of("YOLO", "labels/#.txt", "\uFEFF1 0.25 0.4 0.3 0.4 0.99\r\n\r\n"),
+        Arguments.of(
+            "CVAT XML",
+            "a.xml",
+            "<annotations>«<image name='#.jpg'><mask label='nut' left='10' top='10' width='30' height='20'/></image>»</annotations>"),
+        Arguments.of(
+            "CVAT XML",
+            "a.xml",
+            "<annotations>«<image name='#.jpg'><ellipse label='nut' cx='25' cy='20' rx='10' ry='15' rotation='90'/></image>»</annotations>"),
+        Arguments.of(
+            "CSV",
+            "boxes.csv",
+            "image_id,bbox,class\n«#,\"[np.float64(10.0), np.int64(10), 30, 2e+1]\",nut\n»"),
         Arguments.of("YOLO", "labels/#.txt", "1 0.1 0.2 0.4 0.3 0.2 0.6"),
         Arguments.of(
             "CSV",

@@ -4,6 +4,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.TextColumn;
 import io.trainyard.contract.detection.BoxLabel;
@@ -230,8 +231,8 @@ public final class DatasetPublisher {
         NumberLabel.of(manifest.preparation()),
         manifest.preparation() == null ? null : manifest.preparation().learnedColumnCount(),
         foldsLearnAll(
-            Boolean.TRUE.equals(manifest.testDrawn())
-                && BoxLabel.of(manifest.preparation()) == null,
+            manifest.preparation(),
+            Boolean.TRUE.equals(manifest.testDrawn()),
             manifest.items(),
             manifest.classes()),
         TagLabel.of(manifest.preparation()),
@@ -241,8 +242,13 @@ public final class DatasetPublisher {
         BoxLabel.of(manifest.preparation()));
   }
 
-  /** Returns null instead of false, as the REST API does. */
-  public static @Nullable Boolean foldsLearnAll(boolean testDrawn, long items, int classes) {
-    return (testDrawn && HeldOutSample.keepsAll(items, Math.max(1, classes))) ? true : null;
+  /** Returns null instead of false, as the REST API does. A detector has no folds. */
+  public static @Nullable Boolean foldsLearnAll(
+      @Nullable Preparation preparation, boolean testDrawn, long items, int classes) {
+    return (testDrawn
+            && BoxLabel.of(preparation) == null
+            && HeldOutSample.keepsAll(items, Math.max(1, classes)))
+        ? true
+        : null;
   }
 }

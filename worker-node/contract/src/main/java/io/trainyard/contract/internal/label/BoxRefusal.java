@@ -11,7 +11,7 @@ public enum BoxRefusal {
   NONE,
   /** No annotation fits a picture (a name in one of them). */
   UNMATCHED,
-  /** No annotation can be read (a file, its fault). */
+  /** There are no boxes, and a file cannot be read (the file, the format). */
   UNREADABLE,
   /** There are too many boxes (the most). */
   TOO_MANY,

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Saves the objects in pictures as a dataset in COCO format, which labelling tools import. */
 public final class CocoFile {
@@ -37,7 +39,13 @@ public final class CocoFile {
    * @param pictures at least one
    */
   public static byte[] of(List<String> classes, Map<Path, Picture> pictures) {
-    Path folder = commonFolder(pictures.keySet());
+    Path folder =
+        commonFolder(pictures.keySet())
+            .orElseThrow(
+                () ->
+                    new TrainyardException(
+                        ErrorCode.INVALID_REQUEST,
+                        "The pictures of a COCO file must be on one drive."));
     List<Object> images = new ArrayList<>();
     List<Object> annotations = new ArrayList<>();
     pictures.forEach(
@@ -110,16 +118,14 @@ public final class CocoFile {
     return new TreeMap<>(fields);
   }
 
-  private static Path commonFolder(Set<Path> files) {
-    Path folder = absolute(files.iterator().next());
-    while (folder.getParent() != null) {
-      folder = folder.getParent();
-      if (areIn(folder, files)) {
-        return folder;
-      }
-    }
-    throw new TrainyardException(
-        ErrorCode.INVALID_REQUEST, "The pictures of a COCO file must be on one drive.");
+  /** Returns the innermost folder that has all files; empty without files, or on several drives. */
+  public static Optional<Path> commonFolder(Set<Path> files) {
+    return files.stream()
+        .limit(1)
+        .flatMap(
+            first -> Stream.iterate(absolute(first).getParent(), Objects::nonNull, Path::getParent))
+        .filter(folder -> areIn(folder, files))
+        .findFirst();
   }
 
   private static boolean areIn(Path folder, Set<Path> files) {

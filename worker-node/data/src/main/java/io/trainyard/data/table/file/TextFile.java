@@ -5,6 +5,7 @@ import io.trainyard.data.detection.Shares;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,14 @@ public record TextFile(String text, @Nullable String doubt) {
     return TextEncoding.find(name, () -> new ByteArrayInputStream(start))
         .map(encoding -> new TextFile(encoding.decode(start), encoding.doubt()))
         .filter(TextFile::hasFewControlCharacters);
+  }
+
+  /** Decodes a whole file. A binary one is taken for UTF-8. */
+  public static TextFile of(String name, byte[] bytes) throws IOException {
+    TextEncoding encoding =
+        TextEncoding.find(name, () -> new ByteArrayInputStream(bytes))
+            .orElse(new TextEncoding(StandardCharsets.UTF_8, 0, null));
+    return new TextFile(encoding.decode(bytes), encoding.doubt());
   }
 
   private boolean hasFewControlCharacters() {

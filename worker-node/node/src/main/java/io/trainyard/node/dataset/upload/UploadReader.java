@@ -75,8 +75,8 @@ record UploadReader(
           NumberLabel.of(dataset.preparation()),
           dataset.arrangement().warnings(),
           DatasetPublisher.foldsLearnAll(
-              dataset.arrangement().splits().testDrawn()
-                  && BoxLabel.of(dataset.preparation()) == null,
+              dataset.preparation(),
+              dataset.arrangement().splits().testDrawn(),
               dataset.items(),
               dataset.balance().counts().size()),
           Optional.ofNullable(dataset.preparation()).map(Preparation::forecastHorizon).orElse(null),

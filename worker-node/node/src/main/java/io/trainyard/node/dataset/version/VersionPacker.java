@@ -210,7 +210,8 @@ record VersionPacker(
         };
     int[] strata = target.strata(plan.parent().count(), labels);
     if (texts.kind() == LabelKind.TAGS
-        && DatasetPublisher.foldsLearnAll(first.testDrawn() != null, first.items(), first.classes())
+        && DatasetPublisher.foldsLearnAll(
+                first.preparation(), first.testDrawn() != null, first.items(), first.classes())
             == null) {
       // Which tag is the rarest depends on the items that the folds share.
       int[] pooled = target.strata((int) (first.items() - first.test().items()), labels);
