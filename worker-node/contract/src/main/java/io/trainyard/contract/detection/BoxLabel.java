@@ -11,7 +11,13 @@ import org.jspecify.annotations.Nullable;
  * @param format how the boxes were written, such as "COCO" or "YOLO"
  */
 public record BoxLabel(String format) {
-  public BoxLabel {
+  /** The side of the encoder's patches in pixels. Both sides of an item are multiples of it. */
+public static final int PATCH = 14;
+
+/** The longest side of an item, because the time of the attention grows with its fourth power. */
+public static final int MAX_SIDE = 64 * PATCH;
+
+public BoxLabel {
     Objects.requireNonNull(format);
   }
 

@@ -1,5 +1,7 @@
 package io.trainyard.data.picture;
 
+import io.trainyard.contract.detection.BoxLabel;
+import java.util.function.ToIntFunction;
 import io.trainyard.data.detection.Shares;
 import java.util.Arrays;
 import java.util.List;
@@ -8,8 +10,6 @@ import java.util.stream.Collectors;
 
 /** Chooses the size of the items of a dataset with boxes. Small pictures are enlarged, too. */
 final class DetectionSize {
-  /** The side of the encoder's patches, of which both sides of an item are multiples. */
-  private static final int PATCH = 14;
 
   private static final int LONGER_SIDE = 392;
   private static final int LONGER_SIDE_FOR_SMALL_OBJECTS = 448;
@@ -17,13 +17,13 @@ final class DetectionSize {
   /** Objects are small if the lower quartile of their sizes is below this. */
   private static final double SMALL_OBJECT = 0.05;
 
-  private static final int MIN_SIDE = 56;
-  private static final int MAX_SIDE = 896;
+  private static final double FITTING_SHARE = 0.95;
+private static final int MIN_SIDE = 56;
 
   private DetectionSize() {}
 
   /**
-   * Returns a size with the proportions of most pictures, or a square if they are mixed.
+   * Returns the smallest size in which nearly all pictures keep the whole longer side. Padding costs little, because the encoder skips it.
    *
    * @param objects for each box the root of its area, as a share of its picture's longer side
    */
@@ -32,15 +32,12 @@ final class DetectionSize {
         Arrays.stream(objects).sorted().skip(objects.length / 4).findFirst().orElse(1);
     int side = quartile < SMALL_OBJECT ? LONGER_SIDE_FOR_SMALL_OBJECTS : LONGER_SIDE;
     PictureSize square = new PictureSize(side, side);
-    return pictures.stream()
-        .map(picture -> nearest(PaddedPicture.scaledSize(picture, square)))
-        .collect(Collectors.groupingBy(size -> size, Collectors.counting()))
-        .entrySet()
-        .stream()
-        .filter(count -> Shares.isMost(count.getValue(), pictures.size()))
-        .map(Map.Entry::getKey)
-        .findFirst()
-        .orElse(square);
+    List<PictureSize> scaled = pictures.stream().map(picture -> PaddedPicture.scaledSize(picture, square)).toList();
+    return nearest(new PictureSize(enough(scaled, PictureSize::rows, side), enough(scaled, PictureSize::columns, side)));
+  }
+
+  private static int enough(List<PictureSize> pictures, ToIntFunction<PictureSize> length, int otherwise) {
+    return pictures.stream().mapToInt(length).sorted().skip((long) (FITTING_SHARE * pictures.size())).findFirst().orElse(otherwise);
   }
 
   /** Returns the allowed size that is nearest to a wanted one. */
@@ -49,6 +46,6 @@ final class DetectionSize {
   }
 
   private static int nearest(int side) {
-    return Math.max(MIN_SIDE, Math.min(MAX_SIDE, Math.round((float) side / PATCH) * PATCH));
+    return Math.max(MIN_SIDE, Math.min(BoxLabel.MAX_SIDE, Math.round((float) side / BoxLabel.PATCH) * BoxLabel.PATCH));
   }
 }

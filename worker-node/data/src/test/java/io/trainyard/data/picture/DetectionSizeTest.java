@@ -1,5 +1,7 @@
 package io.trainyard.data.picture;
 
+import java.util.Collections;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.detection.BoundingBox;
@@ -12,10 +14,10 @@ class DetectionSizeTest {
   private static final PictureSize TALL = new PictureSize(4000, 3000);
 
   @Test
-  void mostPicturesGiveTheProportionsAndSmallObjectsALargerSide() {
-    assertThat(DetectionSize.choose(List.of(WIDE, WIDE, TALL), new double[] {0.01, 0.2, 0.2, 0.2}))
+  void nearlyAllPicturesGiveTheProportionsAndSmallObjectsALargerSide() {
+    assertThat(DetectionSize.choose(Stream.concat(Collections.nCopies(30, WIDE).stream(), Stream.of(TALL)).toList(), new double[] {0.01, 0.2, 0.2, 0.2}))
         .isEqualTo(new PictureSize(294, 392));
-    assertThat(DetectionSize.choose(List.of(WIDE, TALL), new double[] {0.01, 0.04, 0.2, 0.2}))
+    assertThat(DetectionSize.choose(List.of(WIDE, WIDE, WIDE, TALL), new double[] {0.01, 0.04, 0.2, 0.2}))
         .isEqualTo(new PictureSize(448, 448));
   }
 

@@ -34,18 +34,17 @@ record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis) {
   private static final int ENOUGH_PICTURES = 100;
 
   /**
-   * Uses only the test items, because the validation items have chosen the epoch and the threshold.
-   * Returns empty if they have no objects.
+   * Uses the validation items only if the test items have no objects, because they have chosen the threshold. Returns empty if neither have any.
    */
   Optional<Assessor.Result> assess() {
-    List<HeldOutPrediction> test =
-        training.heldOut().stream().filter(item -> item.split() == Split.TEST).toList();
-    if (test.stream().allMatch(item -> PictureBoxes.ofLabel(item.label()).boxes().isEmpty())) {
-      return Optional.empty();
-    }
+    return Stream.of(Split.TEST, Split.VALIDATION).map(split -> training.heldOut().stream().filter(item -> item.split() == split).toList())
+.filter(items -> items.stream().anyMatch(item -> !PictureBoxes.ofLabel(item.label()).boxes().isEmpty())).findFirst().map(this::assess);
+}
+
+private Assessor.Result assess(List<HeldOutPrediction> test) {
     ModelProvenance model = training.provenance();
     double threshold =
-        Objects.requireNonNullElse(model.calibration().boxThreshold(), BoxThreshold.DEFAULT);
+        BoxThreshold.of(model.calibration());
     DetectorScores scores = new DetectorScores(test, model.labels(), threshold);
     Estimate estimate = scores.estimate(training::groupOf);
     training.cancelCheck().run();
@@ -60,10 +59,7 @@ record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis) {
             scores.mistakes(),
             /* doubtfulLabels= */ ItemPage.EMPTY,
             /* columns= */ List.of());
-    return Optional.of(
-        new Assessor.Result(
-            assessment,
-            StoredPredictions.of(training.job(), ScoreMetric.F1, scores.numberedObjects())));
+    return new Assessor.Result(assessment, StoredPredictions.of(training.job(), ScoreMetric.F1, scores.numberedObjects()));
   }
 
   /** Advice about the data would mislead if the network has not learned them. */

@@ -26,6 +26,9 @@ public record DetectionTarget(BoxGrid grid) implements Target {
   /** An untrained head has about this loss, most of it from its boxes. */
   private static final double UNTRAINED_LOSS = 2;
 
+/** With this number, the predictions for 5,000 pictures are kept, in at most 60 MB. */
+private static final int USUAL_BOXES = 64;
+
   /** Returns the target for a map of tokens of the shape (channel, row, column). */
   public static DetectionTarget of(int classes, ItemShape tokens) {
     return new DetectionTarget(new BoxGrid(classes, tokens.length(1), tokens.length(2)));
@@ -38,7 +41,7 @@ public record DetectionTarget(BoxGrid grid) implements Target {
 
   @Override
   public int predictionSize() {
-    return ClassBox.OUTPUT_VALUES * PredictedObjects.MAX_BOXES;
+    return ClassBox.OUTPUT_VALUES * USUAL_BOXES;
   }
 
   /** Returns the boxes as {@link ClassBox#ofOutputs} reads them. */

@@ -1,5 +1,6 @@
 package io.trainyard.engine.encoder;
 
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ItemShape;
@@ -17,11 +18,9 @@ import java.util.List;
 public record TokenMapEmbedding(ItemShape picture) implements Embedding {
   public static final Encoder ENCODER = Encoder.DINOV2_SMALL;
 
-  /** The side of the square of pixels that makes a token. */
-  public static final int PATCH = Dinov2Graph.PATCH;
+  private static final int PATCH = Dinov2Graph.PATCH;
 
-  /** The time of the attention grows with the square of this number. */
-  private static final int MAX_TOKENS = 64 * 64;
+  
 
   /** The early blocks know where edges are, and the last one what an object is. */
   private static final List<Integer> BLOCKS = List.of(4, 8, Dinov2Graph.BLOCKS);
@@ -41,7 +40,7 @@ public record TokenMapEmbedding(ItemShape picture) implements Embedding {
     if (item.pictureChannels() != 3
         || item.length(0) % PATCH != 0
         || item.length(1) % PATCH != 0
-        || tokens() > MAX_TOKENS) {
+        || Math.max(item.length(0), item.length(1)) > BoxLabel.MAX_SIDE) {
       throw new IllegalArgumentException("a detector cannot take items of " + item);
     }
   }

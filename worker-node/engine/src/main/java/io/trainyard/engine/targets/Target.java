@@ -19,7 +19,7 @@ public interface Target {
   /** Returns the number of outputs for one item. */
   int outputSize();
 
-  /** Returns the most values that a {@link #prediction} has. */
+  /** Returns about how many values a {@link #prediction} has. */
   default int predictionSize() {
     return outputSize();
   }

@@ -1,5 +1,6 @@
 package io.trainyard.node.choice;
 
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.LabelKind;
@@ -60,8 +61,7 @@ public record TrainingData(
             0,
             0,
             List.of(),
-            manifest.kind(),
-            List.of());
+            manifest.kind(), List.of(), List.of(), List.of(), /* numberLabel= */ null, /* learnedColumns= */ null, /* foldsLearnAll= */ null, /* tagLabel= */ null, /* version= */ null, /* allowedChanges= */ null, /* submittedBy= */ null, BoxLabel.of(manifest.preparation()));
     return new TrainingData(view, manifest);
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.node.helper;
 
+import io.trainyard.engine.detection.DetectionTarget;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.TrainingPredictions;
@@ -56,11 +57,11 @@ public final class HelperPredictions implements TrainingPredictions, AutoCloseab
   public record Wanted(IntUnaryOperator itemCount, int outputSize, int itemsPerMessage) {
     /**
      * Asks for the training items that the assessment needs, or for none if the run has trees,
-     * because helpers save more time by growing those.
+     * because helpers save more time by growing those. The assessment of a detector needs none.
      */
     public static Wanted of(TrainingJob job) {
       return new Wanted(
-          epochs -> job.hyperparameters().trees() ? 0 : Assessor.trainingSampleSize(job, epochs),
+          epochs -> job.hyperparameters().trees() || job.layout().target() instanceof DetectionTarget ? 0 : Assessor.trainingSampleSize(job, epochs),
           job.layout().target().outputSize(),
           1024);
     }

@@ -75,7 +75,7 @@ record RecoveredModel(
         at,
         at,
         at,
-        /* saved= */ null,
+        /* checkpoint= */ null,
         List.of(),
         /* progress= */ null,
         result(label),
@@ -83,12 +83,12 @@ record RecoveredModel(
         List.of(),
         /* origin= */ null,
         /* trial= */ null,
-        /* coded= */ null,
+        /* codedReason= */ null,
         /* workers= */ null,
-        /* limit= */ null,
+        /* workerLimit= */ null,
         /* choice= */ null,
         label == LabelKind.NUMBER ? label : null,
-        label == LabelKind.TAGS ? true : null);
+        label == LabelKind.TAGS ? true : null, /* submittedBy= */ null, label == LabelKind.BOXES ? true : null);
   }
 
   private RunResult result(LabelKind label) {

@@ -1,5 +1,6 @@
 package io.trainyard.contract.internal.label;
 
+import java.util.regex.Pattern;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.detection.PredictedObjects;
@@ -26,8 +27,11 @@ public record BoxSet(List<String> names, BoxLabel source) implements LabelType {
         .collect(Collectors.joining(", "));
   }
 
-  @Override
-  public LabelKind kind() {
+  /** Returns whether a text from {@link #countsOf} has this name. */
+public static boolean counts(String text, String name) { return Pattern.compile("(^|, )\\d+ " + Pattern.quote(name) + "(, \\d|$)").matcher(text).find(); }
+
+@Override
+public LabelKind kind() {
     return LabelKind.BOXES;
   }
 

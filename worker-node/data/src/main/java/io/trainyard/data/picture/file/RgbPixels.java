@@ -2,6 +2,7 @@ package io.trainyard.data.picture.file;
 
 import java.awt.color.ColorSpace;
 import java.awt.image.BufferedImage;
+import java.awt.image.DataBufferByte;
 import java.awt.image.IndexColorModel;
 import java.awt.image.Raster;
 
@@ -33,8 +34,10 @@ public record RgbPixels(int rows, int columns, byte[] rgb) {
       inksInto(image, rgb);
     } else if (isGrey(image)) {
       greyInto(image, rgb, background);
-    } else {
-      colourInto(image, rgb, background);
+    } else if (isPlainBgr(image)) {
+bgrInto(((DataBufferByte) image.getRaster().getDataBuffer()).getData(), rgb);
+} else {
+colourInto(image, rgb, background);
     }
     return new RgbPixels(image.getHeight(), image.getWidth(), rgb);
   }
@@ -132,7 +135,16 @@ public record RgbPixels(int rows, int columns, byte[] rgb) {
     }
   }
 
-  private static void colourInto(BufferedImage image, byte[] rgb, int background) {
+  /** Nearly all photos are decoded to this type, which is copied many times faster than through its colour model. */
+private static boolean isPlainBgr(BufferedImage image) {
+return image.getType() == BufferedImage.TYPE_3BYTE_BGR && image.getRaster().getDataBuffer().getSize() == image.getWidth() * image.getHeight() * CHANNELS;
+}
+
+private static void bgrInto(byte[] bgr, byte[] rgb) {
+for (int at = 0; at < rgb.length; at += CHANNELS) { rgb[at] = bgr[at + 2]; rgb[at + 1] = bgr[at + 1]; rgb[at + 2] = bgr[at]; }
+}
+
+private static void colourInto(BufferedImage image, byte[] rgb, int background) {
     int[] line = new int[image.getWidth()];
     int at = 0;
     for (int row = 0; row < image.getHeight(); row++) {

@@ -1,5 +1,6 @@
 package io.trainyard.engine.detection.export;
 
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.engine.detection.BoxGrid;
 import io.trainyard.engine.detection.score.BoxThreshold;
@@ -17,7 +18,7 @@ public record DetectionExport(List<String> labels, Calibration calibration, BoxG
     implements LabelExport {
   @Override
   public void addOutputs(OnnxGraph graph, String logits) {
-    double spacing = (double) TokenMapEmbedding.PATCH / BoxGrid.SPLIT;
+    double spacing = (double) BoxLabel.PATCH / BoxGrid.SPLIT;
     OnnxBoxDecoder.Boxes found = new OnnxBoxDecoder(graph, grid, spacing).decode(logits);
     String names = graph.apply("Gather", graph.texts(labels), found.classes());
     graph.outputOfObjects("labels", names, TensorType.STRING, List.of());
@@ -33,7 +34,7 @@ public record DetectionExport(List<String> labels, Calibration calibration, BoxG
             "the names of the classes, the decoding of the boxes and non-maximum suppression")
         .with(
             "threshold",
-            Objects.requireNonNullElse(calibration.boxThreshold(), BoxThreshold.DEFAULT))
+            BoxThreshold.of(calibration))
         .with("least", PredictedObjects.MIN_THRESHOLD)
         .with("most", PredictedObjects.MAX_BOXES)
         .withList("labels", labels.stream().map(Templates::cell));

@@ -1,5 +1,7 @@
 package io.trainyard.engine.detection.score;
 
+import java.util.Objects;
+import io.trainyard.engine.targets.Calibration;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.targets.HeldOutPrediction;
 import java.util.Arrays;
@@ -22,6 +24,8 @@ public final class BoxThreshold {
   private static final int SMOOTHING = 4;
 
   private BoxThreshold() {}
+
+public static double of(Calibration calibration) { return Objects.requireNonNullElse(calibration.boxThreshold(), DEFAULT); }
 
   /**
    * Returns the threshold with the best F1 at an IoU of 0.5, with two digits. It is fitted on the

@@ -1,5 +1,6 @@
 package io.trainyard.engine.detection.score;
 
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.internal.label.ClassBox;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.Finding;
@@ -19,13 +20,10 @@ import java.util.function.Predicate;
  * @param rows with {@code columns} the size of an item in pixels
  */
 public record MissedObjects(DetectorScores scores, int rows, int columns) {
-  /** The side of the square of pixels that the encoder turns into one token. */
-  private static final int PATCH = 14;
 
   /** An object with less area than a square of this side is small. */
-  private static final int SMALL_SIDE = 2 * PATCH;
+  private static final int SMALL_SIDE = 2 * BoxLabel.PATCH;
 
-  private static final int MAX_SIDE = 64 * PATCH;
   private static final double ADVISED_ZOOM = 1.5;
   private static final double MIN_ZOOM = 1.2;
 
@@ -55,7 +53,7 @@ public record MissedObjects(DetectorScores scores, int rows, int columns) {
             < MIN_LOST_SHARE * (small.objects() + larger.objects())) {
       return Optional.empty();
     }
-    double zoom = Math.min(ADVISED_ZOOM, (double) MAX_SIDE / Math.max(rows, columns));
+    double zoom = Math.min(ADVISED_ZOOM, (double) BoxLabel.MAX_SIDE / Math.max(rows, columns));
     return Optional.of(
         FindingCode.OBJECTS_TOO_SMALL.with(
             Remedy.none(),
@@ -98,6 +96,6 @@ public record MissedObjects(DetectorScores scores, int rows, int columns) {
   }
 
   private static long zoomed(int side, double zoom) {
-    return PATCH * Math.round(side * zoom / PATCH);
+    return BoxLabel.PATCH * Math.round(side * zoom / BoxLabel.PATCH);
   }
 }

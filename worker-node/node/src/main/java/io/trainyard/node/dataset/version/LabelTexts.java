@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset.version;
 
+import io.trainyard.contract.internal.label.BoxSet;
 import static io.trainyard.node.dataset.version.VersionErrors.invalid;
 
 import io.trainyard.contract.dataset.DatasetManifest;
@@ -50,7 +51,7 @@ public record LabelTexts(DatasetManifest manifest) {
     return switch (kind()) {
       case CLASSES -> List.of(label);
       case NUMBER -> manifest.labels();
-      case BOXES -> throw BoxRefusal.NO_VERSIONS.of();
+      case BOXES -> manifest.labels().stream().filter(name -> BoxSet.counts(label, name)).toList();
       case TAGS -> TagCells.split(label);
     };
   }

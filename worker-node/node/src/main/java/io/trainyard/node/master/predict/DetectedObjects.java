@@ -42,7 +42,7 @@ final class DetectedObjects {
                     ObjectBox.of(
                         model.labels().get(box.classIndex()), box.probability(), box.bounds()))
             .toList();
-    double own = Objects.requireNonNullElse(model.boxThreshold(), BoxThreshold.DEFAULT);
+    double own = BoxThreshold.of(model.calibration());
     return new PredictedObjects(boxes, PredictedObjects.MIN_THRESHOLD, own)
         .atThreshold(threshold == null ? own : threshold);
   }
