@@ -67,6 +67,7 @@ flags=(
   -XX:Tier3InvokeNotifyFreqLog=13 -XX:Tier3BackedgeNotifyFreqLog=19
   -XX:ProfileMaturityPercentage=0 -XX:CompileCommand=quiet
   -XX:CompileCommand=CompileThresholdScaling,io.trainyard.engine.*::*,0.1 -XX:CompileCommand=CompileThresholdScaling,io.trainyard.data.item.*::*,0.1
+  -XX:CompileCommand=CompileThresholdScaling,io.trainyard.data.picture.*::*,0.1
   -XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.02 -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.002
   -XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.001
   -XX:CompileCommand=BackgroundCompilation,io.trainyard.simd.*::*,false

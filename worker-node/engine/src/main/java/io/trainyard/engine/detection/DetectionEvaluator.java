@@ -1,5 +1,6 @@
 package io.trainyard.engine.detection;
 
+import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
@@ -23,7 +24,7 @@ final class DetectionEvaluator implements Evaluator {
 
   @Override
   public void add(Batch batch, float[] outputs) {
-    addBoxes(batch, outputs);
+    addBoxes(batch, outputs, PredictedObjects.MIN_THRESHOLD);
     int size = target.outputSize();
     for (int item = 0; item < batch.items(); item++) {
       lossSum +=
@@ -33,11 +34,11 @@ final class DetectionEvaluator implements Evaluator {
   }
 
   /** Adds the outputs to the mAP without computing their loss. */
-  void addBoxes(Batch batch, float[] outputs) {
+  void addBoxes(Batch batch, float[] outputs, double minProbability) {
     for (int item = 0; item < batch.items(); item++) {
       precision.add(
           PictureBoxes.ofLabel(batch.labelOf(item)),
-          BoxDecoder.decode(target.grid(), outputs, item * target.outputSize()));
+          BoxDecoder.decode(target.grid(), outputs, item * target.outputSize(), minProbability));
     }
     items += batch.items();
   }

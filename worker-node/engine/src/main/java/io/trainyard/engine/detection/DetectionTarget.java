@@ -29,6 +29,9 @@ public record DetectionTarget(BoxGrid grid) implements Target {
 /** With this number, the predictions for 5,000 pictures are kept, in at most 60 MB. */
 private static final int USUAL_BOXES = 64;
 
+/** The less probable boxes would take much of a training step, and hardly change its mAP. */
+private static final double MIN_PROBABILITY_IN_TRAINING = 0.15;
+
   /** Returns the target for a map of tokens of the shape (channel, row, column). */
   public static DetectionTarget of(int classes, ItemShape tokens) {
     return new DetectionTarget(new BoxGrid(classes, tokens.length(1), tokens.length(2)));
@@ -47,8 +50,7 @@ private static final int USUAL_BOXES = 64;
   /** Returns the boxes as {@link ClassBox#ofOutputs} reads them. */
   @Override
   public float[] prediction(float[] outputs, int item) {
-    return ClassBox.toOutputs(BoxDecoder.decode(grid, outputs, item * outputSize()));
-  }
+    return ClassBox.toOutputs(BoxDecoder.decode(grid, outputs, item * outputSize(), PredictedObjects.MIN_THRESHOLD)); }
 
   @Override
   public ScoreMetric metric() {
@@ -93,7 +95,7 @@ private static final int USUAL_BOXES = 64;
   @Override
   public Score score(Batch batch, float[] outputs) {
     DetectionEvaluator evaluator = new DetectionEvaluator(this);
-    evaluator.addBoxes(batch, outputs);
+    evaluator.addBoxes(batch, outputs, MIN_PROBABILITY_IN_TRAINING);
     return evaluator.result().score();
   }
 

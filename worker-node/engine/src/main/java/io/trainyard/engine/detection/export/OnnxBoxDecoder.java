@@ -102,7 +102,7 @@ record OnnxBoxDecoder(OnnxGraph graph, BoxGrid grid, double spacing) {
     String union =
         graph.apply("Sub", graph.apply("Add", area(ofWinners), area(ofCandidates)), shared);
     String overlaps =
-        graph.apply("Greater", shared, graph.apply("Mul", union, graph.scalar(BoxDecoder.OVERLAP)));
+        graph.apply("Greater", shared, graph.apply("Mul", union, graph.scalar(BoxDecoder.VOTING_OVERLAP)));
     String sameClass =
         graph.apply(
             "Equal",
