@@ -123,11 +123,12 @@ public record NodeJvmTuning(Set<String> cpuFlags) {
             // Vector API when it compiles the layers, and they would stay half as fast.
             "-XX:ProfileMaturityPercentage=0",
             "-XX:CompileCommand=quiet",
-            // Optimising pays off early for a training step, for photos and for the hashes of blobs.
+            // Optimising pays off early for a training step, for photos and for the hashes of
+            // blobs.
             "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.engine.*::*,0.1",
             "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.data.item.*::*,0.1",
             "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.data.picture.*::*,0.1",
-"-XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.02",
+            "-XX:CompileCommand=CompileThresholdScaling,sun.security.provider.*::*,0.02",
             // Only optimised code decrypts a download with the processor's AES instructions.
             "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.002",
             "-XX:CompileCommand=CompileThresholdScaling,io.trainyard.simd.*::*,0.001",

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record BoxLabel(String format) {
   /** The side of the encoder's patches in pixels. Both sides of an item are multiples of it. */
-public static final int PATCH = 14;
+  public static final int PATCH = 14;
 
-/** The longest side of an item, because the time of the attention grows with its fourth power. */
-public static final int MAX_SIDE = 64 * PATCH;
+  /** The longest side of an item, because the time of the attention grows with its fourth power. */
+  public static final int MAX_SIDE = 64 * PATCH;
 
-public BoxLabel {
+  public BoxLabel {
     Objects.requireNonNull(format);
   }
 

@@ -1,12 +1,12 @@
 package io.trainyard.data.picture;
 
-import java.util.Collections;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.data.item.ItemShape;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DetectionSizeTest {
@@ -15,9 +15,14 @@ class DetectionSizeTest {
 
   @Test
   void nearlyAllPicturesGiveTheProportionsAndSmallObjectsALargerSide() {
-    assertThat(DetectionSize.choose(Stream.concat(Collections.nCopies(30, WIDE).stream(), Stream.of(TALL)).toList(), new double[] {0.01, 0.2, 0.2, 0.2}))
+    assertThat(
+            DetectionSize.choose(
+                Stream.concat(Collections.nCopies(30, WIDE).stream(), Stream.of(TALL)).toList(),
+                new double[] {0.01, 0.2, 0.2, 0.2}))
         .isEqualTo(new PictureSize(294, 392));
-    assertThat(DetectionSize.choose(List.of(WIDE, WIDE, WIDE, TALL), new double[] {0.01, 0.04, 0.2, 0.2}))
+    assertThat(
+            DetectionSize.choose(
+                List.of(WIDE, WIDE, WIDE, TALL), new double[] {0.01, 0.04, 0.2, 0.2}))
         .isEqualTo(new PictureSize(448, 448));
   }
 

@@ -16,7 +16,6 @@ import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.targets.HeldOutPrediction;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -34,17 +33,23 @@ record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis) {
   private static final int ENOUGH_PICTURES = 100;
 
   /**
-   * Uses the validation items only if the test items have no objects, because they have chosen the threshold. Returns empty if neither have any.
+   * Uses the validation items only if the test items have no objects, because they have chosen the
+   * threshold. Returns empty if neither have any.
    */
   Optional<Assessor.Result> assess() {
-    return Stream.of(Split.TEST, Split.VALIDATION).map(split -> training.heldOut().stream().filter(item -> item.split() == split).toList())
-.filter(items -> items.stream().anyMatch(item -> !PictureBoxes.ofLabel(item.label()).boxes().isEmpty())).findFirst().map(this::assess);
-}
+    return Stream.of(Split.TEST, Split.VALIDATION)
+        .map(split -> training.heldOut().stream().filter(item -> item.split() == split).toList())
+        .filter(
+            items ->
+                items.stream()
+                    .anyMatch(item -> !PictureBoxes.ofLabel(item.label()).boxes().isEmpty()))
+        .findFirst()
+        .map(this::assess);
+  }
 
-private Assessor.Result assess(List<HeldOutPrediction> test) {
+  private Assessor.Result assess(List<HeldOutPrediction> test) {
     ModelProvenance model = training.provenance();
-    double threshold =
-        BoxThreshold.of(model.calibration());
+    double threshold = BoxThreshold.of(model.calibration());
     DetectorScores scores = new DetectorScores(test, model.labels(), threshold);
     Estimate estimate = scores.estimate(training::groupOf);
     training.cancelCheck().run();
@@ -59,7 +64,8 @@ private Assessor.Result assess(List<HeldOutPrediction> test) {
             scores.mistakes(),
             /* doubtfulLabels= */ ItemPage.EMPTY,
             /* columns= */ List.of());
-    return new Assessor.Result(assessment, StoredPredictions.of(training.job(), ScoreMetric.F1, scores.numberedObjects()));
+    return new Assessor.Result(
+        assessment, StoredPredictions.of(training.job(), ScoreMetric.F1, scores.numberedObjects()));
   }
 
   /** Advice about the data would mislead if the network has not learned them. */

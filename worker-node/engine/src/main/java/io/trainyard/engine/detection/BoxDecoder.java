@@ -1,19 +1,22 @@
 package io.trainyard.engine.detection;
 
-import io.trainyard.contract.internal.label.ClassBox;
-import java.util.Comparator;
-import java.util.List;
+import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.contract.detection.PredictedObjects;
-import java.util.stream.LongStream;
-import java.util.TreeMap;
+import io.trainyard.contract.internal.label.ClassBox;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import io.trainyard.contract.detection.BoundingBox;
+import java.util.stream.LongStream;
+
 /**
- * Turns activated outputs into boxes. The {@value #MAX_CANDIDATES} most probable pairs of a place and a class are candidates, if they reach a lowest
- * probability. Non-maximum suppression keeps up to {@link PredictedObjects#MAX_BOXES} of them. Each then becomes the mean of the
- * candidates of its class that agree with it, weighted by their squared probabilities (box voting; Gidaris and Komodakis, 2015).
+ * Turns activated outputs into boxes. The {@value #MAX_CANDIDATES} most probable pairs of a place
+ * and a class are candidates, if they reach a lowest probability. Non-maximum suppression keeps up
+ * to {@link PredictedObjects#MAX_BOXES} of them. Each then becomes the mean of the candidates of
+ * its class that agree with it, weighted by their squared probabilities (box voting; Gidaris and
+ * Komodakis, 2015).
  */
 public final class BoxDecoder {
   public static final int MAX_CANDIDATES = 2000;
@@ -21,7 +24,10 @@ public final class BoxDecoder {
   /** A box suppresses the less probable ones of its class whose IoU with it is higher. */
   public static final float OVERLAP = 0.5f;
 
-  /** Candidates with a higher IoU vote. With {@link #OVERLAP}, two kept boxes would move onto each other. */
+  /**
+   * Candidates with a higher IoU vote. With {@link #OVERLAP}, two kept boxes would move onto each
+   * other.
+   */
   public static final float VOTING_OVERLAP = 0.65f;
 
   private static final int SIDES = BoxGrid.SIDES;
@@ -46,7 +52,8 @@ public final class BoxDecoder {
   static List<ClassBox> decode(BoxGrid grid, float[] outputs, int offset, double minProbability) {
     return candidates(grid, outputs, offset, minProbability).stream()
         .collect(Collectors.groupingBy(ClassBox::classIndex, TreeMap::new, Collectors.toList()))
-        .values().stream()
+        .values()
+        .stream()
         .flatMap(ofClass -> new BoxDecoder(ofClass).winners().stream())
         .sorted(Comparator.comparingDouble(ClassBox::probability).reversed())
         .limit(PredictedObjects.MAX_BOXES)
@@ -54,7 +61,8 @@ public final class BoxDecoder {
         .toList();
   }
 
-  private static List<ClassBox> candidates(BoxGrid grid, float[] outputs, int offset, double minProbability) {
+  private static List<ClassBox> candidates(
+      BoxGrid grid, float[] outputs, int offset, double minProbability) {
     LongStream.Builder keys = LongStream.builder();
     for (int at = 0, end = grid.distance(0, 0); at < end; at++) {
       if (outputs[offset + at] >= minProbability) {
@@ -62,10 +70,16 @@ public final class BoxDecoder {
         keys.add(((long) -Float.floatToRawIntBits(outputs[offset + at]) << Integer.SIZE) | at);
       }
     }
-    return keys.build().sorted()
+    return keys.build()
+        .sorted()
         .limit(MAX_CANDIDATES)
         .mapToInt(key -> (int) key)
-        .mapToObj(at -> new ClassBox(at / grid.places(), outputs[offset + at], grid.boxOf(outputs, offset, at % grid.places())))
+        .mapToObj(
+            at ->
+                new ClassBox(
+                    at / grid.places(),
+                    outputs[offset + at],
+                    grid.boxOf(outputs, offset, at % grid.places())))
         .toList();
   }
 
@@ -93,18 +107,26 @@ public final class BoxDecoder {
         }
       }
     }
-    return new BoundingBox(sums[0] / weights, sums[1] / weights, sums[2] / weights, sums[3] / weights);
+    return new BoundingBox(
+        sums[0] / weights, sums[1] / weights, sums[2] / weights, sums[3] / weights);
   }
 
   private float iou(int a, int b) {
-    if (corners[a] >= corners[b + 2] || corners[b] >= corners[a + 2] || corners[a + 1] >= corners[b + 3] || corners[b + 1] >= corners[a + 3]) {
+    if (corners[a] >= corners[b + 2]
+        || corners[b] >= corners[a + 2]
+        || corners[a + 1] >= corners[b + 3]
+        || corners[b + 1] >= corners[a + 3]) {
       return 0;
     }
     float shared = sharedLength(a, b) * sharedLength(a + 1, b + 1);
     return shared / (area(a) + area(b) - shared);
   }
 
-  private float sharedLength(int a, int b) { return Math.min(corners[a + 2], corners[b + 2]) - Math.max(corners[a], corners[b]); }
+  private float sharedLength(int a, int b) {
+    return Math.min(corners[a + 2], corners[b + 2]) - Math.max(corners[a], corners[b]);
+  }
 
-  private float area(int at) { return (corners[at + 2] - corners[at]) * (corners[at + 3] - corners[at + 1]); }
+  private float area(int at) {
+    return (corners[at + 2] - corners[at]) * (corners[at + 3] - corners[at + 1]);
+  }
 }

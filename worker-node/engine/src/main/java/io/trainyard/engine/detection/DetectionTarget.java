@@ -26,11 +26,11 @@ public record DetectionTarget(BoxGrid grid) implements Target {
   /** An untrained head has about this loss, most of it from its boxes. */
   private static final double UNTRAINED_LOSS = 2;
 
-/** With this number, the predictions for 5,000 pictures are kept, in at most 60 MB. */
-private static final int USUAL_BOXES = 64;
+  /** With this number, the predictions for 5,000 pictures are kept, in at most 60 MB. */
+  private static final int USUAL_BOXES = 64;
 
-/** The less probable boxes would take much of a training step, and hardly change its mAP. */
-private static final double MIN_PROBABILITY_IN_TRAINING = 0.15;
+  /** The less probable boxes would take much of a training step, and hardly change its mAP. */
+  private static final double MIN_PROBABILITY_IN_TRAINING = 0.15;
 
   /** Returns the target for a map of tokens of the shape (channel, row, column). */
   public static DetectionTarget of(int classes, ItemShape tokens) {
@@ -50,7 +50,9 @@ private static final double MIN_PROBABILITY_IN_TRAINING = 0.15;
   /** Returns the boxes as {@link ClassBox#ofOutputs} reads them. */
   @Override
   public float[] prediction(float[] outputs, int item) {
-    return ClassBox.toOutputs(BoxDecoder.decode(grid, outputs, item * outputSize(), PredictedObjects.MIN_THRESHOLD)); }
+    return ClassBox.toOutputs(
+        BoxDecoder.decode(grid, outputs, item * outputSize(), PredictedObjects.MIN_THRESHOLD));
+  }
 
   @Override
   public ScoreMetric metric() {

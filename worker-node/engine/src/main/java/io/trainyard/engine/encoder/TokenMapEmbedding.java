@@ -1,7 +1,7 @@
 package io.trainyard.engine.encoder;
 
-import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.graph.OnnxGraph;
@@ -19,8 +19,6 @@ public record TokenMapEmbedding(ItemShape picture) implements Embedding {
   public static final Encoder ENCODER = Encoder.DINOV2_SMALL;
 
   private static final int PATCH = Dinov2Graph.PATCH;
-
-  
 
   /** The early blocks know where edges are, and the last one what an object is. */
   private static final List<Integer> BLOCKS = List.of(4, 8, Dinov2Graph.BLOCKS);

@@ -1,10 +1,10 @@
 package io.trainyard.node.choice;
 
-import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerText;
@@ -61,7 +61,18 @@ public record TrainingData(
             0,
             0,
             List.of(),
-            manifest.kind(), List.of(), List.of(), List.of(), /* numberLabel= */ null, /* learnedColumns= */ null, /* foldsLearnAll= */ null, /* tagLabel= */ null, /* version= */ null, /* allowedChanges= */ null, /* submittedBy= */ null, BoxLabel.of(manifest.preparation()));
+            manifest.kind(),
+            List.of(),
+            List.of(),
+            List.of(),
+            /* numberLabel= */ null,
+            /* learnedColumns= */ null,
+            /* foldsLearnAll= */ null,
+            /* tagLabel= */ null,
+            /* version= */ null,
+            /* allowedChanges= */ null,
+            /* submittedBy= */ null,
+            BoxLabel.of(manifest.preparation()));
     return new TrainingData(view, manifest);
   }
 

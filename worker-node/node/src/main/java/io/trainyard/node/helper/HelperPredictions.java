@@ -1,9 +1,9 @@
 package io.trainyard.node.helper;
 
-import io.trainyard.engine.detection.DetectionTarget;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.TrainingPredictions;
+import io.trainyard.engine.detection.DetectionTarget;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.parallel.QuantizedDelta;
 import io.trainyard.engine.train.parallel.ShardPlanner.WorkerTiming;
@@ -61,7 +61,10 @@ public final class HelperPredictions implements TrainingPredictions, AutoCloseab
      */
     public static Wanted of(TrainingJob job) {
       return new Wanted(
-          epochs -> job.hyperparameters().trees() || job.layout().target() instanceof DetectionTarget ? 0 : Assessor.trainingSampleSize(job, epochs),
+          epochs ->
+              job.hyperparameters().trees() || job.layout().target() instanceof DetectionTarget
+                  ? 0
+                  : Assessor.trainingSampleSize(job, epochs),
           job.layout().target().outputSize(),
           1024);
     }

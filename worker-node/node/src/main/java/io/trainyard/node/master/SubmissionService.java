@@ -251,8 +251,9 @@ public final class SubmissionService {
         model, request, GivenSettings.of(request), known.stored().orElse(null));
   }
 
-  private NewRun checked(NewRun run, DatasetFinder.Found known) { known.check(run.spec());
-known.stored().ifPresent(datasets::checkRoom);
+  private NewRun checked(NewRun run, DatasetFinder.Found known) {
+    known.check(run.spec());
+    known.stored().ifPresent(datasets::checkRoom);
     return known.stored().map(run::on).orElse(run);
   }
 }

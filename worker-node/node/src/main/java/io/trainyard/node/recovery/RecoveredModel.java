@@ -88,7 +88,9 @@ record RecoveredModel(
         /* workerLimit= */ null,
         /* choice= */ null,
         label == LabelKind.NUMBER ? label : null,
-        label == LabelKind.TAGS ? true : null, /* submittedBy= */ null, label == LabelKind.BOXES ? true : null);
+        label == LabelKind.TAGS ? true : null,
+        /* submittedBy= */ null,
+        label == LabelKind.BOXES ? true : null);
   }
 
   private RunResult result(LabelKind label) {

@@ -1,6 +1,5 @@
 package io.trainyard.contract.internal.label;
 
-import java.util.regex.Pattern;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.detection.PredictedObjects;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,10 +28,12 @@ public record BoxSet(List<String> names, BoxLabel source) implements LabelType {
   }
 
   /** Returns whether a text from {@link #countsOf} has this name. */
-public static boolean counts(String text, String name) { return Pattern.compile("(^|, )\\d+ " + Pattern.quote(name) + "(, \\d|$)").matcher(text).find(); }
+  public static boolean counts(String text, String name) {
+    return Pattern.compile("(^|, )\\d+ " + Pattern.quote(name) + "(, \\d|$)").matcher(text).find();
+  }
 
-@Override
-public LabelKind kind() {
+  @Override
+  public LabelKind kind() {
     return LabelKind.BOXES;
   }
 

@@ -35,9 +35,9 @@ public record RgbPixels(int rows, int columns, byte[] rgb) {
     } else if (isGrey(image)) {
       greyInto(image, rgb, background);
     } else if (isPlainBgr(image)) {
-bgrInto(((DataBufferByte) image.getRaster().getDataBuffer()).getData(), rgb);
-} else {
-colourInto(image, rgb, background);
+      bgrInto(((DataBufferByte) image.getRaster().getDataBuffer()).getData(), rgb);
+    } else {
+      colourInto(image, rgb, background);
     }
     return new RgbPixels(image.getHeight(), image.getWidth(), rgb);
   }
@@ -135,16 +135,25 @@ colourInto(image, rgb, background);
     }
   }
 
-  /** Nearly all photos are decoded to this type, which is copied many times faster than through its colour model. */
-private static boolean isPlainBgr(BufferedImage image) {
-return image.getType() == BufferedImage.TYPE_3BYTE_BGR && image.getRaster().getDataBuffer().getSize() == image.getWidth() * image.getHeight() * CHANNELS;
-}
+  /**
+   * Nearly all photos are decoded to this type, which is copied many times faster than through its
+   * colour model.
+   */
+  private static boolean isPlainBgr(BufferedImage image) {
+    return image.getType() == BufferedImage.TYPE_3BYTE_BGR
+        && image.getRaster().getDataBuffer().getSize()
+            == image.getWidth() * image.getHeight() * CHANNELS;
+  }
 
-private static void bgrInto(byte[] bgr, byte[] rgb) {
-for (int at = 0; at < rgb.length; at += CHANNELS) { rgb[at] = bgr[at + 2]; rgb[at + 1] = bgr[at + 1]; rgb[at + 2] = bgr[at]; }
-}
+  private static void bgrInto(byte[] bgr, byte[] rgb) {
+    for (int at = 0; at < rgb.length; at += CHANNELS) {
+      rgb[at] = bgr[at + 2];
+      rgb[at + 1] = bgr[at + 1];
+      rgb[at + 2] = bgr[at];
+    }
+  }
 
-private static void colourInto(BufferedImage image, byte[] rgb, int background) {
+  private static void colourInto(BufferedImage image, byte[] rgb, int background) {
     int[] line = new int[image.getWidth()];
     int at = 0;
     for (int row = 0; row < image.getHeight(); row++) {

@@ -4,14 +4,12 @@ import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.engine.detection.BoxGrid;
 import io.trainyard.engine.detection.score.BoxThreshold;
-import io.trainyard.engine.encoder.TokenMapEmbedding;
 import io.trainyard.engine.export.LabelExport;
 import io.trainyard.engine.export.Templates;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
 import io.trainyard.engine.targets.Calibration;
 import java.util.List;
-import java.util.Objects;
 
 /** Exports the outputs of a detector: the class, the probability and the box of each object. */
 public record DetectionExport(List<String> labels, Calibration calibration, BoxGrid grid)
@@ -32,9 +30,7 @@ public record DetectionExport(List<String> labels, Calibration calibration, BoxG
         .with(
             "contained",
             "the names of the classes, the decoding of the boxes and non-maximum suppression")
-        .with(
-            "threshold",
-            BoxThreshold.of(calibration))
+        .with("threshold", BoxThreshold.of(calibration))
         .with("least", PredictedObjects.MIN_THRESHOLD)
         .with("most", PredictedObjects.MAX_BOXES)
         .withList("labels", labels.stream().map(Templates::cell));

@@ -102,7 +102,8 @@ record OnnxBoxDecoder(OnnxGraph graph, BoxGrid grid, double spacing) {
     String union =
         graph.apply("Sub", graph.apply("Add", area(ofWinners), area(ofCandidates)), shared);
     String overlaps =
-        graph.apply("Greater", shared, graph.apply("Mul", union, graph.scalar(BoxDecoder.VOTING_OVERLAP)));
+        graph.apply(
+            "Greater", shared, graph.apply("Mul", union, graph.scalar(BoxDecoder.VOTING_OVERLAP)));
     String sameClass =
         graph.apply(
             "Equal",

@@ -1,13 +1,13 @@
 package io.trainyard.engine.detection.score;
 
-import java.util.Objects;
-import io.trainyard.engine.targets.Calibration;
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.HeldOutPrediction;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -25,7 +25,9 @@ public final class BoxThreshold {
 
   private BoxThreshold() {}
 
-public static double of(Calibration calibration) { return Objects.requireNonNullElse(calibration.boxThreshold(), DEFAULT); }
+  public static double of(Calibration calibration) {
+    return Objects.requireNonNullElse(calibration.boxThreshold(), DEFAULT);
+  }
 
   /**
    * Returns the threshold with the best F1 at an IoU of 0.5, with two digits. It is fitted on the

@@ -1,6 +1,5 @@
 package io.trainyard.node.dataset.version;
 
-import io.trainyard.contract.internal.label.BoxSet;
 import static io.trainyard.node.dataset.version.VersionErrors.invalid;
 
 import io.trainyard.contract.dataset.DatasetManifest;
@@ -8,7 +7,7 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TagLabel;
-import io.trainyard.contract.internal.label.BoxRefusal;
+import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.data.DataKinds;

@@ -21,8 +21,7 @@ import java.util.Optional;
 
 /** Routes for stored datasets. Uploads have their own routes. */
 public record DatasetRoutes(Datasets datasets) {
-private static final int MAX_FULL_SIZE_ITEMS = 24;
-
+  private static final int MAX_FULL_SIZE_ITEMS = 24;
 
   public void addTo(RouteHandlers handlers, RequestExecutors executors) {
     handlers
@@ -73,7 +72,8 @@ private static final int MAX_FULL_SIZE_ITEMS = 24;
           "Give item 1 to " + SampleList.MAX_ASKED + " times, each a whole number from 0.");
     }
     // Small objects show only at the size of the item, but many such pictures would fill the heap.
-boolean boxes = items.size() <= MAX_FULL_SIZE_ITEMS && datasets.find(ref(request)).boxLabel() != null;
+    boolean boxes =
+        items.size() <= MAX_FULL_SIZE_ITEMS && datasets.find(ref(request)).boxLabel() != null;
     return datasets.items(
         ref(request),
         split.orElse(Split.TRAINING),

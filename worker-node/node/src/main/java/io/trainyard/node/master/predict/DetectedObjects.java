@@ -10,7 +10,6 @@ import io.trainyard.data.picture.PaddedPicture;
 import io.trainyard.engine.detection.score.BoxThreshold;
 import io.trainyard.engine.model.ModelProvenance;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the outputs of a detector into boxes in the picture that it was asked about. */
