@@ -149,7 +149,7 @@ def main() -> None:
     options = parser.parse_args()
     if "cifar" in options.cases and not options.pictures:
         parser.error("the case cifar needs --pictures FOLDER")
-    if "photos" in options.cases and "TRAINYARD_WEIGHTS_DIR" not in os.environ:
+    if {"photos", "boxes"} & set(options.cases) and "TRAINYARD_WEIGHTS_DIR" not in os.environ:
         parser.error(
             "the simulated computers have no internet: set TRAINYARD_WEIGHTS_DIR to the FOLDER of "
             "`trainyard encoder fetch dinov2-small --to FOLDER`"

@@ -18,6 +18,7 @@ CASES = {
     "fashion": "train cnn --dataset fashion --epochs 2",
     "cifar": "train cnn --dataset cifar",
     "photos": "train mlp --encoder dinov2-small",
+    "boxes": "train",
     "texts": "train --dataset texts --encoder minilm --fine-tune",
     "table": "train mlp --dataset table --folds 5 --trees=true --epochs 3",
     "search": "search mlp --set learning-rate=0.0003..0.003 --runs 8 --epochs 2 --method random",
@@ -42,13 +43,24 @@ def command(host: Computer, case: str, epochs: int | None, photos: int = 1000) -
     arguments = CASES[case].split()
     if epochs and "--epochs" in arguments:
         arguments[arguments.index("--epochs") + 1] = str(epochs)
-    elif epochs and case == "cifar":
+    elif epochs and case in ("cifar", "boxes"):
         arguments += ["--epochs", str(epochs)]
     if case == "photos":
         name = f"photos-{uuid.uuid4().hex[:8]}"
         host.trainyard("dataset", "add", _photos(host.folder / name, photos), "--name", name)
         arguments += ["--dataset", name]
+    if case == "boxes":
+        arguments += ["--dataset", _boxes(host, small=epochs == 1)]
     return arguments
+
+
+def _boxes(host: Computer, small: bool) -> str:
+    """Stores the folder in BOXES anew, because its embeddings are deleted with it."""
+    if '"boxes"' in host.trainyard("dataset", "list", "--json"):
+        host.trainyard("dataset", "rm", "boxes")
+    size = ["--resize=56x56"] if small else []
+    host.trainyard("dataset", "add", os.environ["BOXES"], "--name", "boxes", *size)
+    return "boxes"
 
 
 def _table(folder: Path) -> Path:

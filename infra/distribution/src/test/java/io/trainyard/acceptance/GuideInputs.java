@@ -106,7 +106,7 @@ final class GuideInputs {
   }
 
   private void cells() throws IOException {
-    DrawnCells.writeYolo(folder.resolve("cells"), 14);
+    DrawnCells.writeYolo(folder.resolve("cells"), 21);
     DrawnCells.draw(folder.resolve("new-cells/a.jpg"), 100);
     DrawnCells.draw(folder.resolve("new-cells/b.jpg"), 101);
   }
