@@ -1,6 +1,6 @@
 """Judges Trainyard's detector beside one in PyTorch. Needs Linux, and a TRAINYARD_HOME of its own.
 
-A FOLDER has a set in one of the layouts of box_sets.py, with the splits train and test, and perhaps val.
+A FOLDER has one of the layouts of box_sets.py, with the splits train and test, and perhaps val.
 pycocotools scores the answers of both programs for all pictures outside the split train.
 """
 

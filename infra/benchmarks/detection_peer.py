@@ -110,7 +110,7 @@ def _size(picture: Picture) -> Tensor:
 @torch.no_grad()
 def detect(head: Head, picture: Picture, tokens: Tensor, classes: list[str]) -> list[Box]:
     _, logits, boxes = head(tokens)
-    scores, best = logits.sigmoid().flatten().topk(2000)
+    scores, best = logits.sigmoid().flatten().topk(min(2000, logits.numel()))
     scores, best = scores[scores >= 0.01], best[scores >= 0.01]
     labels, boxes = best % len(classes), boxes[best // len(classes)].clamp(0, 1) * _size(picture)
     kept = batched_nms(boxes, scores, labels, 0.5)
