@@ -40,7 +40,8 @@ record ComparisonText(Comparison comparison, NetworkComparison networks, Dataset
         o ->
             o.estimate() == null
                 ? NONE
-                : VerdictSentences.PLAIN.withInterval(o.estimate())
+                : (o.estimate().boxes() == null ? "" : ScoreText.name(ScoreMetric.MAP50) + " ")
+                    + VerdictSentences.PLAIN.withInterval(o.estimate())
                     + VerdictSentences.PLAIN.inUse(o.estimate()));
     List<String> below = new ArrayList<>();
     for (Setting setting : comparison.differing()) {

@@ -122,13 +122,13 @@ public final class DatasetText {
             Words.amount(label.median()));
   }
 
-  /** Returns a text such as {@code 1,200 of 2 classes, read as COCO: fish 1,000, shark 200}. */
+  /** Returns a text such as {@code 1,200 in 2 classes, read as COCO: fish 1,000, shark 200}. */
   static String boxes(BoxSet label, List<Long> counts) {
     List<String> classes =
         IntStream.range(0, counts.size())
             .mapToObj(i -> label.names().get(i) + " " + QuantityFormat.count(counts.get(i)))
             .toList();
-    return "%s of %s, read as %s: %s"
+    return "%s in %s, read as %s: %s"
         .formatted(
             QuantityFormat.count(counts.stream().mapToLong(Long::longValue).sum()),
             classes.size() == 1 ? "1 class" : classes.size() + " classes",

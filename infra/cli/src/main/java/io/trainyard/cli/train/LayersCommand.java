@@ -112,6 +112,11 @@ public final class LayersCommand extends ClusterCommand {
     return client.runs().preview(run.model(), request);
   }
 
+  private static boolean endsInMap(NetworkPreview preview) {
+    return preview.table().stream()
+        .anyMatch(layer -> layer.kind().equals("output") && layer.outputShape().size() > 1);
+  }
+
   private void print(NetworkPreview preview) {
     context.terminal().print(LayerTable.of(preview));
     context
@@ -119,7 +124,7 @@ public final class LayersCommand extends ClusterCommand {
         .printSentence(
             "Training this %s for %s takes about %s."
                 .formatted(
-                    preview.model(),
+                    endsInMap(preview) ? "detector" : preview.model(),
                     QuantityFormat.count(
                         Objects.requireNonNull(preview.hyperparameters()).epochs(), "epoch"),
                     time(preview.expectedSeconds())));
