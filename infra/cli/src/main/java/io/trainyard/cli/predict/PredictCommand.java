@@ -12,7 +12,6 @@ import io.trainyard.client.ModelsClient;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.internal.label.CocoFile;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
@@ -109,9 +108,7 @@ public final class PredictCommand extends JsonLinesCommand {
     if (LabelKind.of(inputs.anyPreparation()) == LabelKind.BOXES) {
       return detect(models, run, inputs.labels(), given);
     }
-    if (output != null && CocoFile.matches(output)) {
-      throw new UsageException("Only a model that detects objects can write COCO.");
-    }
+
     PredictionView view = view();
     ItemClassifier items =
         new ItemClassifier(
