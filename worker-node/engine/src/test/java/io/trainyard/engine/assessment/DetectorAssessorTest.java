@@ -61,16 +61,18 @@ class DetectorAssessorTest {
   }
 
   @Test
-  void withoutObjectsInTheTestPicturesThereIsNoVerdict() throws IOException {
+  void validationPicturesStandInForTestPicturesWithoutObjects() throws IOException {
     double[] empty =
         new PictureBoxes(BoundingBox.WHOLE, List.of()).toLabel(PictureBoxes.valuesFor(1));
 
-    assertThat(
-            assess(
-                0.7,
-                pictures(Split.VALIDATION, 30, 30),
-                List.of(new HeldOutPrediction(Split.TEST, 0, empty, new float[0]))))
-        .isEmpty();
+    List<HeldOutPrediction> test =
+        List.of(new HeldOutPrediction(Split.TEST, 0, empty, new float[0]));
+
+    Assessment assessment =
+        assess(0.7, pictures(Split.VALIDATION, 30, 30), test).orElseThrow().assessment();
+
+    assertThat(Objects.requireNonNull(assessment.estimate()).items()).isEqualTo(30);
+    assertThat(assess(0.7, test)).isEmpty();
   }
 
   @Test
