@@ -18,7 +18,7 @@ class SampleRouteTest {
           List.of("split=test", "item=-1", "split=all&item=1", "item=1&".repeat(101))) {
         assertThat(node.get(samples + wrong).statusCode()).as(wrong).isEqualTo(400);
       }
-      assertThat(node.receivedRequests()).containsExactly("items b TEST [17, 3]");
+      assertThat(node.receivedRequests()).containsExactly("dataset b", "items b TEST [17, 3]");
     }
   }
 }
