@@ -46,9 +46,11 @@ record ModelRecorder(TestCluster cluster, String version, Path scratch) {
 
   /** An export has no held-out answers, so an imported model has other figures at its threshold. */
   private void askAfterImport(String run, Path export, List<RecordedAnswer> recorded) {
-    succeed(List.of("rm", run));
-    succeed(List.of("import", export.toString()));
-    recorded.replaceAll(answer -> answer.path().contains(run) ? answer.again(cluster) : answer);
+    // In the same cluster, the run would get a new id.
+    try (TestCluster other = TestCluster.embedded(Map.of("TRAINYARD_PORTS", "any"))) {
+      other.succeed("import", export.toString());
+      recorded.replaceAll(answer -> answer.path().contains(run) ? answer.again(other) : answer);
+    }
   }
 
   private String name(ModelToRecord model) {

@@ -55,6 +55,7 @@ class RecordedHomesIT {
             ? TestCluster.embedded(SETTINGS)
             : TestCluster.start(SETTINGS, "--workers", "1")) {
       List<RecordedAnswer> answers = fill(cluster, new ModelRecorder(cluster, version, folder));
+      answers.addAll(addBoxes(cluster));
       Path data = cluster.dataFolder();
       cluster.succeed("down");
       new RecordedHome(version, mode).write(data, answers);
@@ -75,5 +76,13 @@ class RecordedHomesIT {
       answers.add(RecordedAnswer.get(cluster, "/api/v1/" + path));
     }
     return answers;
+  }
+
+  /** An export could not have them, because their runs need a pretrained encoder. */
+  private List<RecordedAnswer> addBoxes(TestCluster cluster) throws IOException {
+    String dataset = "/api/v1/datasets/" + TinyDataset.BOXES.storeIn(cluster, folder);
+    return List.of(
+        RecordedAnswer.get(cluster, dataset),
+        RecordedAnswer.get(cluster, dataset + "/samples?split=training&item=0&item=4"));
   }
 }

@@ -288,6 +288,20 @@ class ReleasedClientIT {
     assertThat(more.at("/storage/modelBytes").asLong()).isPositive();
   }
 
+  @Test
+  void readsWhatCameWithVersion060() {
+    assumeTrue(release.history().contains(Release.V0_6_0), "This client is older.");
+    String pictures = seenRun(PICTURE_RUN).at("/view/runId").asText();
+
+    JsonNode more = client.run(cluster, "ReadNetworkAndPeople", pictures);
+
+    assertThat(more.at("/network/layers")).isNotEmpty();
+    assertThat(more.at("/filters/layers")).isNotEmpty();
+    assertThat(more.at("/me/role").asText()).isEqualToIgnoringCase("admin");
+    assertThat(more.at("/people/people").isArray()).isTrue();
+    assertThat(seenRun("boxes").at("/view/predictsBoxes").asBoolean()).isTrue();
+  }
+
   private static void assertAssessed(JsonNode assessments) {
     for (String run : RUN_IDS.values()) {
       JsonNode result = seen.path("runs").path(run).at("/view/result");
