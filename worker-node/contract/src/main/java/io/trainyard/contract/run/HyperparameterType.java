@@ -1,5 +1,6 @@
 package io.trainyard.contract.run;
 
+import io.trainyard.contract.internal.layers.PastedText;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.layers.LayerPreset;
 import io.trainyard.contract.internal.layers.LayerText;
@@ -158,7 +159,8 @@ public sealed interface HyperparameterType<T> {
     }
 
     @Override
-    public Optional<String> fromText(String text) {
+    public Optional<String> fromText(String typed) {
+      String text = PastedText.plain(typed);
       return Optional.of(
           text.strip().equalsIgnoreCase(LayerText.AUTO)
               ? LayerText.AUTO
@@ -193,7 +195,7 @@ public sealed interface HyperparameterType<T> {
     public Optional<List<Integer>> fromText(String text) {
       try {
         return fromJson(
-            Arrays.stream(text.split(",", -1))
+            Arrays.stream(PastedText.plain(text).split(",", -1))
                 .map(String::strip)
                 .map(Integer::valueOf)
                 .collect(Collectors.toList()));

@@ -1,5 +1,6 @@
 package io.trainyard.engine.network;
 
+import java.util.Objects;
 import io.trainyard.contract.internal.layers.LayerFault;
 import io.trainyard.contract.internal.layers.LayerSpec;
 import java.util.ArrayList;
@@ -171,11 +172,26 @@ public final class DescriptionBuilder {
     TensorShape out = shape;
     List<NetworkLayer> shortcut = branch(in, () -> project(block, out));
     if (!shape.equals(out)) {
+      body.forEach(DescriptionBuilder::refuseEvenFilter);
       throw LayerFault.SHORTCUT.at(blockNumber, block.keyword(), in.toString(), out.toString());
     }
     layers.add(
         new NetworkLayer(
             name, block, number, in, out, List.of(), LayerTraining.HE, false, body, shortcut));
+  }
+
+  /** An even filter may suit its stride, as 4x4 does that halves an even side. */
+  private static void refuseEvenFilter(NetworkLayer layer) {
+    TensorShape in = layer.input();
+    TensorShape out = layer.output();
+    if (layer.spec() instanceof LayerSpec.Conv conv
+        && conv.size() % 2 == 0
+        && (out.height() != (in.height() - 1) / conv.stride() + 1
+            || out.width() != (in.width() - 1) / conv.stride() + 1)) {
+      int number = Objects.requireNonNull(layer.number());
+      throw LayerFault.EVEN_IN_BLOCK.at(
+          number, conv.text(), conv.size() - 1, conv.size() + 1, in.toString(), out.toString());
+    }
   }
 
   /** Adds the shortcut of He et al. (2016), with batch norm if the block has it. */

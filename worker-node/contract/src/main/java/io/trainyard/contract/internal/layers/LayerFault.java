@@ -18,6 +18,15 @@ public enum LayerFault {
   UNKNOWN,
   /** Its values cannot be read (an example). */
   UNREADABLE,
+  /** It has a character that is no part of any layer, and may be hard to see (its code point). */
+  CHARACTER,
+  /** It asks for the padding {@code same} with a filter of even size (the two nearest odd sizes). */
+  EVEN_SAME,
+  /**
+   * Its filter of even size makes a residual block smaller than its shortcut (the two nearest odd
+   * sizes, the two shapes).
+   */
+  EVEN_IN_BLOCK,
   /** One of its values is not allowed (the value, the least, the most). */
   OUT_OF_RANGE,
   /** A residual block is empty, lies in another or lacks a bracket. */

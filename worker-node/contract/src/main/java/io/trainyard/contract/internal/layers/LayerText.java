@@ -35,7 +35,7 @@ public final class LayerText {
   private int count;
 
   private LayerText(String text) {
-    this.pieces = PIECE.matcher(text);
+    this.pieces = PIECE.matcher(PastedText.plain(text));
   }
 
   /**
@@ -46,7 +46,7 @@ public final class LayerText {
   public static List<LayerSpec> parse(String text) {
     List<LayerSpec> layers = new LayerText(text).sequence(0);
     if (layers.isEmpty()) {
-      throw LayerWords.unknown(1, text.strip());
+      throw LayerWords.unknown(1, PastedText.plain(text).strip());
     }
     return layers;
   }

@@ -75,8 +75,8 @@ public final class LayerWords {
   private static final Set<String> OUTPUTS = Set.of("softmax", "logsoftmax", "output");
 
   private static final int MAX_LENGTH = 1000;
-  private static final Pattern WORD = Pattern.compile("[^\\s\\h='\"(),]+");
-  private static final Pattern SIZE = Pattern.compile("(\\d{1,9})(?:[x×]\\1)?");
+  private static final Pattern WORD = Pattern.compile("[^\\s=(),]+");
+  private static final Pattern SIZE = Pattern.compile("(\\d{1,9})(?:x\\1)?");
   private static final Pattern DECIMAL = Pattern.compile("\\d{1,9}|\\d?\\.\\d+");
 
   private final String text;
@@ -100,6 +100,10 @@ public final class LayerWords {
   List<LayerSpec> read() {
     if (text.length() > MAX_LENGTH) {
       throw unknown(number, text);
+    }
+    Optional<String> foreign = PastedText.foreignCharacter(text);
+    if (foreign.isPresent()) {
+      throw LayerFault.CHARACTER.at(number, text, foreign.get());
     }
     WORD.matcher(text.toLowerCase(Locale.ROOT)).results().forEach(word -> words.add(word.group()));
     List<LayerSpec> layers = new ArrayList<>();
@@ -169,7 +173,10 @@ public final class LayerWords {
   }
 
   private int padding(int size) {
-    if (size % 2 == 1 && takes("same")) {
+    if (takes("same")) {
+      if (size % 2 == 0) {
+        throw LayerFault.EVEN_SAME.at(number, text, size - 1, size + 1);
+      }
       return LayerSpec.Conv.defaultPadding(size);
     }
     return takes("valid") ? 0 : whole(0, size - 1);

@@ -1,5 +1,6 @@
 package io.trainyard.contract.internal.layers;
 
+import io.trainyard.contract.run.HyperparameterCatalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -69,6 +70,35 @@ class LayerTextTest {
         .isEqualTo("dense 4, residual(relu)");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "\ufeffconv 8 5x5\r\nrelu\r\nglobal-avg-pool\r\n",
+        "co\u00adnv\u202f8\u20095\u200bx5,\u2060 relu\u200e, global\u2011avg\u2013pool",
+        "“conv 8 5 × 5, relu, globalavgpool”",
+        "Conv2D(8, 5\u2716\ufe0f5, padding=„same“, activation=‘relu’)\u2028globalavgpool",
+        "ｃｏｎｖ\u3000８ 5\u04455，relu、globalavgpool",
+        "`conv 8 5*5; relu; globalavgpool`"
+      })
+  void readsPastedTextAsIfItWereTyped(String pasted) {
+    assertThat(HyperparameterCatalog.LAYERS.fromText(pasted))
+        .isEqualTo("conv 8 5x5, relu, globalavgpool");
+  }
+
+  @Test
+  void readsPastedNamesAndSizes() {
+    assertThat(Stream.of("\ufeffauto\r\n", "«ResNet\u20118»", "\ufb02atten"))
+        .map(HyperparameterCatalog.LAYERS::fromText)
+        .containsExactly("auto", "resnet-8", "flatten");
+    assertThat(HyperparameterCatalog.UNITS.fromText("\ufeff64,\u00a032")).containsExactly(64, 32);
+  }
+
+  @Test
+  void namesALookAlikeAndTheOddSizes() {
+    assertThat(refusalOf("r\u0435lu").sentence()).contains("the character U+0435");
+    assertThat(refusalOf("conv 8 4x4 padding same").sentence()).contains("even", "3x3 or 5x5");
+  }
+
   /** Stored runs have only the name. */
   @Test
   void thePresetsNeverChange() {
@@ -112,7 +142,11 @@ class LayerTextTest {
           Conv2d(1, 6, 5)                     | UNREADABLE   | 1
           conv 8 3x5                          | UNREADABLE   | 1
           conv 8 size relu                    | UNREADABLE   | 1
-          conv 8 4x4 padding same             | UNREADABLE   | 1
+          conv 8 4x4 padding same             | EVEN_SAME    | 1
+          relu, Conv2D(8, 2, padding="same")  | EVEN_SAME    | 2
+          relu, \u0441onv 8                   | CHARACTER    | 2
+          dense 3²                            | CHARACTER    | 1
+          größe 8                             | UNKNOWN      | 1
           dense 99999999999                   | UNREADABLE   | 1
           dense 0                             | OUT_OF_RANGE | 1
           relu, residual(relu, conv 513)      | OUT_OF_RANGE | 4
@@ -146,7 +180,7 @@ class LayerTextTest {
   @ParameterizedTest
   @EnumSource
   void eachFaultHasASentenceThatNamesItsLayer(LayerFault fault) {
-    assertThat(fault.at(7, "conv 8", 1, 2, 3))
+    assertThat(fault.at(7, "conv 8", 1, 2, 3, 4))
         .hasMessageStartingWith("Layer 7, \"conv 8\", ")
         .hasMessageNotContaining("{");
   }
@@ -160,6 +194,8 @@ class LayerTextTest {
         ",",
         "(",
         "1",
+        "1 ",
+        "\u200b",
         "a(",
         "relu,",
         "relu ",

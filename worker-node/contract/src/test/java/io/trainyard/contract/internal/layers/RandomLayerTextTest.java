@@ -34,6 +34,19 @@ class RandomLayerTextTest {
   }
 
   @Test
+  void invisibleCharactersAndOtherSpacesChangeNothing() {
+    List<String> invisible = List.of("\ufeff", "\u200b", "\u200d", "\u2060", "\u00ad", "\u202a");
+    for (int i = 0; i < TEXTS; i++) {
+      List<LayerSpec> layers = layers(true);
+      String space = oneOf(List.of("\u00a0", "\u2009", "\u202f", "\u3000", "\t"));
+      StringBuilder text = new StringBuilder(LayerText.of(layers).replace(" ", space));
+      text.insert(random.nextInt(text.length() + 1), oneOf(invisible));
+
+      assertThat(LayerText.parse(text.toString())).isEqualTo(layers);
+    }
+  }
+
+  @Test
   void mangledTextGivesLayersOrAFault() {
     checkAll(Stream.generate(this::mangled));
   }
