@@ -1,5 +1,6 @@
 package io.trainyard.cli.text;
 
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import java.util.Locale;
@@ -12,7 +13,7 @@ public final class HyperparameterText {
 
   /** Returns a text such as {@code dropout 0.2; units 64,32}; empty without values. */
   public static String of(Map<String, Object> values) {
-    return values.entrySet().stream()
+    return LayerSettings.unmarked(values).entrySet().stream()
         .map(entry -> name(entry.getKey()) + " " + value(entry.getKey(), entry.getValue()))
         .collect(Collectors.joining("; "));
   }

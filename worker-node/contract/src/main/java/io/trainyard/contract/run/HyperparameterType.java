@@ -1,9 +1,9 @@
 package io.trainyard.contract.run;
 
-import io.trainyard.contract.internal.layers.PastedText;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.layers.LayerPreset;
 import io.trainyard.contract.internal.layers.LayerText;
+import io.trainyard.contract.internal.layers.PastedText;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;

@@ -37,20 +37,18 @@ final class HyperparameterValidation {
    */
   static Map<String, Object> requested(
       @Nullable Map<String, Object> values, Class<? extends Record> request) {
-    if (values != null) {
-      values.keySet().stream()
-          .filter(field -> find(HyperparameterFields.key(field)).isEmpty())
-          .findFirst()
-          .ifPresent(
-              key -> {
-                throw unknownField(key, request);
-              });
+    // A request may repeat the hyperparameters of a run.
+    Map<String, Object> given = values == null ? Map.of() : LayerSettings.unmarked(values);
+    for (String field : given.keySet()) {
+      if (find(HyperparameterFields.key(field)).isEmpty()) {
+        throw unknownField(field, request);
+      }
     }
-    return validated(values);
+    return validated(given);
   }
 
   static void requireKnown(Map<String, Object> values) {
-    for (String key : values.keySet()) {
+    for (String key : LayerSettings.unmarked(values).keySet()) {
       if (find(key).isEmpty()) {
         throw new TrainyardException(
             ErrorCode.UPGRADE_NEEDED,
@@ -105,6 +103,9 @@ final class HyperparameterValidation {
       if (value != null && value.equals(usual.get())) {
         chosen.remove(known.key());
       }
+    }
+    if (LayerSettings.lacksOutputDropout(chosen)) {
+      chosen.put(LayerSettings.OUTPUT_DROPOUT, true);
     }
     return chosen;
   }

@@ -33,7 +33,7 @@ public record ExportIndex(
     List<String> runs,
     List<String> datasets,
     List<Entry> entries) {
-  public static final int FORMAT = 6;
+  public static final int FORMAT = 7;
   public static final String NAME = "trainyard.json";
 
   /** The folder of all runs; their files are in {@code blobs/}. */

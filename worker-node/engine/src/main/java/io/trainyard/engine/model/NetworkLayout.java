@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -230,8 +231,14 @@ public record NetworkLayout(
 
   /** Returns the description with the hyperparameter {@code dropout}, which only training needs. */
   NetworkDescription withDropout(Hyperparameters settings) {
-    return architecture.describe(
-        itemShape, target.outputSize(), settings.get(HyperparameterCatalog.DROPOUT, model));
+    double rate = ignoresDropout(settings) ? 0 : settings.get(HyperparameterCatalog.DROPOUT, model);
+    return architecture.describe(itemShape, target.outputSize(), rate);
+  }
+
+  /** Returns whether these are the settings of a run of 0.6.0 whose dropout has never acted. */
+  public boolean ignoresDropout(Hyperparameters settings) {
+    return !(target instanceof DetectionTarget)
+        && LayerSettings.lacksOutputDropout(settings.additional());
   }
 
   /** Returns, for each input of the network, the index of its value in the stored item. */

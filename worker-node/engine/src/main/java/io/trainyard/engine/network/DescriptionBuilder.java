@@ -1,12 +1,12 @@
 package io.trainyard.engine.network;
 
-import java.util.Objects;
 import io.trainyard.contract.internal.layers.LayerFault;
 import io.trainyard.contract.internal.layers.LayerSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +80,7 @@ public final class DescriptionBuilder {
     }
     editable = false;
     LayerSpec output = new LayerSpec.Dense(outputSize);
-    dropBefore(output);
+    addDropout();
     layers.add(placed(NetworkLayer.OUTPUT, output, null, training, List.of()));
     return new NetworkDescription(input, layers);
   }
@@ -95,9 +95,7 @@ public final class DescriptionBuilder {
           numbered + 1, NetworkLayer.OUTPUT, shape.toString(), input.height(), input.width());
     }
     editable = false;
-    if (dropout > 0) {
-      add(new LayerSpec.Dropout(dropout));
-    }
+    addDropout();
     LayerSpec output = new LayerSpec.Conv(outputSize / (input.height() * input.width()), 1, 1, 0);
     layers.add(
         placed(
@@ -116,11 +114,17 @@ public final class DescriptionBuilder {
 
   private void dropBefore(LayerSpec spec) {
     if (spec instanceof LayerSpec.Dense || spec instanceof LayerSpec.Lstm) {
-      if (hasUnits && dropout > 0) {
-        LayerSpec drop = new LayerSpec.Dropout(dropout);
-        layers.add(placed(name(drop), drop, null, LayerTraining.HE, List.of()));
+      if (hasUnits) {
+        addDropout();
       }
       hasUnits = true;
+    }
+  }
+
+  private void addDropout() {
+    if (dropout > 0) {
+      LayerSpec drop = new LayerSpec.Dropout(dropout);
+      layers.add(placed(name(drop), drop, null, LayerTraining.HE, List.of()));
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks how each hyperparameter of the network changes the trained parameters. */
 class HyperparameterEffectsTest {
@@ -52,6 +54,26 @@ class HyperparameterEffectsTest {
 
     assertThat(on).isGreaterThan(units / 4);
     assertThat((double) stillOn / on).isCloseTo(1 - dropout, within(0.05));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"resnet-8", "conv 8, relu, maxpool 2"})
+  void dropoutWithoutDenseLayersActsLikeALastLayerButNotInAReleasedRun(String layers) {
+    Map<String, Object> given = Map.of("layers", layers, "dropout", 0.8);
+    Hyperparameters submitted =
+        TaskRequest.DEFAULTS.withAdditional(given).toSpec(ModelType.CNN).hyperparameters();
+    float[] without = trained(Map.of("layers", layers));
+
+    assertThat(trained(submitted.additional()))
+        .isEqualTo(trained(Map.of("layers", layers + ", dropout 0.8")))
+        .isNotEqualTo(without);
+    assertThat(trained(given)).as("as 0.6.0 has stored it").isEqualTo(without);
+  }
+
+  private static float[] trained(Map<String, Object> settings) {
+    Network network = network(ModelType.CNN, settings);
+    train(network, 2);
+    return network.parameters();
   }
 
   private static long changedOutputWeights(Network network, int units) {

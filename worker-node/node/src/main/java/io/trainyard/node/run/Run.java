@@ -9,6 +9,7 @@ import static io.trainyard.contract.run.HyperparameterCatalog.LAYERS;
 import static io.trainyard.contract.run.HyperparameterCatalog.OPTIMIZER;
 import static io.trainyard.contract.run.HyperparameterCatalog.SCHEDULE;
 
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.Started;
 import io.trainyard.contract.model.Threshold;
@@ -136,6 +137,9 @@ public record Run(
   /** Returns the oldest format whose workers and imports know its settings; 0 if all do. */
   public int formatOfSettings() {
     Map<String, Object> settings = spec().hyperparameters().additional();
+    if (settings.containsKey(LayerSettings.OUTPUT_DROPOUT)) {
+      return 7;
+    }
     if (spec().predictsBoxes() != null
         || Stream.of(LAYERS, LABEL_SMOOTHING, CLIP_NORM)
             .anyMatch(set -> settings.containsKey(set.key()))

@@ -1,6 +1,7 @@
 package io.trainyard.contract.internal.facts;
 
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -139,7 +140,7 @@ public record RunFacts(
                     setting(setting.label(sentences.locale()), settings.get(setting, run.model())));
     // A newer cluster may have hyperparameters that this version does not know.
     Stream<Fact> unknown =
-        settings.additional().entrySet().stream()
+        LayerSettings.unmarked(settings.additional()).entrySet().stream()
             .filter(entry -> HyperparameterCatalog.find(entry.getKey()).isEmpty())
             .map(entry -> setting(entry.getKey(), entry.getValue()));
     return Stream.concat(known, unknown).toList();

@@ -20,7 +20,9 @@ public enum LayerFault {
   UNREADABLE,
   /** It has a character that is no part of any layer, and may be hard to see (its code point). */
   CHARACTER,
-  /** It asks for the padding {@code same} with a filter of even size (the two nearest odd sizes). */
+  /**
+   * It asks for the padding {@code same} with a filter of even size (the two nearest odd sizes).
+   */
   EVEN_SAME,
   /**
    * Its filter of even size makes a residual block smaller than its shortcut (the two nearest odd

@@ -17,6 +17,12 @@ import java.util.Optional;
  * {@code filters}. The maps hold the values of hyperparameters by key.
  */
 public final class LayerSettings {
+  /**
+   * The key that marks a run whose dropout acts although it has no hidden dense or LSTM layer.
+   * Version 0.6.0 ignored such a dropout, and its runs must resume as they began.
+   */
+  public static final String OUTPUT_DROPOUT = "outputDropout";
+
   private static final List<String> SIZES = List.of("units", "filters");
 
   private LayerSettings() {}
@@ -53,6 +59,31 @@ public final class LayerSettings {
     return layer instanceof LayerSpec.BatchNorm
         || layer instanceof LayerSpec.Residual
         || layer instanceof LayerSpec.Whiten;
+  }
+
+  /** Returns whether the dropout of a network with a dense output needs {@link #OUTPUT_DROPOUT}. */
+  public static boolean lacksOutputDropout(Map<String, ?> values) {
+    return values.get(HyperparameterCatalog.DROPOUT.key()) instanceof Double rate
+        && rate > 0
+        && !values.containsKey(OUTPUT_DROPOUT)
+        && hasOwnLayers(values)
+        && !hasUnits(LayerText.parse(String.valueOf(values.get(LayerText.KEY))));
+  }
+
+  private static boolean hasUnits(List<LayerSpec> layers) {
+    return layers.stream()
+        .anyMatch(
+            layer ->
+                layer instanceof LayerSpec.Residual block
+                    ? hasUnits(block.layers())
+                    : layer instanceof LayerSpec.Dense || layer instanceof LayerSpec.Lstm);
+  }
+
+  /** Returns the values without the mark, which is no setting of a user. */
+  public static Map<String, Object> unmarked(Map<String, Object> values) {
+    Map<String, Object> rest = new LinkedHashMap<>(values);
+    rest.remove(OUTPUT_DROPOUT);
+    return rest;
   }
 
   /** Throws INVALID_HYPERPARAMETER if a user has given both ways. */

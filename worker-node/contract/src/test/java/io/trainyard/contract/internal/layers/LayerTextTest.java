@@ -1,12 +1,12 @@
 package io.trainyard.contract.internal.layers;
 
-import io.trainyard.contract.run.HyperparameterCatalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.layers.LayerSpec.Activation;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;

@@ -9,6 +9,7 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.node.master.ManualTimer;
 import io.trainyard.node.master.TestHeartbeat;
@@ -107,6 +108,16 @@ class OlderWorkerTest {
     scenario.then(
         JournalEvent.Submitted.of(
             "a", new RunSpec(ModelType.CNN, "released", settings, null, List.of()), "hash"));
+
+    assertThat(scenario.run("a").formatOfSettings()).isEqualTo(format);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"resnet-8, 0.3, 7", "resnet-8, 0, 6", "lenet-5, 0.3, 6", "residual(dense 4), 0.3, 6"})
+  void onlyADropoutThatOlderWorkersIgnoreNeedsFormatSeven(String layers, double rate, int format) {
+    TaskRequest request =
+        TaskRequest.DEFAULTS.withAdditional(Map.of("layers", layers, "dropout", rate));
+    scenario.then(JournalEvent.Submitted.of("a", request.toSpec(ModelType.CNN), "hash"));
 
     assertThat(scenario.run("a").formatOfSettings()).isEqualTo(format);
   }
