@@ -3,6 +3,7 @@ package io.trainyard.cli.train;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunError;
@@ -24,6 +25,7 @@ final class FailedDownload {
     if (error == null
         || !error.code().equals(RunError.WEIGHTS_UNAVAILABLE)
         || choice == null
+        || choice.codedReasons().stream().allMatch(SettingNote::isNote)
         || isEncoderGiven(choice)) {
       return false;
     }

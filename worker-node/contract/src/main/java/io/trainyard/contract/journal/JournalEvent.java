@@ -92,6 +92,8 @@ public sealed interface JournalEvent {
    * @param startFrom the checkpoint or model to start from; null for a new network
    * @param priority runs with a higher priority start first; null means 0
    * @param trial the place of the run in its search; null for a run of a user
+   * @param given the keys of the hyperparameters that a user has given, and {@code model} if that
+   *     was named; null if that is unknown, as for trials and up to version 0.6.0
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Submitted(
@@ -101,8 +103,21 @@ public sealed interface JournalEvent {
       @Nullable Lineage parent,
       @Nullable Checkpoint startFrom,
       @Nullable Integer priority,
-      @Nullable Trial trial)
+      @Nullable Trial trial,
+      @Nullable List<String> given)
       implements RunEvent {
+
+    /** Creates an event that does not record which settings a user has given. */
+    public Submitted(
+        String runId,
+        RunSpec spec,
+        String requestHash,
+        @Nullable Lineage parent,
+        @Nullable Checkpoint startFrom,
+        @Nullable Integer priority,
+        @Nullable Trial trial) {
+      this(runId, spec, requestHash, parent, startFrom, priority, trial, null);
+    }
 
     /** Creates an event for a run that is not part of a search. */
     public Submitted(

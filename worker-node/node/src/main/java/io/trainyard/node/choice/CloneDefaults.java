@@ -1,87 +1,123 @@
 package io.trainyard.node.choice;
 
-import static io.trainyard.contract.run.HyperparameterCatalog.LABEL_SMOOTHING;
+import static io.trainyard.contract.run.HyperparameterCatalog.DROPOUT;
 import static io.trainyard.contract.run.HyperparameterCatalog.MIRROR;
 import static io.trainyard.contract.run.HyperparameterCatalog.OPTIMIZER;
-import static io.trainyard.contract.run.HyperparameterCatalog.WEIGHT_DECAY;
 
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.CloneRequest;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TaskRequest;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the settings that a run got from {@link ConvnetDefaults}, if they do not suit the
- * changes of its clone. A setting that has its default value counts as not chosen. No run of 0.5.0
- * or older has these defaults, so the clones of such a run keep its settings.
+ * Chooses the settings of a clone. With other data, another optimizer or another model type, it
+ * gets those of a new run with the given settings; see docs/decisions/0053-given-settings.md.
  *
- * @param data finds the dataset of the clone; empty if it is not stored, or the store does not
- *     answer
+ * @param recorded the keys that were given for the parent; null if they are unknown
  */
 public record CloneDefaults(
-    ModelType parentModel, CloneRequest changes, Supplier<Optional<TrainingData>> data) {
+    RunSettings defaults, RunSpec parent, @Nullable List<String> recorded, CloneRequest changes) {
 
-  /** Returns what the clone inherits of the settings of its parent. */
-  public Hyperparameters inherited(Hyperparameters parent) {
-    String optimizer = parent.get(OPTIMIZER, parentModel);
-    boolean learnsDifferently =
-        changes.modelOr(parentModel) != parentModel
-            || !changes.additional().getOrDefault(OPTIMIZER.key(), optimizer).equals(optimizer);
-    boolean smooths = parent.additional().containsKey(LABEL_SMOOTHING.key());
-    Hyperparameters settings = parent;
-    if (learnsDifferently && LayerSettings.hasOwnLayers(parent.additional())) {
-      settings = data.get().map(known -> withNewSteps(parent, known)).orElse(parent);
+  /** The hyperparameters of the clone, the keys of the given ones, and what to tell the user. */
+  public record Choice(
+      Hyperparameters settings, @Nullable List<String> given, List<CodedReason> notes) {}
+
+  /**
+   * @param inherited the settings of the parent with the changes
+   * @param before finds the dataset of the parent, as {@code after} finds that of the clone
+   */
+  public Choice choose(
+      TaskRequest inherited,
+      Supplier<Optional<TrainingData>> before,
+      Supplier<Optional<TrainingData>> after) {
+    RunSpec kept = inherited.toSpec(changes.modelOr(parent.model()));
+    boolean otherData = changes.dataset() != null && !isSame(before.get(), after.get());
+    boolean otherSteps =
+        kept.model() != parent.model()
+            || GivenKeys.differing(kept, parent).contains(OPTIMIZER.key());
+    Optional<TrainingData> data = otherData || otherSteps ? after.get() : Optional.empty();
+    List<String> given = recorded == null ? null : givenFor(kept, recorded, data);
+    RunSpec clone = kept;
+    if (data.isPresent()) {
+      given = given == null ? givenFor(kept, inferred(before.get()), data) : given;
+      clone = new FreshSettings(defaults, data.get()).complete(kept, given);
     }
-    // Without classes, nothing shows that a mirror image has the same label either.
-    return smooths
-            && changes.dataset() != null
-            && data.get().filter(CloneDefaults::lacksClasses).isPresent()
-        ? settings.without(LABEL_SMOOTHING).without(MIRROR)
-        : settings;
+    List<CodedReason> notes = differences(kept, clone);
+    if (otherData && inherits(MIRROR, clone) && mirrors(clone) && !suitsMirroring(data)) {
+      notes.add(SettingNote.MIRROR_KEPT.reason());
+    }
+    if (inherits(DROPOUT, clone)
+        && parent.predictsBoxes() == null
+        && LayerSettings.lacksOutputDropout(parent.hyperparameters().additional())) {
+      notes.add(SettingNote.DROPOUT_BEGINS.reason());
+    }
+    return new Choice(clone.hyperparameters(), given, notes);
   }
 
-  private static boolean lacksClasses(TrainingData data) {
-    return LabelType.of(data.view()).obstacleTo(LABEL_SMOOTHING).isPresent();
+  private static boolean isSame(Optional<TrainingData> one, Optional<TrainingData> other) {
+    return one.isPresent() && one.map(it -> it.view().id()).equals(other.map(it -> it.view().id()));
   }
 
-  /** Chooses the optimizer, the learning rate and the weight decay anew. */
-  private Hyperparameters withNewSteps(Hyperparameters parent, TrainingData known) {
-    // With a given value, no pictures are read to decide on mirroring.
-    GivenSettings undecided = GivenSettings.NONE.with(Map.of(MIRROR.key(), false));
-    Map<String, Object> optimizer = Map.of(OPTIMIZER.key(), parent.get(OPTIMIZER, parentModel));
-    ConvnetDefaults recipe =
-        new ConvnetDefaults(known, undecided.with(parent.additional()).with(optimizer));
-    if (!recipe.applyTo(parentModel)) {
-      return parent;
-    }
-    ModelType model = changes.modelOr(parentModel);
-    Hyperparameters old = recipe.hyperparameters();
-    GivenSettings given =
-        undecided.with(LayerSettings.merged(parent.additionalFor(model), changes.additional()));
-    Hyperparameters usual = RunSettings.defaults(model, given, known);
-    Hyperparameters settings =
-        parent.learningRate() == old.learningRate()
-            ? parent.withLearningRate(usual.learningRate())
-            : parent;
-    for (HyperparameterDefinition<?> setting : List.of(OPTIMIZER, WEIGHT_DECAY)) {
-      if (parent.get(setting, parentModel).equals(old.get(setting, parentModel))) {
-        settings = copy(setting, usual, model, settings);
+  /** Without the data of the parent, nothing shows which of its settings were defaults. */
+  private List<String> inferred(Optional<TrainingData> ofParent) {
+    return ofParent
+        .map(data -> new FreshSettings(defaults, data).inferGiven(parent))
+        .orElseGet(() -> List.copyOf(GivenKeys.valuesOf(parent).keySet()));
+  }
+
+  /** Leaves out what the clone cannot inherit, such as label smoothing for a number. */
+  private List<String> givenFor(RunSpec kept, List<String> ofParent, Optional<TrainingData> data) {
+    List<String> keys = new ArrayList<>(ofParent);
+    keys.removeAll(GivenKeys.differing(kept, parent));
+    for (HyperparameterDefinition<?> setting : HyperparameterCatalog.additional()) {
+      if (data.flatMap(known -> LabelType.of(known.view()).obstacleTo(setting)).isPresent()) {
+        keys.remove(setting.key());
       }
     }
-    return settings;
+    boolean otherModel = kept.model() != parent.model();
+    return GivenKeys.union(keys, GivenKeys.of(otherModel, changes.over(TaskRequest.DEFAULTS)));
   }
 
-  private static <T> Hyperparameters copy(
-      HyperparameterDefinition<T> setting,
-      Hyperparameters from,
-      ModelType model,
-      Hyperparameters to) {
-    return to.with(setting, from.get(setting, model));
+  private static List<CodedReason> differences(RunSpec kept, RunSpec clone) {
+    List<Object> values = new ArrayList<>();
+    for (String key : GivenKeys.differing(clone, kept)) {
+      values.add(key);
+      Stream.of(clone, kept).forEach(run -> values.add(GivenKeys.valuesOf(run).get(key)));
+    }
+    List<CodedReason> notes = new ArrayList<>();
+    if (!values.isEmpty()) {
+      notes.add(SettingNote.CHOSEN_AGAIN.reason(values.toArray()));
+    }
+    if (mirrors(clone) != mirrors(kept) && clone.model() == ModelType.CNN) {
+      notes.add((mirrors(clone) ? SettingNote.MIRROR_ON : SettingNote.MIRROR_OFF).reason());
+    }
+    return notes;
+  }
+
+  private boolean inherits(HyperparameterDefinition<?> setting, RunSpec clone) {
+    return !changes.additional().containsKey(setting.key())
+        && !GivenKeys.differing(clone, parent).contains(setting.key());
+  }
+
+  private static boolean mirrors(RunSpec run) {
+    return run.hyperparameters().get(MIRROR, run.model());
+  }
+
+  private static boolean suitsMirroring(Optional<TrainingData> data) {
+    return data.filter(known -> known.defaults(ModelType.CNN).get(MIRROR, ModelType.CNN))
+        .isPresent();
   }
 }

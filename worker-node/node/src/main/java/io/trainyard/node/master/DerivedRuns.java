@@ -22,6 +22,8 @@ import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.node.choice.CloneDefaults;
+import io.trainyard.node.choice.GivenKeys;
+import io.trainyard.node.choice.RunSettings;
 import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.master.dispatch.DatasetReadiness;
 import io.trainyard.node.run.EndReasons;
@@ -30,9 +32,9 @@ import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.SaferLearningRate;
 import io.trainyard.node.service.Datasets;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * Prepares runs that are derived from another run: a retry, a continuation or a clone. Fails with
  * 409 if the parent's state does not allow it. Blocking; safe for use by any thread.
  */
-record DerivedRuns(Datasets datasets) {
+record DerivedRuns(Datasets datasets, RunSettings defaults) {
 
   /** Returns a run with the same settings and the same starting point as the parent. */
   NewRun retry(Run parent, RunRegistry registry) {
@@ -80,26 +82,38 @@ record DerivedRuns(Datasets datasets) {
   /** Prepares a new training with changed settings. The parent may be in any state. */
   NewRun cloneRun(Run parent, CloneRequest changes) {
     ModelType model = changes.modelOr(parent.spec().model());
-    TaskRequest request = changes.over(requestOf(parent, model, settingsToChange(parent, changes)));
+    CloneDefaults.Choice choice =
+        new CloneDefaults(defaults, parent.spec(), parent.submission().given(), changes)
+            .choose(
+                changes.over(requestOf(parent, model, settingsToChange(parent, changes))),
+                () -> dataOf(datasetOf(parent)),
+                () -> dataOf(datasetOf(parent, changes)));
+    TaskRequest request = changes.over(requestOf(parent, model, choice.settings()));
     RunSpec spec = request.toSpec(model).derivedFrom(parent.spec());
+    Lineage origin = new Lineage(parent.id(), Kind.CLONE);
     return new NewRun(
-        spec, spec.dataset(), new Lineage(parent.id(), Kind.CLONE), null, request.priority());
+        spec, spec.dataset(), origin, null, request.priority(), choice.given(), choice.notes());
+  }
+
+  /** Returns empty if the dataset was removed, or if the store does not answer. */
+  private Optional<TrainingData> dataOf(String dataset) {
+    try {
+      return new DatasetFinder(datasets).find(dataset, /* needed= */ false).expected();
+    } catch (TrainyardException notFound) {
+      // A clone does not need the data of its parent, and its own is checked later.
+      return Optional.empty();
+    }
+  }
+
+  private String datasetOf(Run parent, CloneRequest changes) {
+    return Objects.requireNonNullElseGet(changes.dataset(), () -> datasetOf(parent));
   }
 
   /**
    * The settings for a frozen encoder do not suit one that is fine-tuned, nor the other way round.
    */
   private Hyperparameters settingsToChange(Run parent, CloneRequest changes) {
-    Supplier<Optional<TrainingData>> cloned =
-        () ->
-            new DatasetFinder(datasets)
-                .find(
-                    Objects.requireNonNullElseGet(changes.dataset(), () -> datasetOf(parent)),
-                    /* needed= */ false)
-                .stored();
-    Hyperparameters settings =
-        new CloneDefaults(parent.spec().model(), changes, cloned)
-            .inherited(parent.spec().hyperparameters());
+    Hyperparameters settings = parent.spec().hyperparameters();
     Object wanted = changes.additional().get(HyperparameterCatalog.FINE_TUNE.key());
     if (wanted == null || wanted.equals(settings.fineTunes())) {
       Object encoder =
@@ -108,8 +122,7 @@ record DerivedRuns(Datasets datasets) {
     } else if (!settings.fineTunes()) {
       return FineTuningRecipe.inPlaceOf(settings);
     }
-    DatasetView data =
-        datasets.find(Objects.requireNonNullElseGet(changes.dataset(), () -> datasetOf(parent)));
+    DatasetView data = datasets.find(datasetOf(parent, changes));
     return FineTuningRecipe.frozen(settings, data.trainingItems(), data.classes());
   }
 
@@ -139,7 +152,9 @@ record DerivedRuns(Datasets datasets) {
         spec.dataset(),
         new Lineage(parent.id(), kind),
         startFrom,
-        priorityOf(parent));
+        priorityOf(parent),
+        GivenKeys.ofContinuation(parent.submission().given(), parent.spec(), spec),
+        List.of());
   }
 
   /** Leaves out hyperparameters that the model type of the new run does not have. */

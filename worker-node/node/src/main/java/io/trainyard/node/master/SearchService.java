@@ -6,6 +6,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.journal.JournalEvent.SearchControlled;
 import io.trainyard.contract.journal.JournalEvent.SearchEvent;
 import io.trainyard.contract.journal.JournalEvent.SearchRemoved;
@@ -21,6 +22,7 @@ import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialSettingsGenerator;
 import io.trainyard.node.choice.GivenSettings;
+import io.trainyard.node.choice.IdleSettings;
 import io.trainyard.node.choice.RunSettings;
 import io.trainyard.node.choice.SearchFinalChoice;
 import io.trainyard.node.choice.TrainingData;
@@ -38,9 +40,12 @@ import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.Searches;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -133,8 +138,8 @@ public final class SearchService implements Searches {
         settings.complete(model, request.common(), GivenSettings.of(request), dataset.orElse(null));
     boolean variesFolds = request.space().containsKey(HyperparameterCatalog.FOLDS.key());
     RunSpec single = dataset.map(known -> known.noteIn(complete, variesFolds)).orElse(complete);
-    SearchSpec spec =
-        request.toSpec(single.by(person), dataset.map(known -> known.view().id()).orElse(null));
+    String datasetId = dataset.map(known -> known.view().id()).orElse(null);
+    SearchSpec spec = request.toSpec(single, datasetId);
     List<Map<String, Object>> trials = TrialSettingsGenerator.all(spec);
     if (trials.size() < spec.runs()) {
       throw TrainyardException.ofField(
@@ -143,10 +148,18 @@ public final class SearchService implements Searches {
               "The space has only " + trials.size() + " different trials, not " + spec.runs() + ".")
           .withReason(ReasonCode.SEARCH_TOO_SMALL, trials.size(), spec.runs());
     }
+    Set<String> given = new HashSet<>(request.common().additional().keySet());
+    Set<CodedReason> warnings = new LinkedHashSet<>();
     for (int i = 0; i < trials.size(); i++) {
-      found.check(TrialSettingsGenerator.run(spec, i + 1, trials.get(i)));
+      RunSpec trial = TrialSettingsGenerator.run(spec, i + 1, trials.get(i));
+      found.check(trial);
+      given.addAll(trials.get(i).keySet());
+      found
+          .expected()
+          .ifPresent(data -> warnings.addAll(new IdleSettings(trial, given, data).warnings()));
     }
-    return spec;
+    return request.toSpec(
+        SettingNote.replaceIn(single.by(person), List.copyOf(warnings)), datasetId);
   }
 
   private static void requireValidation(DatasetView dataset) {

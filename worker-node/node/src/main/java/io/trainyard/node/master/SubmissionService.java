@@ -16,6 +16,7 @@ import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.node.choice.GivenKeys;
 import io.trainyard.node.choice.GivenSettings;
 import io.trainyard.node.choice.NetworkPreviewer;
 import io.trainyard.node.choice.RunSettings;
@@ -61,7 +62,7 @@ public final class SubmissionService {
     this.journal = journal;
     this.datasets = new DatasetFinder(datasets);
     this.timer = timer;
-    this.derivedRuns = new DerivedRuns(datasets);
+    this.derivedRuns = new DerivedRuns(datasets, settings);
     this.naming = new RunNaming();
     this.person = null;
   }
@@ -191,8 +192,9 @@ public final class SubmissionService {
     }
   }
 
-  private static Submitted event(String runId, String hash, NewRun newRun, RunSpec spec) {
-    return new Submitted(runId, spec, hash, newRun.parent(), newRun.startFrom(), newRun.priority());
+  private static Submitted event(String runId, String hash, NewRun run, RunSpec spec) {
+    return new Submitted(
+        runId, spec, hash, run.parent(), run.startFrom(), run.priority(), null, run.given());
   }
 
   /** The time limit includes the earlier calls to the dataset store. */
@@ -234,15 +236,14 @@ public final class SubmissionService {
     RunSpec spec = complete(model, request, known);
     known.check(spec);
     known.stored().ifPresent(datasets::checkRoom);
-    return known
-        .stored()
-        .map(
-            data ->
-                NewRun.of(
-                        settings.withNoticeOfTime(spec, GivenSettings.of(request), data),
-                        request.priority())
-                    .on(data))
-        .orElseGet(() -> NewRun.of(spec, request.priority()));
+    RunSpec timed =
+        known
+            .stored()
+            .map(data -> settings.withNoticeOfTime(spec, GivenSettings.of(request), data))
+            .orElse(spec);
+    List<String> given = GivenKeys.of(model != null, request);
+    return new NewRun(timed, spec.dataset(), null, null, request.priority(), given, List.of())
+        .on(known);
   }
 
   private RunSpec complete(
@@ -254,6 +255,6 @@ public final class SubmissionService {
   private NewRun checked(NewRun run, DatasetFinder.Found known) {
     known.check(run.spec());
     known.stored().ifPresent(datasets::checkRoom);
-    return known.stored().map(run::on).orElse(run);
+    return run.on(known);
   }
 }

@@ -64,6 +64,7 @@ final class ImportRules {
             event.parent(),
             null,
             event.run().origin(),
+            null,
             null);
     return new Run(
         submission,

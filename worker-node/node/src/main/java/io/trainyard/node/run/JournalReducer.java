@@ -97,7 +97,8 @@ public final class JournalReducer {
             event.parent(),
             event.startFrom(),
             null,
-            trial);
+            trial,
+            event.given());
     RunStatus status =
         new RunStatus(new RunPhase.Queued(), entry.appendedAt(), PlainRunReasons.QUEUED);
     int priority = event.priority() == null ? 0 : event.priority();

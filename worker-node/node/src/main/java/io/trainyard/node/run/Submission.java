@@ -6,6 +6,7 @@ import io.trainyard.contract.run.Origin;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.search.Trial;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param startFrom the checkpoint to start from; null for a new network
  * @param origin the cluster that an imported run comes from; null for a run of this cluster
  * @param trial its place in a search; null if it is not part of one
+ * @param given the keys of the settings that a user has given; null if that is unknown
  */
 public record Submission(
     String runId,
@@ -26,10 +28,11 @@ public record Submission(
     @Nullable Lineage parent,
     @Nullable Checkpoint startFrom,
     @Nullable Origin origin,
-    @Nullable Trial trial) {
+    @Nullable Trial trial,
+    @Nullable List<String> given) {
 
   Submission withoutTrial() {
     return new Submission(
-        runId, offset, submittedAt, spec, requestHash, parent, startFrom, origin, null);
+        runId, offset, submittedAt, spec, requestHash, parent, startFrom, origin, null, given);
   }
 }

@@ -52,7 +52,7 @@ class DerivedRunsTest {
   private final ManualTimer timer = new ManualTimer();
   private final SubmissionService submissions =
       new SubmissionService(journal, datasets, new FakeResources().settings(), timer);
-  private final DerivedRuns derivedRuns = new DerivedRuns(datasets);
+  private final DerivedRuns derivedRuns = new DerivedRuns(datasets, new FakeResources().settings());
   private final RunScenario scenario = journal.scenario;
 
   @Test

@@ -12,6 +12,7 @@ import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.node.choice.FakeResources;
 import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.master.dispatch.DatasetReadiness;
 import io.trainyard.node.run.RunScenario;
@@ -83,7 +84,7 @@ class QueuedVersionTest {
     datasets.versions = List.of(version("trash", later), version("trash", 1));
 
     assertThat(
-            new DerivedRuns(datasets)
+            new DerivedRuns(datasets, new FakeResources().settings())
                 .cloneRun(scenario.run("a"), CloneRequest.SAME)
                 .spec()
                 .dataset())

@@ -176,7 +176,9 @@ public record RunFacts(
   /** Says why the master has chosen a model; in English if a reason is unknown to this version. */
   public static String choice(ModelChoice choice, Sentences sentences) {
     List<String> known =
-        choice.codedReasons().stream().flatMap(reason -> sentences.find(reason).stream()).toList();
+        choice.codedReasons().stream()
+            .flatMap(reason -> SettingNote.text(reason, sentences).stream())
+            .toList();
     // The master's own English can have details that the codes lack.
     return sentences == Sentences.PLAIN
             || known.isEmpty()

@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.detection.DetectorRefusal;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.internal.layers.LayerFault;
 import io.trainyard.contract.run.PlainRunReasons;
@@ -56,9 +57,11 @@ class SentencesTest {
             Stream.<Enum<?>[]>of(ReasonCode.values(), Denial.values(), DetectorRefusal.values())
                 .flatMap(Stream::of)
                 .map(Enum::name),
-            Stream.concat(
-                Stream.of(BoxRefusal.values()).map(BoxRefusal::code),
-                Stream.of(LayerFault.values()).map(LayerFault::code))));
+            Stream.of(
+                    Stream.of(BoxRefusal.values()).map(BoxRefusal::code),
+                    Stream.of(SettingNote.values()).map(SettingNote::code),
+                    Stream.of(LayerFault.values()).map(LayerFault::code))
+                .flatMap(codes -> codes)));
     assertKeysAre("error.", ErrorCode.values());
   }
 

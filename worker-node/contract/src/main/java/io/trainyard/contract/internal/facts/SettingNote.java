@@ -1,0 +1,86 @@
+package io.trainyard.contract.internal.facts;
+
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.ModelChoice;
+import io.trainyard.contract.run.RunSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.StringJoiner;
+
+/**
+ * What a user should know about the settings of a run. It is a reason of its {@link ModelChoice}.
+ */
+public enum SettingNote {
+  /** A clone has other values (for each: the key, its own value and its parent's). */
+  CHOSEN_AGAIN,
+  MIRROR_ON,
+  MIRROR_OFF,
+  /** A clone inherits mirroring for pictures that may differ from their mirror images. */
+  MIRROR_KEPT,
+  /** The dropout that a clone inherits had no effect in its parent. */
+  DROPOUT_BEGINS,
+  /** This and the following ones name a setting that has no effect. */
+  IDLE_DROPOUT,
+  IDLE_GRADIENT,
+  IDLE_ADAMW,
+  IDLE_MUON,
+  IDLE_SCHEDULE,
+  IDLE_WARMUP,
+  IDLE_SMOOTHING,
+  IDLE_SHIFT,
+  IDLE_PATIENCE,
+  IDLE_KEEP;
+
+  private static final String PREFIX = "SETTINGS_";
+
+  public String code() {
+    return PREFIX + name();
+  }
+
+  public CodedReason reason(Object... values) {
+    return new CodedReason(code(), List.of(values));
+  }
+
+  public static boolean isNote(CodedReason reason) {
+    return reason.code().startsWith(PREFIX);
+  }
+
+  /** Returns the run with these reasons in place of the notes that it has from its parent. */
+  public static RunSpec replaceIn(RunSpec run, List<CodedReason> notes) {
+    ModelChoice old = Objects.requireNonNullElse(run.choice(), ModelChoice.of(List.of()));
+    List<CodedReason> reasons = new ArrayList<>(old.codedReasons());
+    String english = old.reason();
+    for (CodedReason stale : old.codedReasons().stream().filter(SettingNote::isNote).toList()) {
+      reasons.remove(stale);
+      english = english.replace(" " + text(stale, Sentences.PLAIN).orElse(" "), "");
+    }
+    for (CodedReason note : notes) {
+      reasons.add(note);
+      english += " " + text(note, Sentences.PLAIN).orElseThrow();
+    }
+    return run.withChoice(reasons.isEmpty() ? null : new ModelChoice(english.strip(), reasons));
+  }
+
+  /** Words any reason of a choice; empty if this version does not know it. */
+  public static Optional<String> text(CodedReason reason, Sentences sentences) {
+    if (!reason.code().equals(CHOSEN_AGAIN.code())) {
+      return sentences.find(reason);
+    }
+    StringJoiner changes = new StringJoiner("; ");
+    List<Object> values = reason.values();
+    for (int i = 0; i + 2 < values.size(); i += 3) {
+      String key = values.get(i).toString();
+      changes.add(
+          sentences.get(
+              "fact.choice.change",
+              HyperparameterCatalog.find(key).map(it -> it.label(sentences.locale())).orElse(key),
+              RunFacts.settingValue(values.get(i + 1), sentences),
+              RunFacts.settingValue(values.get(i + 2), sentences)));
+    }
+    return sentences.find("reason." + reason.code(), changes.toString());
+  }
+}

@@ -1,0 +1,91 @@
+package io.trainyard.node.choice;
+
+import static io.trainyard.contract.run.HyperparameterCatalog.GRADIENT;
+import static io.trainyard.contract.run.HyperparameterCatalog.KEEP;
+import static io.trainyard.contract.run.HyperparameterCatalog.LABEL_SMOOTHING;
+import static io.trainyard.contract.run.HyperparameterCatalog.OPTIMIZER;
+import static io.trainyard.contract.run.HyperparameterCatalog.PATIENCE;
+import static io.trainyard.contract.run.HyperparameterCatalog.SCHEDULE;
+import static io.trainyard.contract.run.HyperparameterCatalog.SHIFT;
+import static io.trainyard.contract.run.HyperparameterCatalog.WARMUP_EPOCHS;
+import static io.trainyard.contract.run.HyperparameterCatalog.WEIGHT_DECAY;
+
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.internal.facts.SettingNote;
+import io.trainyard.contract.internal.layers.LayerSettings;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.targets.ClassificationTarget;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the given settings that are allowed, but cannot have an effect in a run. */
+public record IdleSettings(RunSpec run, Collection<String> given, TrainingData data) {
+  /** The run must have passed {@link DatasetCompatibility}. */
+  public List<CodedReason> warnings() {
+    NetworkLayout layout = data.layout(run.model(), run.hyperparameters());
+    return Stream.of(SettingNote.values())
+        .filter(note -> applies(note, layout))
+        .map(SettingNote::reason)
+        .toList();
+  }
+
+  private boolean applies(SettingNote note, NetworkLayout layout) {
+    Hyperparameters settings = run.hyperparameters();
+    int epochs = settings.epochs();
+    double warmup = value(WARMUP_EPOCHS);
+    return switch (note) {
+      case IDLE_DROPOUT -> layout.ignoresDropout(settings);
+      case IDLE_GRADIENT -> isGiven(GRADIENT, "exact") && !samples(layout);
+      case IDLE_ADAMW -> isGiven(OPTIMIZER, "adamw") && value(WEIGHT_DECAY) == 0;
+      case IDLE_MUON -> isGiven(OPTIMIZER, "muon") && layout.muonMultiplyAdds(settings) == 0;
+      case IDLE_SCHEDULE -> isGiven(SCHEDULE, "cosine") && warmup >= epochs;
+      case IDLE_WARMUP ->
+          isGiven(WARMUP_EPOCHS)
+              && warmup > 0
+              && warmup * maxIterationsPerEpoch() <= 1
+              && value(SCHEDULE).equals("constant");
+      case IDLE_SMOOTHING ->
+          isGiven(LABEL_SMOOTHING, 0.0)
+              && layout.target() instanceof ClassificationTarget classes
+              && classes.labelSmoothing() > 0;
+      case IDLE_SHIFT ->
+          isGiven(SHIFT) && value(SHIFT) > 0 && layout.hasOwnLayers() && shiftInPixels() < 0.5;
+      case IDLE_PATIENCE -> isGiven(PATIENCE) && value(PATIENCE) >= epochs;
+      case IDLE_KEEP -> isGiven(KEEP, "best") && epochs == 1 && !settings.fineTunes();
+      default -> false;
+    };
+  }
+
+  /** Returns whether only a sample of each batch would take part in the backward pass. */
+  private boolean samples(NetworkLayout layout) {
+    return run.hyperparameters().fineTunes()
+        || (layout.classifiesPictures()
+            && !LayerSettings.isReplaced(GRADIENT, run.hyperparameters().additional()));
+  }
+
+  private double maxIterationsPerEpoch() {
+    long items =
+        run.hyperparameters().folds() > 1 ? data.view().items() : data.view().trainingItems();
+    return Math.ceil((double) items / run.hyperparameters().batchSize());
+  }
+
+  private double shiftInPixels() {
+    return value(SHIFT) * Math.max(data.shape().length(0), data.shape().length(1));
+  }
+
+  private boolean isGiven(HyperparameterDefinition<?> setting) {
+    return given.contains(setting.key());
+  }
+
+  private <T> boolean isGiven(HyperparameterDefinition<T> setting, T wanted) {
+    return isGiven(setting) && value(setting).equals(wanted);
+  }
+
+  private <T> T value(HyperparameterDefinition<T> setting) {
+    return run.hyperparameters().get(setting, run.model());
+  }
+}
