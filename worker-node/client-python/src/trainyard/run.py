@@ -1,5 +1,8 @@
 """One training."""
 
+import warnings
+from collections.abc import Iterator
+
 import pandas as pd
 
 from . import frames
@@ -28,7 +31,7 @@ class Run:
     def wait(self, *, progress: bool = True) -> Model:
         """Returns the model when the run has succeeded; raises RunFailedError if it has not."""
         way_back = f'The run goes on. Get it back with: cluster.run("{self.id}").wait()'
-        ended = follow(self._rest.watch(self._route), _step, way_back, progress)
+        ended = follow(_with_notes(self._rest.watch(self._route)), _step, way_back, progress)
         if ended["state"] != "SUCCEEDED":
             error = ended.get("error") or {"code": ended["state"], "message": ended["reason"]}
             raise RunFailedError(error["code"], error["message"])
@@ -75,3 +78,13 @@ def _step(run: Json) -> Step:
     if "loss" in progress:
         text += f", loss {float(progress['loss']):.4f}"
     return text, progress["iteration"], progress["totalIterations"]
+
+
+def _with_notes(states: Iterator[Json]) -> Iterator[Json]:
+    """Warns once if the cluster has chosen settings again, or if a setting has no effect."""
+    for number, run in enumerate(states):
+        choice = run.get("choice") or {"codedReasons": []}
+        codes = [reason["code"] for reason in choice["codedReasons"]]
+        if number == 0 and any(code.startswith("SETTINGS_") for code in codes):
+            warnings.warn(choice["reason"], stacklevel=4)
+        yield run

@@ -4,6 +4,7 @@ import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.dataset.AllowedChanges;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.internal.facts.RunFacts;
+import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.RunView;
@@ -11,6 +12,8 @@ import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +90,15 @@ public final class ReasonTexts {
   /** What the master has chosen for a dataset, why, and how long encoding takes. */
   public static String of(Translations texts, ModelChoice choice) {
     return RunFacts.choice(choice, texts.sentences());
+  }
+
+  /** What the master has chosen again for a clone, and which settings have no effect. */
+  public static String notes(Translations texts, @Nullable ModelChoice choice) {
+    return Stream.ofNullable(choice)
+        .flatMap(known -> known.codedReasons().stream())
+        .filter(SettingNote::isNote)
+        .flatMap(note -> SettingNote.text(note, texts.sentences()).stream())
+        .collect(Collectors.joining(" "));
   }
 
   private static String sentences(

@@ -67,6 +67,7 @@ public final class RunPage extends Page {
   private final RunChartsView charts;
   private final TimelineCard timeline;
   private final Label chartNote = LabelFactory.optional("caption");
+  private final Label settingNotes = LabelFactory.optional("note-text");
   private final LogCard log;
   private final RunDetailsCard details;
   private final QueuedRunView queued;
@@ -132,8 +133,11 @@ public final class RunPage extends Page {
     Nodes.collapseIfHidden(figures, charts, queued, items, failure);
     Stream.of(pill, queued, items, failure).forEach(part -> part.setVisible(false));
     page.getStyleClass().add("run-page");
+    settingNotes.setId("setting-notes");
+    settingNotes.visibleProperty().bind(settingNotes.managedProperty());
+    settingNotes.setMaxWidth(Double.MAX_VALUE);
     VBox.setVgrow(views, Priority.ALWAYS);
-    page.getChildren().addAll(new RateUndoBar(texts, viewModel, commands), views);
+    page.getChildren().addAll(new RateUndoBar(texts, viewModel, commands), settingNotes, views);
     StyleSheets.addTo(page, "chart/chart.css", "page/run/run.css");
   }
 
@@ -208,6 +212,7 @@ public final class RunPage extends Page {
     network.show(now, viewModel.telemetry().get().network());
     views.show(before, now);
     chartNote.setText(now == null ? "" : chartNote(now));
+    settingNotes.setText(ReasonTexts.notes(texts, now == null ? null : now.choice()));
     failure.setVisible(now != null && now.state() == RunState.FAILED);
     showActions();
     if (now == null) {

@@ -18,33 +18,30 @@ final class CloneRequestBuilder {
   private CloneRequestBuilder() {}
 
   /**
-   * Returns a request that states the settings of the form, because the master may replace
-   * inherited ones. If the dataset is unchanged, the clone uses exactly its parent's data, even if
+   * Returns a request with only what the user has changed, so that the master can choose the other
+   * settings again. If the dataset is unchanged, the clone uses exactly its parent's data, even if
    * another dataset has that name now.
    */
   static CloneRequest of(
       RunView parent, String parentDataset, ModelType model, TaskRequest request) {
     Hyperparameters old = parent.hyperparameters();
-    // The form has no defaults for a clone that stops fine-tuning, so it states only its changes.
-    boolean all =
-        old.fineTunes() == request.additional().containsKey(HyperparameterCatalog.FINE_TUNE.key());
     return new CloneRequest(
         ifChanged(parent.model(), model) == null ? null : model.name(),
         ifChanged(parentDataset, request.dataset()),
         ifChanged(old.epochs(), request.epochs()),
         ifChanged(old.batchSize(), request.batchSize()),
-        all ? request.learningRate() : ifChanged(old.learningRate(), request.learningRate()),
+        ifChanged(old.learningRate(), request.learningRate()),
         ifChanged(old.seed(), request.seed()),
         null,
         request.name(),
         ifChanged(parent.tags(), request.tags()),
         null,
-        additional(old, model, request, all));
+        additional(old, model, request));
   }
 
   /** A value that became the default again is stated, too, because the clone inherits the rest. */
   private static Map<String, Object> additional(
-      Hyperparameters old, ModelType model, TaskRequest request, boolean all) {
+      Hyperparameters old, ModelType model, TaskRequest request) {
     Map<String, Object> inherited = old.additionalFor(model);
     Map<String, Object> changed = new TreeMap<>();
     for (HyperparameterDefinition<?> definition : HyperparameterCatalog.additional()) {
@@ -55,7 +52,7 @@ final class CloneRequestBuilder {
               usual -> {
                 Object before = inherited.getOrDefault(definition.key(), usual);
                 Object after = request.additional().getOrDefault(definition.key(), usual);
-                if (!after.equals(before) || (all && inherited.containsKey(definition.key()))) {
+                if (!after.equals(before)) {
                   changed.put(definition.key(), after);
                 }
               });

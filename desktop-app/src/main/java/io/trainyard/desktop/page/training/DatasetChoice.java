@@ -209,7 +209,9 @@ final class DatasetChoice extends HBox {
     choice.setText(
         defaultsFailed
             ? texts.get("training.defaultsUnknown")
-            : form.choice().map(why -> ReasonTexts.of(texts, why)).orElse(""));
+            : form.parent().isPresent()
+                ? texts.get("training.choosesAgain")
+                : form.choice().map(why -> ReasonTexts.of(texts, why)).orElse(""));
     facts.setText(
         chosen()
             .map(this::factsOf)

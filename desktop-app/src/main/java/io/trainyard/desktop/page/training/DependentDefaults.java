@@ -10,14 +10,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The master's defaults for the numbers of the learning, such as the rate, may depend on other
- * settings. This keeps its last answer for each model.
+ * The master's defaults for the numbers of the learning, such as the rate, and for augmentation may
+ * depend on other settings. This keeps its last answer for each model. A request leaves them out
+ * unless the user has changed them, so that a clone can have others.
  */
 final class DependentDefaults {
   static final List<HyperparameterDefinition<?>> NUMBERS =
       HyperparameterCatalog.additional().stream()
-          .filter(setting -> setting.group() == HyperparameterDefinition.Group.LEARNING)
-          .filter(setting -> setting.type() instanceof HyperparameterType.DecimalNumber)
+          .filter(
+              setting ->
+                  setting.group() == HyperparameterDefinition.Group.AUGMENTATION
+                      || (setting.group() == HyperparameterDefinition.Group.LEARNING
+                          && setting.type() instanceof HyperparameterType.DecimalNumber))
           .toList();
 
   private final Map<ModelOption, Hyperparameters> answers = new HashMap<>();

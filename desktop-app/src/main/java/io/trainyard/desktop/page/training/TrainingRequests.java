@@ -16,6 +16,13 @@ record TrainingRequests(NewTrainingViewModel form) {
     ModelOption model = form.model().get();
     Double rate = LocalFormats.parse(form.learningRate().get());
     Map<String, Object> additional = form.additional().request(model);
+    Integer epochs = (int) BasicSettings.whole(form.epochs());
+    Integer batch = (int) BasicSettings.whole(form.batchSize());
+    if (form.parent().isEmpty() && form.additional().changed(model).isEmpty()) {
+      // The master chooses the same, and again for a clone on other data.
+      epochs = CloneRequestBuilder.ifChanged(form.defaultsOf(model).epochs(), epochs);
+      batch = CloneRequestBuilder.ifChanged(form.defaultsOf(model).batchSize(), batch);
+    }
     if (form.parent().isEmpty()) {
       // The defaults that the form shows may still be those for its previous input.
       rate = CloneRequestBuilder.ifChanged(form.defaultsOf(model).learningRate(), rate);
@@ -24,8 +31,8 @@ record TrainingRequests(NewTrainingViewModel form) {
     }
     return new TaskRequest(
         form.dataset().get().strip(),
-        (int) BasicSettings.whole(form.epochs()),
-        (int) BasicSettings.whole(form.batchSize()),
+        epochs,
+        batch,
         rate,
         BasicSettings.whole(form.seed()),
         null,

@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.model.ModelList;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.chart.ChartFrame;
@@ -168,6 +170,19 @@ class RunPageTest {
 
     await().atMost(LIMIT).until(() -> opened.contains(ExampleRun.ID));
     assertThat(master.requests()).containsOnlyOnce("POST /api/v1/runs/broken/retry");
+  }
+
+  @Test
+  void showsThatASettingHasNoEffect() throws Exception {
+    var choice = ModelChoice.of(List.of(SettingNote.IDLE_KEEP.reason()));
+    master.on(
+        "/api/v1/runs/idle",
+        SampleRuns.run("idle", RunState.QUEUED, run -> run.putPOJO("choice", choice)));
+
+    WaitForAsyncUtils.asyncFx(() -> page.showRun("idle")).get();
+
+    Label notes = onWindow(() -> (Label) page.node().lookup("#setting-notes"));
+    await().atMost(LIMIT).until(() -> onWindow(notes::getText).equals(choice.reason()));
   }
 
   private Button retry() {

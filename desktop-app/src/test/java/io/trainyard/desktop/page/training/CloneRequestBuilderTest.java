@@ -10,6 +10,7 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.shared.choice.ModelOption;
@@ -42,10 +43,8 @@ class CloneRequestBuilderTest {
 
   @Test
   void omitsUnchangedDataAndDefaults() {
-    Double rate = parent.hyperparameters().learningRate();
-
     assertThat(changes())
-        .isEqualTo(new CloneRequest(null, null, null, null, rate, null, null, "x", null, null));
+        .isEqualTo(new CloneRequest(null, null, null, null, null, null, null, "x", null, null));
   }
 
   @Test
@@ -73,8 +72,7 @@ class CloneRequestBuilderTest {
     CloneRequest changes =
         CloneRequestBuilder.of(shifted, "mnist", ModelType.CNN, form.requests().request("x"));
 
-    assertThat(changes.additional())
-        .isEqualTo(Map.of("shift", 0.0, "dropout", 0.2, "units", List.of(64)));
+    assertThat(changes.additional()).isEqualTo(Map.of("shift", 0.0));
   }
 
   @Test
@@ -86,7 +84,7 @@ class CloneRequestBuilderTest {
     CloneRequest changes =
         CloneRequestBuilder.of(small, "mnist", ModelType.MLP, form.requests().request("x"));
 
-    assertThat(changes.additional()).isEqualTo(Map.of("units", List.of(512, 256), "dropout", 0.2));
+    assertThat(changes.additional()).isEqualTo(Map.of("units", List.of(512, 256)));
   }
 
   @Test
@@ -104,15 +102,15 @@ class CloneRequestBuilderTest {
   }
 
   @Test
-  void statesWhatTheMasterCouldChooseAnew() {
-    RunView own = withHyperparameters("{\"layers\":\"lenet-5\",\"weightDecay\":0.05}");
+  void leavesUnchangedSettingsToTheMaster() {
+    RunView own = withHyperparameters("{\"layers\":\"lenet-5\",\"mirror\":true}");
     form.fillFrom(own, "mnist");
 
     CloneRequest changes =
         CloneRequestBuilder.of(own, "mnist", ModelType.CNN, form.requests().request("x"));
 
-    assertThat(changes.learningRate()).isEqualTo(own.hyperparameters().learningRate());
-    assertThat(changes.additional()).isEqualTo(Map.of("layers", "lenet-5", "weightDecay", 0.05));
+    assertThat(changes.learningRate()).isNull();
+    assertThat(changes.additional()).isEmpty();
   }
 
   private static RunView withHyperparameters(String additional) {
@@ -160,12 +158,27 @@ class CloneRequestBuilderTest {
     assertThat(
             CloneRequestBuilder.of(fast, "own", ModelType.MLP, form.requests().request("x"))
                 .additional())
-        .isEqualTo(Map.of("encoder", "resnet18"));
+        .isEmpty();
 
     form.choose(ModelOption.of(ModelType.MLP));
     assertThat(
             CloneRequestBuilder.of(fast, "own", ModelType.MLP, form.requests().request("x"))
                 .additional())
         .isEqualTo(Map.of("encoder", "none"));
+  }
+
+  @Test
+  void aNewRunDoesNotStateWhatTheUserHasLeftToTheMaster() {
+    form.forgetParent();
+    ModelOption cnn = ModelOption.of(ModelType.CNN);
+    form.choose(cnn);
+    form.fitDefaults(cnn, form.defaultsOf(cnn).with(HyperparameterCatalog.MIRROR, true));
+
+    TaskRequest untouched = form.requests().request("x");
+    form.additional().typed(HyperparameterCatalog.MIRROR, cnn).set("false");
+
+    assertThat(untouched.additional()).doesNotContainKey("mirror");
+    assertThat(untouched.epochs()).isNull();
+    assertThat(form.requests().request("x").additional()).containsEntry("mirror", false);
   }
 }

@@ -101,7 +101,7 @@ public final class InMemoryDatasets implements Datasets {
   @Override
   public boolean isMirrorSymmetric(String id) {
     mirrorTests++;
-    return true;
+    return !id.equals("arrows");
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
 import io.trainyard.contract.journal.JournalEvent.HandedOver;
 import io.trainyard.contract.journal.JournalEvent.Removed;
@@ -18,8 +19,10 @@ import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.search.SearchAction;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
+import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.contract.search.SearchState;
 import io.trainyard.contract.search.SearchView;
+import io.trainyard.contract.search.TrialSettingsGenerator;
 import io.trainyard.contract.search.TrialView;
 import io.trainyard.node.choice.FakeResources;
 import io.trainyard.node.run.Run;
@@ -29,6 +32,7 @@ import io.trainyard.node.search.SearchScenario;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -256,5 +260,27 @@ class SearchServiceTest {
     assertThat(search.model()).isEqualTo(model);
     assertThat(search.encoder()).isEqualTo(encoder);
     assertThat(search.choice()).isNotNull();
+  }
+
+  @Test
+  void warnsOnceAboutAVariedSettingWithoutEffect() {
+    SearchRequest request = request(Map.of("optimizer", "adam,adamw", "dropout", "0,0.5"));
+
+    assertThat(Objects.requireNonNull(searches.submit(request, null, null).choice()).codedReasons())
+        .containsExactly(SettingNote.IDLE_ADAMW.reason());
+  }
+
+  @Test
+  void dropoutActsInTheTrialsOfANetworkWithoutDenseLayers() {
+    TaskRequest common = TaskRequest.DEFAULTS.withAdditional(Map.of("layers", "resnet-8"));
+    var request = new SearchRequest("cnn", Map.of("dropout", "0,0.5"), null, null, null, common);
+    String id = searches.submit(request, null, null).searchId();
+    SearchSpec spec = journal.registry().searches().find(id).orElseThrow().spec();
+
+    assertThat(
+            TrialSettingsGenerator.run(spec, 2, Map.of("dropout", 0.5))
+                .hyperparameters()
+                .additional())
+        .containsEntry("outputDropout", true);
   }
 }

@@ -166,7 +166,8 @@ routes:
     summary: Clone a run
     description: >-
       Creates a new run with the settings of another run in any state, except for the settings in
-      the body. It trains from the beginning.
+      the body. It trains from the beginning. With another dataset, optimizer or model type, the
+      master chooses again the settings that no request has given, and lists the changes in `choice`.
     request:
       headers:
         {{> idempotency-key}}

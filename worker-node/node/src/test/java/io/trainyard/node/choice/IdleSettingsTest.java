@@ -1,0 +1,229 @@
+package io.trainyard.node.choice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.facts.SettingNote;
+import io.trainyard.contract.run.CloneRequest;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.data.item.Chunk;
+import io.trainyard.data.item.ChunkCodec;
+import io.trainyard.data.item.InMemorySplitData;
+import io.trainyard.data.item.IndexedItems;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.train.SteeringSource;
+import io.trainyard.engine.train.Trainer;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingListener;
+import io.trainyard.engine.train.TrainingOutcome;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A setting either changes the trained weights, or gets a warning. */
+class IdleSettingsTest {
+  /** They include each setting that a remedy changes for classes, but for {@code keep}. */
+  private static final List<String> CHANGES =
+      List.of(
+          "epochs=3",
+          "batchSize=4",
+          "learningRate=0.01",
+          "seed=7",
+          "dropout=0.3",
+          "units=6",
+          "filters=2",
+          "layers=dense 5 batchnorm relu",
+          "recipe=tabular",
+          "optimizer=sgd",
+          "optimizer=muon",
+          "optimizer=adamw",
+          "weightDecay=0.1",
+          "schedule=cosine",
+          "schedule=step",
+          "schedule=linear",
+          "warmupEpochs=1",
+          "labelSmoothing=0.3",
+          "clipNorm=0.001",
+          "classWeights=balanced",
+          "shift=0.1",
+          "shift=0.02",
+          "rotation=20",
+          "zoom=0.2",
+          "mirror=true",
+          "brightness=0.3");
+
+  @Test
+  void eachSettingIsTriedHereOrHasATestOfItsOwn() {
+    Stream<String> elsewhere =
+        Stream.of(
+            "encoder", "fineTune", "trees", "answer", "gradient", "folds", "patience", "keep");
+
+    assertThat(Stream.concat(CHANGES.stream().map(change -> change.split("=", 2)[0]), elsewhere))
+        .containsAll(
+            HyperparameterCatalog.all().stream().map(HyperparameterDefinition::key).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pictures, MLP, units=8",
+    "pictures, CNN, units=8;filters=4",
+    "pictures, LSTM, units=8",
+    "pictures, CNN, layers=lenet-5",
+    "pictures, CNN, layers=resnet-8",
+    "pictures, CNN, layers=convnet-small",
+    "pictures, CNN, layers=convnet-large",
+    "pictures, CNN, layers=conv 8 relu maxpool 2",
+    "table, MLP, units=8;recipe=tabular",
+    "recordings, LSTM, layers=globalmaxpool"
+  })
+  void eachSettingActsOrGetsAWarning(String dataset, ModelType model, String network)
+      throws IOException {
+    TrainingData data = data(dataset);
+    String base = "epochs=2;batchSize=8;" + network;
+    RunSpec usual = run(model, base);
+    float[] weights = trained(usual, data);
+    List<String> applicable =
+        SettingApplicability.of(data).stream()
+            .filter(way -> way.describes(model, usual.hyperparameters()))
+            .flatMap(
+                way ->
+                    Stream.concat(
+                        way.keys().stream(),
+                        Stream.of("epochs", "batchSize", "learningRate", "seed")))
+            .toList();
+    assertThat(applicable).contains("dropout");
+
+    for (String change : CHANGES) {
+      String key = change.split("=", 2)[0];
+      // Dense layers cannot take time steps, and the sizes of the usual layers need those layers.
+      boolean refused =
+          (key.equals("layers") && model == ModelType.LSTM)
+              || (key.equals("filters") && !network.contains(key));
+      if (applicable.contains(key) && !refused && !network.contains(change)) {
+        TaskRequest inherited = request(base, TaskRequest.class);
+        RunSpec clone = request(change, CloneRequest.class).over(inherited).toSpec(model);
+        if (key.equals("units") && model == ModelType.CNN && network.startsWith("layers")) {
+          clone = run(model, "epochs=2;batchSize=8;filters=2;" + change);
+        }
+        boolean warns = !new IdleSettings(clone, List.of(key), data).warnings().isEmpty();
+
+        assertThat(Arrays.equals(trained(clone, data), weights))
+            .as("%s leaves the weights as they are", change)
+            .isEqualTo(warns);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "table, MLP, gradient=exact, IDLE_GRADIENT",
+    "pictures, CNN, gradient=exact;layers=resnet-8, IDLE_GRADIENT",
+    "pictures, MLP, gradient=exact;encoder=resnet18, IDLE_GRADIENT",
+    "pictures, CNN, gradient=exact,",
+    "table, MLP, optimizer=adamw;weightDecay=0.1,",
+    "table, MLP, schedule=cosine;epochs=2;warmupEpochs=2, IDLE_SCHEDULE",
+    "table, MLP, schedule=linear;epochs=2;warmupEpochs=2,",
+    "table, MLP, batchSize=32;warmupEpochs=0.1, IDLE_WARMUP",
+    "table, MLP, batchSize=8;warmupEpochs=0.1,",
+    "recordings, LSTM, labelSmoothing=0, IDLE_SMOOTHING",
+    "table, MLP, labelSmoothing=0,",
+    "table, MLP, epochs=5;patience=5, IDLE_PATIENCE",
+    "table, MLP, epochs=5;patience=3,",
+    "table, MLP, epochs=1;keep=best, IDLE_KEEP",
+    "table, MLP, epochs=2;keep=best,"
+  })
+  void warnsOnlyAboutWhatWasGivenAndCannotAct(
+      String dataset, ModelType model, String settings, @Nullable SettingNote expected)
+      throws IOException {
+    TaskRequest request = request(settings, TaskRequest.class);
+    RunSpec run = request.toSpec(model);
+
+    assertThat(new IdleSettings(run, GivenKeys.of(true, request), data(dataset)).warnings())
+        .isEqualTo(Stream.ofNullable(expected).map(SettingNote::reason).toList());
+    assertThat(new IdleSettings(run, List.of(), data(dataset)).warnings()).isEmpty();
+  }
+
+  private static TrainingData data(String name) {
+    return switch (name) {
+      case "pictures" -> ExampleData.pictures(200, 12, 3);
+      case "table" -> ExampleData.table(200);
+      default -> ExampleData.recordings(200, 24);
+    };
+  }
+
+  private static RunSpec run(ModelType model, String settings) throws IOException {
+    return request(settings, TaskRequest.class).toSpec(model);
+  }
+
+  private static <T> T request(String settings, Class<T> type) throws IOException {
+    Map<String, Object> fields = new HashMap<>();
+    for (String setting : settings.split(";", -1)) {
+      String[] parts = setting.split("=", 2);
+      fields.put(parts[0], HyperparameterCatalog.find(parts[0]).orElseThrow().fromText(parts[1]));
+    }
+    return Json.read(Json.bytes(fields), type);
+  }
+
+  private static float[] trained(RunSpec run, TrainingData data) throws IOException {
+    IndexedItems source = new Noise(data.shape());
+    ChunkCodec codec =
+        new ChunkCodec(source.itemShape(), source.format(), source.texts(), source.labelCodec());
+    List<Chunk> chunks = new ArrayList<>();
+    codec.pack(
+        source,
+        LongStream.range(0, source.items()).iterator(),
+        (raw, count) -> chunks.add(codec.unpack(raw)));
+    InMemorySplitData items = new InMemorySplitData(chunks);
+    Hyperparameters settings = run.hyperparameters();
+    TrainingJob job =
+        TrainingJob.of(data.layout(run.model(), settings), settings, items, items, items);
+    var finished =
+        (TrainingOutcome.Finished)
+            new Trainer(System::nanoTime)
+                .train(job, new TrainingListener() {}, () -> false, SteeringSource.none());
+    float[] weights = finished.network().parameters();
+    finished.release();
+    return weights;
+  }
+
+  /** Random items, of which a quarter have the second class. */
+  private record Noise(ItemShape itemShape) implements IndexedItems {
+    @Override
+    public long items() {
+      return 16;
+    }
+
+    @Override
+    public int classes() {
+      return 2;
+    }
+
+    @Override
+    public void read(long index, ByteBuffer into) {
+      byte[] values = new byte[itemBytes()];
+      new SplittableRandom(index).nextBytes(values);
+      into.put(values);
+    }
+
+    @Override
+    public int label(long index) {
+      return index % 4 == 0 ? 1 : 0;
+    }
+  }
+}

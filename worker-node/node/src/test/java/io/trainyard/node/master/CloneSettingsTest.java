@@ -1,0 +1,190 @@
+package io.trainyard.node.master;
+
+import static io.trainyard.contract.run.ModelType.CNN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.facts.RunFacts;
+import io.trainyard.contract.internal.facts.SettingNote;
+import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.contract.journal.JournalEvent.CancelRequested;
+import io.trainyard.contract.journal.JournalEvent.Submitted;
+import io.trainyard.contract.run.CloneRequest;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelChoice;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.node.choice.FakeResources;
+import io.trainyard.node.run.Run;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which settings a clone keeps, and which the master chooses again. */
+class CloneSettingsTest {
+  private final InMemoryJournal journal = new InMemoryJournal();
+  private final InMemoryDatasets datasets = new InMemoryDatasets();
+  private final SubmissionService submissions =
+      new SubmissionService(journal, datasets, new FakeResources().settings(), new ManualTimer());
+
+  @BeforeEach
+  void storeColourPictures() {
+    datasets.itemShape = List.of(24, 24, 3);
+    Stream.of("badges", "arrows", "flags").forEach(name -> datasets.idByName.put(name, name));
+  }
+
+  @Test
+  void mirroringIsChosenAgainForArrows() throws IOException {
+    Run parent = submit(CNN, "{'dataset':'badges','layers':'conv 8, batchnorm, globalmaxpool'}");
+
+    Run clone = cloneOf(parent, "{'dataset':'arrows'}");
+
+    assertThat(settings(parent).additional()).containsEntry("mirror", true);
+    assertThat(settings(clone)).isEqualTo(settings(parent).without(HyperparameterCatalog.MIRROR));
+    assertThat(choice(clone).reason())
+        .contains("Mirror: off instead of on.", "their direction may matter");
+    assertThat(RunFacts.choice(choice(clone), Sentences.forWindow(Locale.GERMAN)))
+        .contains("Spiegeln: aus statt an");
+    assertThat(settings(cloneOf(clone, "{'dataset':'flags'}"))).isEqualTo(settings(parent));
+  }
+
+  @Test
+  void givenMirroringStaysThroughClonesAndRetriesWithAWarningForArrows() throws IOException {
+    Run first = cloneOf(submit(CNN, "{'dataset':'badges'}"), "{'mirror':true}");
+    journal.scenario.then(new CancelRequested(first.id()));
+    Run retried = submissions.retry(first.id(), null);
+
+    Run clone = cloneOf(retried, "{'dataset':'arrows'}");
+
+    assertThat(settings(clone).additional()).containsEntry("mirror", true);
+    assertThat(choice(clone).codedReasons()).containsExactly(SettingNote.MIRROR_KEPT.reason());
+    assertThat(cloneOf(retried, "{'dataset':'flags'}").spec().choice()).isNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        ",'epochs':30",
+        ",'mirror':false",
+        ",'layers':'auto','batchSize':8",
+        ",'optimizer':'sgd'"
+      })
+  void onOtherDataACloneIsANewRunWithTheGivenSettings(String given) throws IOException {
+    Run parent = submit(CNN, "{'dataset':'badges'" + given + "}");
+    datasets.trainingItems = 20_000;
+
+    assertThat(settings(cloneOf(parent, "{'dataset':'flags'}")))
+        .isEqualTo(settings(submit(CNN, "{'dataset':'flags'" + given + "}")))
+        .isNotEqualTo(settings(parent));
+  }
+
+  @Test
+  void aGivenRateStaysAlthoughItWasTheDefault() throws IOException {
+    Run parent = submit(CNN, "{'dataset':'badges','learningRate':0.007}");
+
+    assertThat(settings(cloneOf(parent, "{'optimizer':'sgd'}")).learningRate()).isEqualTo(0.007);
+  }
+
+  @Test
+  void onTheSameDataOnlyTheChangeDiffers() throws IOException {
+    Run parent = submit(CNN, "{'dataset':'badges'}");
+
+    Run clone = cloneOf(parent, "{'dataset':'badges','epochs':3}");
+
+    assertThat(settings(clone)).isEqualTo(settings(parent).withEpochs(3));
+    assertThat(clone.spec().choice()).isNull();
+  }
+
+  @Test
+  void aCloneKeepsTheEncoderThatWasChosen() throws IOException {
+    datasets.itemShape = List.of(64, 64, 3);
+    datasets.itemsInManifest = 300;
+    Run parent = submit(null, "{'dataset':'badges'}");
+    datasets.itemShape = List.of(28, 28, 1);
+
+    assertThat(settings(cloneOf(parent, "{'dataset':'flags'}")).additional())
+        .containsEntry("encoder", "dinov2-small")
+        .isEqualTo(settings(parent).additional());
+  }
+
+  @Test
+  void inAReleasedRunWhatDiffersFromTheDefaultsCountsAsGiven() throws IOException {
+    String given = ",'layers':'lenet-5','epochs':4,'weightDecay':0.2}";
+    Run parent = released(submit(CNN, "{'dataset':'badges'" + given).spec());
+
+    assertThat(settings(cloneOf(parent, "{'dataset':'arrows','optimizer':'sgd'}")))
+        .isEqualTo(settings(submit(CNN, "{'dataset':'arrows','optimizer':'sgd'" + given)));
+  }
+
+  @Test
+  void aReleasedRunWithoutItsDatasetKeepsAllAndWarns() throws IOException {
+    Run parent = released(submit(CNN, "{'dataset':'badges'}").spec());
+    datasets.idByName.remove("badges");
+
+    Run clone = cloneOf(parent, "{'dataset':'arrows'}");
+
+    assertThat(settings(clone)).isEqualTo(settings(parent));
+    assertThat(choice(clone).codedReasons()).containsExactly(SettingNote.MIRROR_KEPT.reason());
+  }
+
+  @Test
+  void theIgnoredDropoutOfAReleasedRunActsInItsCloneAndNotInItsRetry() throws IOException {
+    var stored = new Hyperparameters(1, 8, 0.01, 1, Map.of("layers", "resnet-8", "dropout", 0.5));
+    Run parent = released(new RunSpec(CNN, "badges", stored, null, List.of()));
+    journal.scenario.then(new CancelRequested(parent.id()));
+
+    Run clone = cloneOf(parent, "{}");
+    Run retry = submissions.retry(parent.id(), null);
+
+    assertThat(settings(clone).additional()).containsEntry("outputDropout", true);
+    assertThat(choice(clone).codedReasons()).containsExactly(SettingNote.DROPOUT_BEGINS.reason());
+    assertThat(settings(cloneOf(clone, "{'dropout':0}")).additional()).containsOnlyKeys("layers");
+    assertThat(settings(retry)).isEqualTo(stored);
+    assertThat(choice(retry).codedReasons()).containsExactly(SettingNote.IDLE_DROPOUT.reason());
+  }
+
+  @Test
+  void aWarningEndsWithItsCause() throws IOException {
+    Run parent = submit(ModelType.MLP, "{'optimizer':'adamw'}");
+
+    assertThat(choice(parent).reason()).startsWith("Warning: The optimizer adamw has no effect");
+    assertThat(cloneOf(parent, "{'weightDecay':0.1}").spec().choice()).isNull();
+  }
+
+  private Run released(RunSpec spec) {
+    return journal.scenario.then(Submitted.of("old", spec, "hash")).run("old");
+  }
+
+  private Run submit(@Nullable ModelType model, String request) throws IOException {
+    String id = submissions.submit(model, read(request, TaskRequest.class), null).runId();
+    return journal.scenario.run(id);
+  }
+
+  private Run cloneOf(Run parent, String changes) throws IOException {
+    return submissions.cloneRun(parent.id(), read(changes, CloneRequest.class), null);
+  }
+
+  private static <T> T read(String json, Class<T> type) throws IOException {
+    return Json.read(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8), type);
+  }
+
+  private static Hyperparameters settings(Run run) {
+    return run.spec().hyperparameters();
+  }
+
+  private static ModelChoice choice(Run run) {
+    return Objects.requireNonNull(run.spec().choice());
+  }
+}
