@@ -9,7 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Why the master has chosen a model type and an encoder for a dataset.
+ * Why the master has chosen a model type, an encoder or settings, and which settings have no
+ * effect.
  *
  * @param reason what it has chosen, why, and about how long encoding takes, in English
  * @param codedReasons the same for other languages, one for each sentence

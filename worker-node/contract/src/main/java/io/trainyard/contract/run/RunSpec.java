@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param dataset the requested id or name; the first attempt determines which dataset it stands for
  * @param workers how many workers train the run together; null for one, and the free ones of other
  *     computers
- * @param choice why the master has chosen the model type; null if the request named it
+ * @param choice why the master has chosen the model type; null if there is nothing to say
  * @param predict NUMBER if the dataset had such a label at the submission, otherwise null
  * @param newerDataset true if workers of 0.2.0 would misread the dataset: it has derived inputs, or
  *     test items that the folds train on. Otherwise null

@@ -36,6 +36,8 @@ public record CloneDefaults(
       Hyperparameters settings, @Nullable List<String> given, List<CodedReason> notes) {}
 
   /**
+   * Returns the choice for the clone.
+   *
    * @param inherited the settings of the parent with the changes
    * @param before finds the dataset of the parent, as {@code after} finds that of the clone
    */

@@ -111,16 +111,13 @@ class IdleSettingsTest {
 
     for (String change : CHANGES) {
       String key = change.split("=", 2)[0];
-      // Dense layers cannot take time steps, and the sizes of the usual layers need those layers.
-      boolean refused =
+      // Dense layers cannot take time steps, and the default filters need larger pictures.
+      boolean misfits =
           (key.equals("layers") && model == ModelType.LSTM)
-              || (key.equals("filters") && !network.contains(key));
-      if (applicable.contains(key) && !refused && !network.contains(change)) {
+              || (key.equals("units") && model == ModelType.CNN && network.startsWith("layers"));
+      if (applicable.contains(key) && !misfits && !network.contains(change)) {
         TaskRequest inherited = request(base, TaskRequest.class);
         RunSpec clone = request(change, CloneRequest.class).over(inherited).toSpec(model);
-        if (key.equals("units") && model == ModelType.CNN && network.startsWith("layers")) {
-          clone = run(model, "epochs=2;batchSize=8;filters=2;" + change);
-        }
         boolean warns = !new IdleSettings(clone, List.of(key), data).warnings().isEmpty();
 
         assertThat(Arrays.equals(trained(clone, data), weights))
