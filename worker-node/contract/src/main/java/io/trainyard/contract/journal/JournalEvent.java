@@ -92,8 +92,7 @@ public sealed interface JournalEvent {
    * @param startFrom the checkpoint or model to start from; null for a new network
    * @param priority runs with a higher priority start first; null means 0
    * @param trial the place of the run in its search; null for a run of a user
-   * @param given the keys of the hyperparameters that a user has given, and {@code model} if that
-   *     was named; null if that is unknown, as for trials and up to version 0.6.0
+   * @param given the keys of the settings that a user has given; null for trials and up to 0.6.0
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Submitted(
@@ -389,10 +388,7 @@ public sealed interface JournalEvent {
     }
   }
 
-  /**
-   * A user has removed a search. Its id cannot be used again. Trials that still exist become
-   * ordinary runs.
-   */
+  /** A user has removed a search. Its id stays taken, and its trials become ordinary runs. */
   record SearchRemoved(String searchId) implements SearchEvent {}
 
   /** The names of all event types, for documentation and tests. */
