@@ -49,17 +49,23 @@ class FindingTextsTest {
     return switch (code) {
       case LEARNING_RATE_TOO_HIGH ->
           of(
-              "Schicht dense1 um 4,5 %, und der Trainingsverlust beträgt 98 % des Verlusts beim Raten. Verwenden Sie die Lernrate 0,0005.",
-              0.2, 0.0005, "dense1", 4.5, 98);
+              "Iteration 3 lag die Update-Quote der Schicht dense1 mit 0,045 über dem üblichen Bereich. Der Trainingsverlust beträgt 98 % des Verlusts beim Raten. Verwenden Sie die Lernrate 0,0005.",
+              0.2, 0.0005, "dense1", 4.5, 98, 3, 0.045);
       case LEARNING_RATE_TOO_LOW ->
           of(
-              "Lernrate 0,00002 liegt weit unter der üblichen von 0,001",
+              "Iteration 3 lag die Update-Quote der Schicht dense1 mit 4,0E-5 unter dem üblichen",
               2e-5,
               0.001,
               "dense1",
-              2500,
-              97);
-      case DEAD_UNITS -> of("Schicht relu2 sind 94 % der Einheiten tot", "relu2", 94, 1);
+              25_000,
+              97,
+              3,
+              4e-5);
+      case DEAD_UNITS ->
+          of("Iteration 7 waren in der Schicht relu2 94 % der Einheiten tot", "relu2", 94, 1, 7);
+      case BATCH_TOO_SMALL -> of("Batchgröße 2 ist zu klein", 2);
+      case EXTREME_SETTING -> of("Die Drehung von 180 Grad ist extrem", 2, 180.0);
+      case MIRRORING_HARMS -> of("von „left“ aus wie die von „right“", 1, "left", "right");
       case VANISHING_GRADIENTS ->
           of(
               "Iteration 1.200 waren sie in der Schicht dense1 4.000-mal kleiner als in der Schicht output",

@@ -44,7 +44,7 @@ class DetectionIT {
     succeed("import", export);
     succeed("predict", "cell-finder", picture.toString(), "-o", answers.toString());
 
-    assertThat(trained).contains("trains a detector", "mAP50", "Finds about");
+    assertThat(trained).contains("trains a detector", "mAP50", "Finds ", "The recall is");
     List<String> rows = Files.readAllLines(answers);
     assertThat(rows).hasSize(3).startsWith("file,prediction,probability,xmin,ymin,xmax,ymax");
     for (ObjectBox cell : drawn) {

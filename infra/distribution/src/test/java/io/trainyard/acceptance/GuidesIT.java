@@ -109,7 +109,7 @@ class GuidesIT {
         // A terminal without Unicode gets this as R2.
         .replace("R²", "R0")
         // The verdict of a detector words its count of false positives.
-        .replaceAll("(?:hardly any|0) false positives?", "0 false positives")
+        .replaceAll("(?:no|0) false positives?", "0 false positives")
         .replaceAll("\\s+", " ")
         .strip();
   }

@@ -21,6 +21,7 @@ import javafx.scene.paint.Color;
 /** Draws the filters or the activations of layers as rows of small images. */
 record LayerImageViews(Translations texts) {
   private static final int TILE = 40;
+  private static final int FILTER_TILE = 96;
   private static final int UNIT = 8;
   private static final int UNITS_OF_STRIP = 16;
 
@@ -75,7 +76,8 @@ record LayerImageViews(Translations texts) {
             Color.BLACK.interpolate(
                 Paintings.ofSign(values[i]), Math.sqrt(Math.abs(values[i]) / most));
     if (!hasUnits(layer)) {
-      return IntStream.range(0, layer.shape().get(0)).mapToObj(image -> tile(layer, image, colour));
+      return IntStream.range(0, layer.shape().get(0))
+          .mapToObj(image -> tile(layer, image, TILE, colour));
     }
     return IntStream.iterate(0, first -> first < values.length, first -> first + UNITS_OF_STRIP)
         .mapToObj(
@@ -101,6 +103,7 @@ record LayerImageViews(Translations texts) {
           return tile(
               layer,
               image,
+              FILTER_TILE,
               pixel ->
                   Color.color(
                       level.applyAsDouble(pixel * colours),
@@ -111,12 +114,13 @@ record LayerImageViews(Translations texts) {
   }
 
   /** Repeats the pixels of an image, because JavaFX would blur them. */
-  private static Image tile(LayerImages.Layer layer, int image, IntFunction<Color> colourOfPixel) {
+  private static Image tile(
+      LayerImages.Layer layer, int image, int side, IntFunction<Color> colourOfPixel) {
     int height = layer.shape().get(1);
     int width = layer.shape().get(2);
     int longer = Math.max(height, width);
-    int wide = Math.max(UNIT, TILE * width / longer);
-    int high = Math.max(UNIT, TILE * height / longer);
+    int wide = Math.max(UNIT, side * width / longer);
+    int high = Math.max(UNIT, side * height / longer);
     return Paintings.of(
         wide,
         high,

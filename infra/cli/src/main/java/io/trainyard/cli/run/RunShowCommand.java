@@ -41,7 +41,7 @@ public final class RunShowCommand extends ClusterCommand {
     RunView view = client.runs().find(RunLookup.find(client, run).runId());
     Optional<RunNetwork> network =
         RunExtras.of(context, "the layers", runs -> runs.network(view.runId()))
-            .map(RunShowCommand::withNewestSample);
+            .map(all -> withOneSample(all, json ? Optional.empty() : all.citedSample()));
     Optional<RunChanges.Effect> effect = RunExtras.effect(context, view);
     if (json) {
       return answer(new ShownRun(view, network.orElse(null), effect.orElse(null)));
@@ -64,10 +64,11 @@ public final class RunShowCommand extends ClusterCommand {
       @Nullable RunNetwork network,
       RunChanges.@Nullable Effect effect) {}
 
-  private static RunNetwork withNewestSample(RunNetwork all) {
-    List<NetworkSample> newest =
-        all.samples().stream().skip(Math.max(0, all.samples().size() - 1)).toList();
-    return new RunNetwork(all.runId(), all.inputShape(), all.layers(), newest, all.findings());
+  /** Takes the newest sample, unless a finding quotes the figures of another one. */
+  private static RunNetwork withOneSample(RunNetwork all, Optional<NetworkSample> cited) {
+    List<NetworkSample> one =
+        cited.or(() -> all.samples().stream().reduce((earlier, later) -> later)).stream().toList();
+    return new RunNetwork(all.runId(), all.inputShape(), all.layers(), one, all.findings());
   }
 
   private void printAdvice(
@@ -85,7 +86,7 @@ public final class RunShowCommand extends ClusterCommand {
   private void printLayers(RunNetwork network) {
     String measured =
         network.samples().stream()
-            .map(newest -> ", measured at iteration " + QuantityFormat.count(newest.iteration()))
+            .map(shown -> ", measured at iteration " + QuantityFormat.count(shown.iteration()))
             .collect(Collectors.joining());
     TerminalOutput terminal = context.terminal();
     Table table = LayerTable.of(network);

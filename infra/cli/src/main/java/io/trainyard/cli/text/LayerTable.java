@@ -76,9 +76,11 @@ public final class LayerTable {
 
   private static List<String> figures(LayerStatistics layer) {
     Double dead = layer.deadShare();
+    Double update = layer.updateRatio();
     return List.of(
         figure("%.1e", layer.gradient()),
-        figure("%.1e", layer.updateRatio()),
+        // Findings quote it in this form.
+        figure(update != null && update >= 0.001 ? "%.2g" : "%.1e", update),
         figure("%.2g", layer.activationDeviation()),
         dead == null ? "" : NumberFormats.ENGLISH.percent(dead));
   }

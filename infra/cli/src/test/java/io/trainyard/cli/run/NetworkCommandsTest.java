@@ -60,11 +60,11 @@ class NetworkCommandsTest {
     assertThat(cluster.lines())
         .endsWith(
             "Layers, measured at iteration 10:",
-            "NAME    LAYER             OUTPUT  PARAMETERS  GRADIENT   UPDATE  SPREAD  DEAD",
+            "NAME    LAYER             OUTPUT  PARAMETERS  GRADIENT  UPDATE  SPREAD  DEAD",
             "        input            1x28x28",
-            "conv1   conv 8 stride 2  8x14x14          80   1.2e-02  3.1e-03    0.41",
-            "relu1   relu             8x14x14                                   0.25  13 %",
-            "output  output                10      15,690   4.2e-03  1.8e-02     1.3",
+            "conv1   conv 8 stride 2  8x14x14          80   1.2e-02  0.0031    0.41",
+            "relu1   relu             8x14x14                                  0.25  13 %",
+            "output  output                10      15,690   4.2e-03   0.018     1.3",
             "        total                         15,770");
     assertThat(cluster.out()).doesNotContain("Warning");
   }

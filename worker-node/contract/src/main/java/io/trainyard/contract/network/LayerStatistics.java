@@ -1,6 +1,9 @@
 package io.trainyard.contract.network;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,4 +29,12 @@ public record LayerStatistics(
     @Nullable Double activationMean,
     @Nullable Double activationDeviation,
     @Nullable Double deadShare,
-    @Nullable Histogram weights) {}
+    @Nullable Histogram weights) {
+  /** The rule of thumb for the update ratio is a thousandth, give or take a factor of ten. */
+  public static final double LOWEST_USUAL_UPDATE = 1e-4;
+
+  /** Muon takes larger steps, while the output layer still learns with AdamW. */
+  public static double highestUsualUpdate(Hyperparameters settings, ModelType model) {
+    return settings.get(HyperparameterCatalog.OPTIMIZER, model).equals("muon") ? 0.1 : 0.01;
+  }
+}

@@ -3,6 +3,7 @@ package io.trainyard.contract.network;
 import io.trainyard.contract.model.LayerView;
 import io.trainyard.contract.score.Finding;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The network of a run, and how it has learned so far.
@@ -24,6 +25,14 @@ public record RunNetwork(
     inputShape = List.copyOf(inputShape);
     layers = List.copyOf(layers);
     samples = List.copyOf(samples);
-    findings = List.copyOf(findings);
+    findings = Finding.withDistinctRemedies(findings);
+  }
+
+  /** Returns the sample whose figures the findings quote. */
+  public Optional<NetworkSample> citedSample() {
+    return findings.stream()
+        .flatMap(
+            finding -> samples.stream().filter(it -> it.iteration() == finding.citedIteration()))
+        .findFirst();
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.contract.score;
 
 import io.trainyard.contract.codec.Words;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -25,6 +26,9 @@ public record Finding(String code, List<Object> values, String text, Remedy reme
               FindingCode.LEARNING_RATE_TOO_LOW,
               FindingCode.DEAD_UNITS,
               FindingCode.VANISHING_GRADIENTS,
+              FindingCode.BATCH_TOO_SMALL,
+              FindingCode.EXTREME_SETTING,
+              FindingCode.MIRRORING_HARMS,
               FindingCode.VALIDATION_LOSS_RISES,
               FindingCode.ENDS_TOO_EARLY,
               FindingCode.TOO_FEW_EPOCHS,
@@ -63,7 +67,31 @@ public record Finding(String code, List<Object> values, String text, Remedy reme
 
   /** Returns this finding for a run that has ended, and so can no longer be steered. */
   public Finding withoutSteering() {
-    return new Finding(code, values, text, remedy.withoutSteering());
+    return with(remedy.withoutSteering());
+  }
+
+  public Finding with(Remedy other) {
+    return new Finding(code, values, text, other);
+  }
+
+  /** Returns an unmodifiable copy in which only the first finding with a remedy offers it. */
+  public static List<Finding> withDistinctRemedies(List<Finding> findings) {
+    Set<Remedy> offered = new HashSet<>();
+    return findings.stream()
+        .map(it -> offered.add(it.remedy) ? it : it.with(Remedy.none()))
+        .toList();
+  }
+
+  /** Returns the iteration of the sample whose figures it quotes, or 0 if it quotes none. */
+  public long citedIteration() {
+    int place =
+        switch (code) {
+          case "DEAD_UNITS" -> 3;
+          case "VANISHING_GRADIENTS" -> 4;
+          case "LEARNING_RATE_TOO_HIGH", "LEARNING_RATE_TOO_LOW" -> 5;
+          default -> values.size();
+        };
+    return place < values.size() && values.get(place) instanceof Number at ? at.longValue() : 0;
   }
 
   /** Returns false if it counts the cases that a model misses without a stored threshold. */

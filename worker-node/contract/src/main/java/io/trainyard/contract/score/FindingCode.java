@@ -10,8 +10,9 @@ import java.util.List;
 public enum FindingCode {
   /**
    * The learning rate is too high (that rate, a better one, a layer, percent by which one step
-   * changes its weights or 0 if that is unknown, the training loss in percent of that of guessing).
-   * Version 0.5.0 gave only the first two.
+   * changes its weights or 0 if that is unknown, the training loss in percent of that of guessing,
+   * the iteration of that step, its update ratio). Version 0.5.0 gave only the first two, and 0.6.0
+   * five.
    */
   LEARNING_RATE_TOO_HIGH,
   /** The interval includes the baseline (items). */
@@ -88,12 +89,14 @@ public enum FindingCode {
   TEXTS_CUT,
   /**
    * The learning rate is too low (that rate, a usual one, a layer, the size of its weights divided
-   * by that of a step or 0 if that is unknown, the training loss in percent of that of guessing).
+   * by that of a step or 0 if that is unknown, the training loss in percent of that of guessing,
+   * the iteration of that step, its update ratio).
    */
   LEARNING_RATE_TOO_LOW,
   /**
    * Most units of a layer pass on no gradient (layer, percent of its units, 0 if a lower rate is
-   * the remedy or 1 for other layers or 2 for less weight decay).
+   * the remedy or 1 for other layers or 2 for less weight decay, the iteration of that
+   * measurement).
    */
   DEAD_UNITS,
   /**
@@ -127,7 +130,16 @@ public enum FindingCode {
   /** A detector misses a rare class (class, its objects, of which were found). */
   RARE_OBJECTS_MISSED,
   /** A detector that is not good has had few pictures (training pictures). */
-  FEW_PICTURES;
+  FEW_PICTURES,
+  /** Batch norm has too few items for its statistics (the batch size). */
+  BATCH_TOO_SMALL,
+  /**
+   * A setting is so high that the network cannot learn (0 for dropout, 1 for weight decay, 2 to 5
+   * for rotation, shift, zoom and brightness, or 6 for warmup epochs; its value).
+   */
+  EXTREME_SETTING,
+  /** Mirroring changes labels (1 if it turns one class into another or else 0, these classes). */
+  MIRRORING_HARMS;
 
   public Finding with(Remedy remedy, Object... values) {
     return new Finding(

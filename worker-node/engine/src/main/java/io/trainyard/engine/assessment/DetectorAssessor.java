@@ -15,6 +15,7 @@ import io.trainyard.engine.detection.score.MissedObjects;
 import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.targets.HeldOutPrediction;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,18 +37,20 @@ record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis) {
    * Uses the validation items only if the test items have no objects, because they have chosen the
    * threshold. Returns empty if neither have any.
    */
-  Optional<Assessor.Result> assess() {
-    return Stream.of(Split.TEST, Split.VALIDATION)
-        .map(split -> training.heldOut().stream().filter(item -> item.split() == split).toList())
-        .filter(
-            items ->
-                items.stream()
-                    .anyMatch(item -> !PictureBoxes.ofLabel(item.label()).boxes().isEmpty()))
-        .findFirst()
-        .map(this::assess);
+  Optional<Assessor.Result> assess() throws IOException {
+    Optional<List<HeldOutPrediction>> test =
+        Stream.of(Split.TEST, Split.VALIDATION)
+            .map(
+                split -> training.heldOut().stream().filter(item -> item.split() == split).toList())
+            .filter(
+                items ->
+                    items.stream()
+                        .anyMatch(item -> !PictureBoxes.ofLabel(item.label()).boxes().isEmpty()))
+            .findFirst();
+    return test.isEmpty() ? Optional.empty() : Optional.of(assess(test.get()));
   }
 
-  private Assessor.Result assess(List<HeldOutPrediction> test) {
+  private Assessor.Result assess(List<HeldOutPrediction> test) throws IOException {
     ModelProvenance model = training.provenance();
     double threshold = BoxThreshold.of(model.calibration());
     DetectorScores scores = new DetectorScores(test, model.labels(), threshold);
@@ -69,15 +72,17 @@ record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis) {
   }
 
   /** Advice about the data would mislead if the network has not learned them. */
-  private Stream<Finding> findings(DetectorScores scores, Estimate estimate) {
+  private Stream<Finding> findings(DetectorScores scores, Estimate estimate) throws IOException {
     boolean good = estimate.value() >= GOOD_MAP50;
-    List<Finding> causes = good ? List.of() : diagnosis.atTheEnd();
+    boolean useless = estimate.value() < USELESS_MAP50;
+    // Without a score on the training pictures, only a useless model shows that they are unlearned.
+    Diagnosis.Fit fit = useless ? Diagnosis.Fit.GUESSES : Diagnosis.Fit.OVERFITS;
+    List<Finding> causes = good ? List.of() : diagnosis.atTheEnd(fit, List.of());
     if (!causes.isEmpty()) {
-      return causes.stream();
+      return causes.stream().map(diagnosis::withoutRepetition);
     }
     Optional<Finding> tooShort =
         good ? Optional.empty() : tooShort().map(diagnosis::unlessQuickRun);
-    boolean useless = estimate.value() < USELESS_MAP50;
     if (useless && tooShort.isPresent()) {
       return tooShort.stream();
     }

@@ -86,7 +86,8 @@ final class Findings {
     boolean answersWell =
         Math.max(trainingError.value(), heldOutError.value())
             < GOOD_RELATIVE_ERROR * heldOut.baselineError();
-    List<Finding> causes = answersWell ? List.of() : diagnosis.atTheEnd();
+    List<Finding> causes =
+        answersWell ? List.of() : diagnosis.atTheEnd(fit(atChance), training.provenance().labels());
     List<Finding> found = new ArrayList<>(causes);
     if (causes.isEmpty()) {
       tooFewEpochs().map(diagnosis::unlessQuickRun).ifPresent(found::add);
@@ -113,7 +114,7 @@ final class Findings {
     }
     sumsFallShort().ifPresent(found::add);
     overfitting.ifPresent(found::add);
-    if (causes.isEmpty()) {
+    if (learned) {
       pretrained().ifPresent(found::add);
     }
     if (learned
@@ -124,7 +125,15 @@ final class Findings {
     if (learned && !atChance) {
       addAdviceOnData(found);
     }
-    return found.stream().limit(Finding.MAX_PER_RUN).toList();
+    return found.stream().map(diagnosis::withoutRepetition).limit(Finding.MAX_PER_RUN).toList();
+  }
+
+  private Diagnosis.Fit fit(boolean atChance) {
+    if (trainingError.value() < GOOD_RELATIVE_ERROR * heldOut.baselineError()
+        || generalisationGap() >= (atChance ? HUGE_GAP : HARMFUL_GAP)) {
+      return Diagnosis.Fit.OVERFITS;
+    }
+    return atChance ? Diagnosis.Fit.GUESSES : Diagnosis.Fit.UNDERFITS;
   }
 
   private void addAdviceOnData(List<Finding> found) throws IOException {
@@ -199,7 +208,7 @@ final class Findings {
       return Optional.empty();
     }
     double gain = diagnosis.recentGain();
-    if (gain > 0) {
+    if (gain > 0 && !(hasHardlyBegun() && isAtChanceLevel())) {
       return Optional.of(
           FindingCode.TOO_FEW_EPOCHS.with(
               Remedy.moreEpochs(moreEpochs),

@@ -2,6 +2,7 @@ package io.trainyard.engine.diagnosis;
 
 import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.internal.layers.LayerText;
+import io.trainyard.contract.network.LayerStatistics;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Finding;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -52,47 +54,59 @@ record Causes(
     if (scale.unlearned(loss) < LEARNED) {
       return List.of();
     }
+    // Only one finding cites a sample, so that one table shows all figures that they quote.
     Optional<Finding> dead = deadUnits();
-    if (rate >= UNUSUAL_RATE * usual.learningRate()
-        && layers
-            .largestStep()
-            .map(step -> step.value() >= LARGE_STEP || dead.isPresent())
-            .orElse(true)) {
+    Optional<Figure> step = layers.largestStep();
+    if (dead.isPresent() && isRateHigh()) {
       // A lower rate does not revive dead units, so only a new run helps then.
-      Remedy remedy = dead.isPresent() ? steerToUsualRate().withoutSteering() : steerToUsualRate();
-      return Stream.concat(Stream.of(rateTooHigh(remedy)), dead.stream()).toList();
+      return List.of(rateTooHigh(Optional.empty()).withoutSteering(), dead.get());
+    } else if (isRateHigh() && step.map(it -> it.value() >= LARGE_STEP).orElse(true)) {
+      return List.of(rateTooHigh(step));
     }
-    return Stream.concat(dead.or(this::vanishingGradients).stream(), rateTooLow().stream())
+    Optional<Finding> ofLayers = dead.or(this::vanishingGradients);
+    return Stream.concat(
+            ofLayers.stream(), rateTooLow(step.filter(any -> ofLayers.isEmpty())).stream())
         .toList();
   }
 
-  private Finding rateTooHigh(Remedy remedy) {
-    Optional<Figure> step = layers.largestStep();
-    return FindingCode.LEARNING_RATE_TOO_HIGH.with(
-        remedy,
-        rate,
-        usual.learningRate(),
-        step.map(Figure::layer).orElse(""),
-        step.map(found -> rounded(100 * found.value())).orElse(0.0),
-        scale.percentOfGuessing(loss));
+  boolean isRateHigh() {
+    return rate >= UNUSUAL_RATE * usual.learningRate();
   }
 
-  private Optional<Finding> rateTooLow() {
+  /** A step that the table of layers shows as usual is no evidence, and is not quoted. */
+  Finding rateTooHigh(Optional<Figure> step) {
+    double usualStep =
+        LayerStatistics.highestUsualUpdate(job.hyperparameters(), job.layout().model());
+    return ofRate(
+        FindingCode.LEARNING_RATE_TOO_HIGH,
+        step.filter(it -> it.value() > usualStep),
+        ratio -> 100 * ratio);
+  }
+
+  private Optional<Finding> rateTooLow(Optional<Figure> step) {
     // A long run makes up for a low rate, so that a high loss then comes from the data.
     boolean low =
         UNUSUAL_RATE * rate <= usual.learningRate() && 2 * length * rate <= usual.learningRate();
     if (!low || scale.unlearned(loss) < PARTLY_LEARNED) {
       return Optional.empty();
     }
-    Optional<Figure> step = layers.largestStep().filter(found -> found.value() > 0);
     return Optional.of(
-        FindingCode.LEARNING_RATE_TOO_LOW.with(
-            steerToUsualRate(),
-            rate,
-            usual.learningRate(),
-            step.map(Figure::layer).orElse(""),
-            step.map(found -> rounded(1 / found.value())).orElse(0.0),
-            scale.percentOfGuessing(loss)));
+        ofRate(
+            FindingCode.LEARNING_RATE_TOO_LOW,
+            step.filter(it -> it.value() > 0 && it.value() < LayerStatistics.LOWEST_USUAL_UPDATE),
+            ratio -> 1 / ratio));
+  }
+
+  private Finding ofRate(FindingCode code, Optional<Figure> step, DoubleUnaryOperator size) {
+    return code.with(
+        steerToUsualRate(),
+        rate,
+        usual.learningRate(),
+        step.map(Figure::layer).orElse(""),
+        step.map(it -> rounded(size.applyAsDouble(it.value()))).orElse(0.0),
+        scale.percentOfGuessing(loss),
+        step.map(Figure::iteration).orElse(0),
+        step.map(it -> rounded(it.value())).orElse(0.0));
   }
 
   private Remedy steerToUsualRate() {
@@ -112,7 +126,11 @@ record Causes(
         (remedy, kind) ->
             Optional.of(
                 FindingCode.DEAD_UNITS.with(
-                    remedy, dead.layer(), (int) Math.round(100 * dead.value()), kind));
+                    remedy,
+                    dead.layer(),
+                    (int) Math.round(100 * dead.value()),
+                    kind,
+                    dead.iteration()));
     List<LayerSpec> wider = LayerRepairs.widened(hidden());
     if (highestRate > 2 * usual.learningRate()) {
       return finding.apply(steerToUsualRate().withoutSteering(), 0);
@@ -163,7 +181,7 @@ record Causes(
         : Remedy.cloneWith(Map.of(LayerText.KEY, LayerText.of(repaired)));
   }
 
-  private static double rounded(double value) {
+  static double rounded(double value) {
     return new BigDecimal(value, new MathContext(2)).doubleValue();
   }
 }

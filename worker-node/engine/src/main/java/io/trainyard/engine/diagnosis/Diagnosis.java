@@ -1,5 +1,6 @@
 package io.trainyard.engine.diagnosis;
 
+import io.trainyard.contract.internal.layers.LayerSpec.BatchNorm;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -16,10 +17,12 @@ import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingProgress;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Listens to a training and says why its network does not learn well. A resumed training starts
@@ -40,24 +43,33 @@ public final class Diagnosis implements TrainingListener {
 
   private static final double HUGE_GAP = 1;
 
+  /** The validation loss swings, most with batch norm, so a gap must last for so many epochs. */
+  private static final int LASTING_EPOCHS = 3;
+
+  private static final int LASTING_EPOCHS_WITH_BATCH_NORM = 6;
+
   // These are levels of the training loss, by LossScale.unlearned.
+  private static final double MEMORISED = 0.5;
   private static final double MUCH_TO_LEARN = 0.3;
   private static final double EXPLODING = 2;
 
   /** This is a validation loss as a fraction of that of guessing. */
   private static final double USEFUL = 0.8;
 
-  private static final double ADVISED_DROPOUT = 0.3;
+  static final double ADVISED_DROPOUT = 0.3;
   private static final int MIN_MORE_EPOCHS = 10;
 
   private final TrainingJob job;
   private final Hyperparameters usual;
   private final boolean quickRun;
+  private final FailedSettings failed;
+  private final ExtremeSettings extremes;
   private final LossScale scale;
   private final LayerEvidence layers = new LayerEvidence();
   private final ValidationLossCurve curve = new ValidationLossCurve();
   private final long firstIteration;
   private Optional<BestEpoch> best;
+  private List<Finding> warnedOf = List.of();
   private double rate;
   private double highestRate;
   private double loss;
@@ -67,7 +79,7 @@ public final class Diagnosis implements TrainingListener {
   private int epochs;
 
   public Diagnosis(TrainingJob job, Hyperparameters usual) throws IOException {
-    this(job, usual, false);
+    this(job, usual, false, FailedSettings.NONE);
   }
 
   /**
@@ -75,10 +87,15 @@ public final class Diagnosis implements TrainingListener {
    * @param quickRun whether the run is short on purpose, because the usual one takes minutes
    * @throws IOException if the labels cannot be read
    */
-  public Diagnosis(TrainingJob job, Hyperparameters usual, boolean quickRun) throws IOException {
+  public Diagnosis(TrainingJob job, Hyperparameters usual, boolean quickRun, FailedSettings failed)
+      throws IOException {
     TrainingProgress start = job.startProgress();
     this.job = job;
-    this.usual = usual;
+    this.usual =
+        usual.withLearningRate(
+            failed.safeRate(usual.learningRate(), Hyperparameters.HIGHEST_LEARNING_RATE));
+    this.failed = failed;
+    this.extremes = new ExtremeSettings(job, usual);
     this.quickRun = quickRun;
     this.scale = LossScale.of(job);
     this.firstIteration = start.iteration();
@@ -133,6 +150,7 @@ public final class Diagnosis implements TrainingListener {
       rate = steering.value();
       highestRate = Math.max(highestRate, rate);
       layers.forgetSteps();
+      warnedOf = List.of();
     }
   }
 
@@ -145,13 +163,37 @@ public final class Diagnosis implements TrainingListener {
       return Optional.empty();
     }
     List<Finding> causes = causes().list();
-    return Optional.of(
-        causes.isEmpty() ? overfitting().or(this::endsTooEarly).stream().toList() : causes);
+    warnedOf = causes.isEmpty() ? warnedOf : causes;
+    Stream<Finding> found =
+        causes.isEmpty() ? lastingGap().or(this::endsTooEarly).stream() : causes.stream();
+    return Optional.of(found.map(this::withoutRepetition).toList());
   }
 
-  /** Returns what has kept the network of a finished run from fitting its training items. */
-  public List<Finding> atTheEnd() {
-    return causes().list().stream().map(Finding::withoutSteering).toList();
+  /** How well the model of a finished run answers, unless it is good. */
+  public enum Fit {
+    /** It is far better on its training items, which it has learned. */
+    OVERFITS,
+    UNDERFITS,
+    GUESSES
+  }
+
+  /** Returns the settings that have kept the network of a finished run from learning. */
+  public List<Finding> atTheEnd(Fit fit, List<String> classes) throws IOException {
+    List<Finding> found = new ArrayList<>(causes().list());
+    if (found.isEmpty() && fit != Fit.OVERFITS) {
+      found.addAll(warnedOf);
+    }
+    if (found.isEmpty() && fit == Fit.GUESSES && causes().isRateHigh()) {
+      found.add(causes().rateTooHigh(layers.largestStep()));
+    }
+    extremes.mirroring(classes, fit != Fit.OVERFITS).ifPresent(found::add);
+    found.addAll(fit == Fit.OVERFITS ? List.of() : extremes.list());
+    return found.stream().map(Finding::withoutSteering).toList();
+  }
+
+  /** Changes a remedy that would repeat a failed ancestor of the run. */
+  public Finding withoutRepetition(Finding finding) {
+    return failed.avoidedIn(finding, job.hyperparameters());
   }
 
   private Causes causes() {
@@ -160,16 +202,21 @@ public final class Diagnosis implements TrainingListener {
 
   /**
    * A run that keeps its best epoch takes no harm from the later ones. The validation loss of a
-   * detector rises as it grows confident, also while its mAP holds.
+   * detector rises as it grows confident, also while its mAP holds. With a tiny batch, the gap
+   * comes from batch norm.
    */
-  private Optional<Finding> overfitting() {
+  private Optional<Finding> lastingGap() {
+    Optional<Finding> tinyBatch = extremes.tinyBatch();
+    boolean swings = tinyBatch.isEmpty() && job.layout().description().has(BatchNorm.class);
+    int lasting = swings ? LASTING_EPOCHS_WITH_BATCH_NORM : LASTING_EPOCHS;
     // The validation loss has no label smoothing, so the right answers give it 0.
-    double gap = curve.last() / scale.guessing() - scale.unlearned(loss);
-    return job.keepsBest()
-            || job.layout().target().metric() == ScoreMetric.MAP50
-            || gap < (curve.hasRisen() ? HARMFUL_GAP : HUGE_GAP)
-            || curve.bestEpoch() == epochsDone
-        ? Optional.empty()
+    double gap = curve.lowestOfLast(lasting) / scale.guessing() - scale.unlearned(loss);
+    if (job.layout().target().metric() == ScoreMetric.MAP50
+        || gap < (curve.hasRisen() ? HARMFUL_GAP : HUGE_GAP)) {
+      return Optional.empty();
+    }
+    return tinyBatch.isPresent() || job.keepsBest() || scale.unlearned(loss) > MEMORISED
+        ? tinyBatch
         : Optional.of(
             FindingCode.VALIDATION_LOSS_RISES.with(
                 regularisation(true),

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** What the samples of a training say about its layers. Not thread-safe. */
 final class LayerEvidence {
   /** The figure of one layer. */
-  record Figure(String layer, double value) {}
+  record Figure(String layer, double value, int iteration) {}
 
   /**
    * By which factor the gradient of the first layer is smaller than that of the last hidden one.
@@ -22,11 +22,11 @@ final class LayerEvidence {
   record Shrinkage(String first, String last, double factor, long iteration) {}
 
   private final List<Shrinkage> shrinkages = new ArrayList<>();
-  private List<LayerStatistics> latest = List.of();
+  private NetworkSample latest = new NetworkSample(0, List.of());
   private Optional<Figure> largestStep = Optional.empty();
 
   void add(NetworkSample sample) {
-    latest = sample.layers();
+    latest = sample;
     List<Figure> gradients = figures(LayerStatistics::gradient);
     // The output layer of a regression starts at 0, which makes all gradients but its own small.
     // So the last hidden layer is compared, and a gradient of 0 says nothing.
@@ -70,11 +70,12 @@ final class LayerEvidence {
   }
 
   private List<Figure> figures(Function<LayerStatistics, @Nullable Double> figure) {
-    return latest.stream()
+    int iteration = Math.toIntExact(latest.iteration());
+    return latest.layers().stream()
         .flatMap(
             layer ->
                 Stream.ofNullable(figure.apply(layer))
-                    .map(value -> new Figure(layer.layer(), value)))
+                    .map(value -> new Figure(layer.layer(), value, iteration)))
         .toList();
   }
 

@@ -5,6 +5,7 @@ import io.trainyard.contract.internal.layers.LayerSpec.Activation;
 import io.trainyard.contract.internal.layers.LayerSpec.BatchNorm;
 import io.trainyard.contract.internal.layers.LayerSpec.Conv;
 import io.trainyard.contract.internal.layers.LayerSpec.Dense;
+import io.trainyard.contract.internal.layers.LayerSpec.Dropout;
 import io.trainyard.contract.internal.layers.LayerSpec.Pool;
 import io.trainyard.contract.internal.layers.LayerSpec.Residual;
 import java.util.List;
@@ -35,6 +36,13 @@ final class LayerRepairs {
                     && (before instanceof Dense || before instanceof Conv || before instanceof Pool)
                 ? Stream.of(new BatchNorm(), layer)
                 : Stream.of(layer));
+  }
+
+  static List<LayerSpec> withDropoutUpTo(double most, List<LayerSpec> layers) {
+    return replaced(
+        layers,
+        (before, layer) ->
+            Stream.of(layer instanceof Dropout it && it.rate() > most ? new Dropout(most) : layer));
   }
 
   static List<LayerSpec> widened(List<LayerSpec> layers) {

@@ -68,6 +68,13 @@ final class ValidationLossCurve {
     return losses.isEmpty() ? 0 : losses.lastEntry().getValue();
   }
 
+  /** Returns the lowest loss of the last epochs, or 0 if fewer than these follow the best one. */
+  double lowestOfLast(int epochs) {
+    return losses.isEmpty() || losses.lastKey() - bestEpoch() < epochs
+        ? 0
+        : Collections.min(losses.tailMap(losses.lastKey() - epochs, false).values());
+  }
+
   /** Returns the epoch with the lowest loss, or 0 if there is none. */
   int bestEpoch() {
     return losses.entrySet().stream()

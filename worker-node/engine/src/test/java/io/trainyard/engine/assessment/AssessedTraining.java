@@ -15,6 +15,7 @@ import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.diagnosis.Diagnosis;
+import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.EvaluationResult;
@@ -43,7 +44,12 @@ record AssessedTraining(
   static final Hyperparameters USUAL = new Hyperparameters(10, 32, 0.003, 1);
 
   static AssessedTraining of(ModelProvenance provenance, TrainingJob job) throws IOException {
-    Diagnosis diagnosis = new Diagnosis(job, USUAL);
+    return of(provenance, job, FailedSettings.NONE);
+  }
+
+  static AssessedTraining of(ModelProvenance provenance, TrainingJob job, FailedSettings failed)
+      throws IOException {
+    Diagnosis diagnosis = new Diagnosis(job, USUAL, false, failed);
     long start = cpuTime();
     TrainingOutcome.Finished networks =
         (TrainingOutcome.Finished)

@@ -46,8 +46,7 @@ class DetectorAssessorTest {
             .assessment();
 
     assertThat(Objects.requireNonNull(assessment.estimate()).sentence())
-        .startsWith("Finds about 50 of 100")
-        .contains("hardly any false positives");
+        .startsWith("Finds 15 of 30 held-out objects, with no false positives. The recall is 50 %");
     assertThat(assessment.findings()).extracting(Finding::code).containsExactly("FEW_PICTURES");
   }
 

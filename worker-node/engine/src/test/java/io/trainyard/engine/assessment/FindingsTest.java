@@ -203,6 +203,7 @@ class FindingsTest {
         .contains("is still " + errorLeft + " % of the error of the baseline");
     assertThat(finding.remedy().command("run"))
         .contains("trainyard train --dataset dddddddddddd --encoder dinov2-small");
+    assertThat(codes(photos.learning(6, 0.003))).containsExactly("TOO_FEW_ITERATIONS");
     assertThat(codes(pictures(PicturePreparation.Fit.PAD, 100))).isEmpty();
     assertThat(codes(pictures(PicturePreparation.Fit.DRAWING, 3)))
         .doesNotContain("PRETRAINED_WOULD_HELP");
@@ -229,7 +230,7 @@ class FindingsTest {
             new PicturePreparation(fit),
             SampleTraining.clusters(2, distance))
         .sizes(100, 60)
-        .learning(6, 0.003);
+        .learning(13, 0.003);
   }
 
   private static double price(double offset) {

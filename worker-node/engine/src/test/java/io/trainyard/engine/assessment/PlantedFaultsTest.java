@@ -9,6 +9,7 @@ import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.engine.diagnosis.Diagnosis;
+import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.train.EpochReport;
 import io.trainyard.engine.train.HyperparameterRequest;
@@ -40,9 +41,9 @@ class PlantedFaultsTest {
       delimiter = '|',
       textBlock =
           """
-      LEARNING_RATE_TOO_LOW  | 2e-5  | dense 32, relu    | 1  | layer \\w+ by only 1/[\\d,]+ of
-      LEARNING_RATE_TOO_HIGH | 0.4   | dense 32, relu    | 3  | layer \\w+ by [\\d,.]+ %
-      DEAD_UNITS             | 0.003 | dense 1, relu     | 6  | layer relu\\d, 100 % .* batch norm
+      LEARNING_RATE_TOO_LOW  | 2e-5  | dense 32, relu    | 1  | iteration \\d+, the update ratio of layer \\w+ was only [\\d.]+E-5
+      LEARNING_RATE_TOO_HIGH | 0.4   | dense 32, relu    | 3  | rate of 0.4 is too high.* Use a rate of 0.003
+      DEAD_UNITS             | 0.003 | dense 1, relu     | 6  | iteration \\d+, 100 % of the units of layer relu\\d .* batch norm
       VANISHING_GRADIENTS    | 0.003 | dense 16, sigmoid | 10 | iteration \\d+, those of layer dense1 were [\\d,]+ times smaller than those of layer dense10
       """)
   void theFirstFindingNamesTheCauseAndItsRemedyHelps(
@@ -139,7 +140,7 @@ class PlantedFaultsTest {
 
     assertThat(requests).extracting(HyperparameterRequest::value).containsExactly(0.003);
     assertThat(diagnosis.whileTraining()).contains(List.of());
-    assertThat(diagnosis.atTheEnd()).isEmpty();
+    assertThat(diagnosis.atTheEnd(Diagnosis.Fit.UNDERFITS, List.of())).isEmpty();
   }
 
   @Test
@@ -189,7 +190,7 @@ class PlantedFaultsTest {
   void aQuickRunIsNotWarnedOfItsLength(boolean quick, String live, String result)
       throws IOException {
     TrainingJob job = training.learning(3, 0.003).job();
-    Diagnosis diagnosis = new Diagnosis(job, AssessedTraining.USUAL, quick);
+    Diagnosis diagnosis = new Diagnosis(job, AssessedTraining.USUAL, quick, FailedSettings.NONE);
     new Trainer(System::nanoTime)
         .train(job, diagnosis, () -> false, SteeringSource.none())
         .release();

@@ -13,6 +13,7 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.SoftwareVersions;
 import io.trainyard.engine.targets.ItemPosition;
@@ -45,6 +46,8 @@ final class SampleTraining {
   private final Preparation preparation;
   private final Items items;
   private Map<String, Object> settings = Map.of("units", List.of(32));
+  private ModelType model = ModelType.MLP;
+  private int batchSize = 32;
   private int epochs = 30;
   private double learningRate = 0.01;
   private int training = 400;
@@ -106,6 +109,16 @@ final class SampleTraining {
     return this;
   }
 
+  SampleTraining batchesOf(int items) {
+    batchSize = items;
+    return this;
+  }
+
+  SampleTraining cnn(String layers) {
+    model = ModelType.CNN;
+    return with(Map.of("layers", layers));
+  }
+
   /** The validation and the test split each have so many held-out items. */
   SampleTraining sizes(int trainingItems, int heldOutItems) {
     training = trainingItems;
@@ -120,6 +133,13 @@ final class SampleTraining {
 
   Assessment assess() throws IOException {
     try (AssessedTraining run = train(UnaryOperator.identity())) {
+      return run.assessment();
+    }
+  }
+
+  Assessment assessAfter(FailedSettings.Failure... ancestors) throws IOException {
+    try (AssessedTraining run =
+        AssessedTraining.of(provenance(), job(), new FailedSettings(List.of(ancestors)))) {
       return run.assessment();
     }
   }
@@ -139,10 +159,10 @@ final class SampleTraining {
   }
 
   private ModelProvenance provenance() {
-    Hyperparameters chosen = new Hyperparameters(epochs, 32, learningRate, 1, settings);
+    Hyperparameters chosen = new Hyperparameters(epochs, batchSize, learningRate, 1, settings);
     List<String> names = IntStream.range(0, classes).mapToObj(i -> "class " + i).toList();
     return new ModelProvenance(
-        ModelType.MLP,
+        model,
         "d".repeat(64),
         false,
         shape.dimensions(),

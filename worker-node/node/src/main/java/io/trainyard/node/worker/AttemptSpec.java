@@ -6,6 +6,7 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.telemetry.Task;
+import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.node.run.Run;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure why the run has to fail without training; usually null
  * @param earlier the estimate of a model of an earlier version of the dataset
  * @param continuedEpoch see {@link Task#continuedEpoch}
+ * @param failed the settings of its ancestors to which no advice may lead back
  */
 public record AttemptSpec(
     String runId,
@@ -34,7 +36,8 @@ public record AttemptSpec(
     List<Steering> steering,
     @Nullable RunError failure,
     @Nullable Estimate earlier,
-    @Nullable Integer continuedEpoch) {
+    @Nullable Integer continuedEpoch,
+    FailedSettings failed) {
 
   public AttemptSpec {
     checkpoints = List.copyOf(checkpoints);
@@ -42,7 +45,7 @@ public record AttemptSpec(
   }
 
   /** Takes the state of the run after its claim has won. */
-  static AttemptSpec of(Task task, Run run) {
+  static AttemptSpec of(Task task, Run run, FailedSettings failed) {
     List<Checkpoint> newestFirst = new ArrayList<>(run.checkpoints().kept());
     Collections.reverse(newestFirst);
     return new AttemptSpec(
@@ -55,6 +58,7 @@ public record AttemptSpec(
         run.steering().plan(),
         task.failure(),
         task.earlier(),
-        task.continuedEpoch());
+        task.continuedEpoch(),
+        failed);
   }
 }

@@ -7,6 +7,7 @@ import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.telemetry.Task;
 import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.node.helper.RunToHelp;
+import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -195,7 +196,8 @@ public final class WorkerCore {
       slot.release();
       return;
     }
-    AttemptSpec attemptSpec = AttemptSpec.of(task, registry.find(task.runId()).orElseThrow());
+    Run run = registry.find(task.runId()).orElseThrow();
+    AttemptSpec attemptSpec = AttemptSpec.of(task, run, new Ancestors(registry).failuresOf(run));
     AttemptController attempt =
         new AttemptController(context, attemptSpec, ownership, slot::release);
     slot.setAttempt(attempt);

@@ -262,7 +262,8 @@ class ReportPageTest {
 
     assertThat(text(page))
         .contains(
-            "Finds about 87 of 100 objects (83 to 91), with 6 false positives.",
+            "Finds 174 of 200 held-out objects, with 12 false positives.",
+            "The recall is 87 % (83 to 91), and the precision is 94 %.",
             "40 held-out pictures with 200 objects, at a threshold of 0.42",
             "mAP50 after each epoch",
             "+detector",

@@ -8,6 +8,7 @@ import io.trainyard.contract.run.EncodingProgress;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.UploadedFile;
@@ -93,7 +94,17 @@ class EncodedTrainingIT {
         new RunSpec(
             ModelType.MLP, "reviews", new Hyperparameters(2, 32, 0.001, 5), null, List.of(), 1);
     return new AttemptSpec(
-        "a", number, spec, dataset, checkpoints, null, List.of(), null, null, null);
+        "a",
+        number,
+        spec,
+        dataset,
+        checkpoints,
+        null,
+        List.of(),
+        null,
+        null,
+        null,
+        FailedSettings.NONE);
   }
 
   /** Sentences of random words, in which one word tells the class. */

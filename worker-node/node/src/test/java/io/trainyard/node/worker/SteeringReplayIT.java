@@ -16,6 +16,7 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.telemetry.Task;
+import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.service.MnistSourceChoice;
 import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
@@ -83,13 +84,35 @@ class SteeringReplayIT {
 
     RecordingSessionListener diverged =
         train(
-            new AttemptSpec("a", 1, spec, dataset, List.of(), null, List.of(), null, null, null),
+            new AttemptSpec(
+                "a",
+                1,
+                spec,
+                dataset,
+                List.of(),
+                null,
+                List.of(),
+                null,
+                null,
+                null,
+                FailedSettings.NONE),
             resources,
             scenario.run("a").steering().requests().get(0));
     Checkpoint kept = diverged.saved.get(diverged.saved.size() - 1);
     RecordingSessionListener continued =
         train(
-            new AttemptSpec("b", 1, spec, dataset, List.of(), kept, List.of(), null, null, null),
+            new AttemptSpec(
+                "b",
+                1,
+                spec,
+                dataset,
+                List.of(),
+                kept,
+                List.of(),
+                null,
+                null,
+                null,
+                FailedSettings.NONE),
             resources,
             null);
 
@@ -116,7 +139,8 @@ class SteeringReplayIT {
   private static AttemptSpec attemptSpec(RunScenario scenario, int attempt, String dataset) {
     return AttemptSpec.of(
         new Task("a", attempt, RunScenario.spec(), dataset, scenario.registry().offset()),
-        scenario.run("a"));
+        scenario.run("a"),
+        FailedSettings.NONE);
   }
 
   /** Trains to the end. If {@code toRequest} is given, requests it between two iterations. */

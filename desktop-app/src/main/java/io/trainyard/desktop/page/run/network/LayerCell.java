@@ -63,13 +63,13 @@ final class LayerCell extends ListCell<LayerGroup> {
       return;
     }
     LayerView first = layer.first();
-    name.setText(first.name());
+    name.setText(layer.name(overview.getValue().findings()));
     text.setText(first.shortcut() ? texts.get("network.shortcut") : layer.text());
     title.setPadding(new Insets(0, 0, 0, first.block() == null ? 0 : BLOCK_INDENT));
     shape.setText(NetworkDiagram.shapeOf(first.outputShape()));
     parameters.setText(first.parameters() == 0 ? "" : texts.formats().integer(first.parameters()));
     warning.setVisible(overview.getValue().isNamed(layer));
-    StringJoiner spoken = new StringJoiner(", ").add(first.name()).add(layer.text());
+    StringJoiner spoken = new StringJoiner(", ").add(name.getText()).add(layer.text());
     if (warning.isVisible()) {
       spoken.add(texts.get("network.named"));
     }

@@ -2,7 +2,6 @@ package io.trainyard.desktop.page.run.network;
 
 import io.trainyard.contract.network.LayerStatistics;
 import io.trainyard.contract.network.NetworkSample;
-import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
@@ -24,8 +23,7 @@ enum LayerFigure {
   SPREAD,
   DEAD;
 
-  /** The rule of thumb for the update ratio is a thousandth, give or take a factor of ten. */
-  static final AxisRange USUAL_UPDATE = new AxisRange(1e-4, 1e-2);
+  static final AxisRange USUAL_UPDATE = new AxisRange(LayerStatistics.LOWEST_USUAL_UPDATE, 1e-2);
 
   private static final AxisRange UPDATES = new AxisRange(1e-6, 1);
 
@@ -34,10 +32,10 @@ enum LayerFigure {
 
   private static final int MAX_DECADES = 12;
 
-  /** Muon takes larger steps, while the output layer still learns with AdamW. */
   static AxisRange usualUpdate(RunView run) {
-    String optimizer = run.hyperparameters().get(HyperparameterCatalog.OPTIMIZER, run.model());
-    return optimizer.equals("muon") ? new AxisRange(USUAL_UPDATE.from(), 0.1) : USUAL_UPDATE;
+    return new AxisRange(
+        USUAL_UPDATE.from(),
+        LayerStatistics.highestUsualUpdate(run.hyperparameters(), run.model()));
   }
 
   @Nullable Double of(LayerStatistics layer) {
@@ -59,7 +57,9 @@ enum LayerFigure {
           case SPREAD -> List.of();
           case DEAD -> List.of(FindingCode.DEAD_UNITS);
         };
-    return codes.stream().anyMatch(code -> code.name().equals(finding.code()));
+    // A finding about the rate names no layer if its steps are usual.
+    return codes.stream().anyMatch(code -> code.name().equals(finding.code()))
+        && !finding.values().contains("");
   }
 
   String title(Translations texts) {

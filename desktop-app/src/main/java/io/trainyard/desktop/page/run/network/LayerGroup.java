@@ -46,6 +46,17 @@ record LayerGroup(List<LayerView> layers) {
     return layers.stream().map(LayerView::text).collect(Collectors.joining(", "));
   }
 
+  /** The name of the first layer, and those of the others that a finding names. */
+  String name(List<Finding> findings) {
+    return layers.stream()
+        .map(LayerView::name)
+        .filter(
+            name ->
+                name.equals(first().name())
+                    || findings.stream().anyMatch(it -> it.values().contains(name)))
+        .collect(Collectors.joining(", "));
+  }
+
   boolean isNamedBy(Finding finding) {
     return finding.values().stream().anyMatch(this::has);
   }

@@ -59,6 +59,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
   private final PanelCard card;
   private @Nullable NetworkDiagram diagram;
   private @Nullable RunNetwork network;
+  private int proposedIndex;
   private AxisRange usual = LayerFigure.USUAL_UPDATE;
 
   public NetworkView(PageContext context, NetworkViewModel viewModel) {
@@ -151,6 +152,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
     layers.open().set(false);
     layers.show(List.of(), Overview.EMPTY);
     time.setMax(0);
+    proposedIndex = 0;
     charts.resetZoom();
   }
 
@@ -185,11 +187,19 @@ public final class NetworkView extends VBox implements AutoCloseable {
     parameters.show(
         texts.formats().integer(now.layers().stream().mapToLong(LayerView::parameters).sum()));
     status.setText(layers.open().get() ? "" : status(run, now));
-    boolean follows = sampleIndex() == time.getMax();
-    time.setMax(Math.max(0, now.samples().size() - 1));
-    time.setValue(follows ? time.getMax() : time.getValue());
+    moveSlider(now);
     showOverview();
     showSelected();
+  }
+
+  /** Shows the sample that a finding quotes, or else the newest, unless the user chose another. */
+  private void moveSlider(RunNetwork now) {
+    boolean untouched = sampleIndex() == proposedIndex;
+    boolean follows = sampleIndex() == time.getMax();
+    int newest = Math.max(0, now.samples().size() - 1);
+    proposedIndex = now.citedSample().map(now.samples()::indexOf).orElse(newest);
+    time.setMax(newest);
+    time.setValue(untouched ? proposedIndex : follows ? newest : time.getValue());
   }
 
   /** Says why there are no figures, or whose they are and what they have shown. */
@@ -229,7 +239,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
     }
     diagram.mark(layer == null ? 0 : Objects.requireNonNullElse(layer.first().number(), 0));
     if (layer != null && layers.open().get()) {
-      title.setText(layer.first().name());
+      title.setText(layer.name(network.findings()));
       note.setText(
           texts.get(
               "network.layer",

@@ -68,7 +68,7 @@ class NetworkViewTest {
           40);
   private static final Finding SLOW =
       FindingCode.LEARNING_RATE_TOO_LOW.with(
-          Remedy.steer(Map.of("learningRate", 0.01)), 0.001, 0.01, "dense2", 50_000, 99);
+          Remedy.steer(Map.of("learningRate", 0.01)), 0.001, 0.01, "dense2", 50_000, 99, 30, 2e-5);
 
   private final TestMaster master = new TestMaster();
   private final FakeWindow window = new FakeWindow();
@@ -141,6 +141,19 @@ class NetworkViewTest {
     act(() -> ((Slider) root.lookup("#network-time")).setValue(0));
     deliver(SigmoidNetwork.point(1, 40, null));
     assertThat(texts()).contains("iteration 10", "1 %");
+  }
+
+  @Test
+  void showsTheIterationAndTheLayerThatAFindingQuotes() throws Exception {
+    Finding dead = FindingCode.DEAD_UNITS.with(Remedy.none(), "sigmoid3", 94, 1, 940);
+    answer = SigmoidNetwork.of(8, List.of(10L, 940L, 990L), dead);
+    open(RunState.RUNNING);
+    deliver(SigmoidNetwork.point(1, 1000, null));
+
+    assertThat(texts()).contains("iteration 940", "94 %", "dense3, sigmoid3", "dense4");
+
+    deliver(SigmoidNetwork.point(1, 1010, List.of()));
+    assertThat(texts()).contains("iteration 1,010", "dense3");
   }
 
   @Test

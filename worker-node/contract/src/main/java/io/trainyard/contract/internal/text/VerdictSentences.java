@@ -72,7 +72,7 @@ public record VerdictSentences(Sentences sentences) {
   public String expectation(Estimate estimate) {
     DetectionRates boxes = estimate.boxes();
     if (boxes != null) {
-      return finds(boxes);
+      return sentences.get("verdict.boxes", boxes.found(), boxes.objects(), boxes.invented());
     }
     TagRates tags = estimate.tags();
     if (tags != null) {
@@ -91,14 +91,15 @@ public record VerdictSentences(Sentences sentences) {
     return span == null ? withFigures("verdict.expect.", estimate) : expectation(estimate, span);
   }
 
-  /** The false positives are those for 100 objects, too. */
-  private String finds(DetectionRates boxes) {
+  private String rates(DetectionRates boxes) {
+    long drawn = boxes.found() + boxes.invented();
     return sentences.get(
-        "verdict.boxes",
+        "verdict.boxes.rates",
         Math.round(100 * boxes.recall()),
         (long) Math.floor(100 * boxes.recallLow()),
         (long) Math.ceil(100 * boxes.recallHigh()),
-        Math.round(100.0 * boxes.invented() / Math.max(1, boxes.objects())));
+        Math.round(100.0 * boxes.found() / Math.max(1, drawn)),
+        drawn);
   }
 
   /** Only then does the rare class lead. Among several classes, the accuracy says more. */
@@ -144,8 +145,10 @@ public record VerdictSentences(Sentences sentences) {
       BigDecimal strict =
           BigDecimal.valueOf(100 * boxes.map50to95())
               .setScale(estimate.rounded().value().scale(), RoundingMode.HALF_UP);
-      return fill(
-          "verdict.expect.map50", estimate, RoundedEstimate.text(strict, sentences.locale()));
+      return rates(boxes)
+          + " "
+          + fill(
+              "verdict.expect.map50", estimate, RoundedEstimate.text(strict, sentences.locale()));
     }
     Sums sums = estimate.sums();
     String about = sums == null ? "" : " " + new SumsSentences(sentences).of(sums);

@@ -78,7 +78,7 @@ class SentencesTest {
   void eachTextIsFilledCompletely() throws IOException {
     for (String key : keys("")) {
       for (Sentences sentences : List.of(Sentences.PLAIN, ENGLISH, GERMAN)) {
-        assertThat(sentences.get(key, 1, 2, 3, 4, 5, 6))
+        assertThat(sentences.get(key, 1, 2, 3, 4, 5, 6, 7))
             .as(key)
             .doesNotContain("{", "}", "<", "''");
       }

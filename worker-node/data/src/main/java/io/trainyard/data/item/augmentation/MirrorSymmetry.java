@@ -4,7 +4,9 @@ import io.trainyard.data.item.ItemShape;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Tests whether each class of pictures looks the same in a mirror. The asymmetry of a picture is
@@ -32,6 +34,9 @@ public final class MirrorSymmetry {
   private static final double MAX_COSINE_OF_ALL = 0.025;
   private static final double MAX_COSINE_OF_CLASS = 0.04;
 
+  /** Of the asymmetry of a class, its mirror image has at least this share with the other sign. */
+  private static final double OPPOSITE = 0.7;
+
   private final int rows;
   private final int columns;
   private final int channels;
@@ -48,6 +53,24 @@ public final class MirrorSymmetry {
 
   public void add(byte[] picture, int label) {
     classes.computeIfAbsent(label, first -> new Asymmetries()).add(asymmetry(histogram(picture)));
+  }
+
+  /** Takes values from 0 to 1. */
+  public void add(float[] picture, int label) {
+    byte[] bytes = new byte[picture.length];
+    IntStream.range(0, bytes.length).forEach(i -> bytes[i] = (byte) Math.round(255 * picture[i]));
+    add(bytes, label);
+  }
+
+  /** Returns the first two classes of which one looks like the other in a mirror. */
+  public Optional<List<Integer>> mirroredClasses() {
+    return classes.entrySet().stream()
+        .flatMap(
+            one ->
+                classes.entrySet().stream()
+                    .filter(other -> other.getValue().isOppositeOf(one.getValue()))
+                    .map(other -> List.of(one.getKey(), other.getKey())))
+        .findFirst();
   }
 
   /** Returns true only if there are enough pictures to rule out a direction. */
@@ -126,6 +149,14 @@ public final class MirrorSymmetry {
       Arrays.setAll(sum, bin -> sum[bin] + asymmetry[bin] / length);
       squares += squaredLength(asymmetry) / (length * length);
       count++;
+    }
+
+    boolean isOppositeOf(Asymmetries other) {
+      double pairs = (double) count * other.count;
+      double cosine =
+          IntStream.range(0, SIZE).mapToDouble(i -> sum[i] * other.sum[i]).sum() / pairs;
+      return -cosine - 4 * NOISE / Math.sqrt(pairs) > MAX_COSINE_OF_CLASS
+          && -cosine > OPPOSITE * Math.max(meanCosine(), other.meanCosine());
     }
 
     /** Leaves out the cosine of each picture with itself, which would be a bias. */

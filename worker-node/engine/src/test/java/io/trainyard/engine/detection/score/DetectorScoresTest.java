@@ -38,7 +38,7 @@ class DetectorScoresTest {
 
     assertThat(estimate.sentence())
         .matches(
-            "Finds about 80 of 100 objects \\(7\\d to 8\\d\\), with 6 false positives. The mAP50 is 92 % \\(8\\d to 9\\d\\), and the mAP50:95 is 92 %.");
+            "Finds 80 of 100 held-out objects, with 6 false positives. The recall is 80 % \\(7\\d to 8\\d\\), and the precision is 93 %. The mAP50 is 92 % \\(8\\d to 9\\d\\), and the mAP50:95 is 92 %.");
     assertThat(estimate.withRare(null).withSums(null).score().metric())
         .isEqualTo(ScoreMetric.MAP50);
     assertThat(estimate).isEqualTo(estimate(1));

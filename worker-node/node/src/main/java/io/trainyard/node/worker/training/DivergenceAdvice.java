@@ -64,7 +64,10 @@ final class DivergenceAdvice {
             : "Start again with a lower one: trainyard clone "
                 + attempt.runId()
                 + " --set learning-rate="
-                + text(Math.min(saferRate, usualRate));
+                + text(
+                    attempt
+                        .failed()
+                        .safeRate(Math.min(saferRate, usualRate), diverged.learningRate()));
     return FailureReason.diverged(
         diverged.loss(), diverged.iteration(), storedIteration, cause + remedy);
   }

@@ -266,7 +266,8 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       throws IOException {
     TrainingData data = TrainingData.of(attemptSpec.datasetId(), prepared.manifest());
     Hyperparameters usual = data.usualFor(attemptSpec.spec());
-    Diagnosis diagnosis = new Diagnosis(job, usual, data.isQuick(attemptSpec.spec()));
+    Diagnosis diagnosis =
+        new Diagnosis(job, usual, data.isQuick(attemptSpec.spec()), attemptSpec.failed());
     double loadSeconds = (System.nanoTime() - loadStart) / NANOS_PER_SECOND;
     DataChanges changes =
         new OriginalLabels(resources.data().versions(prepared.manifest(), control::retryUntilStop))

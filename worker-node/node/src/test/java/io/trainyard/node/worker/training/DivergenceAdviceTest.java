@@ -2,18 +2,33 @@ package io.trainyard.node.worker.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.worker.AttemptSpec;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DivergenceAdviceTest {
   private final AttemptSpec attempt =
       new AttemptSpec(
-          "run-1", 1, RunScenario.spec(), "dataset", List.of(), null, List.of(), null, null, null);
+          "run-1",
+          1,
+          RunScenario.spec(),
+          "dataset",
+          List.of(),
+          null,
+          List.of(),
+          null,
+          null,
+          null,
+          FailedSettings.NONE);
 
   @Test
   void advisesToGoOnFromTheKeptNetworkWithTheSubmittedRate() {
@@ -37,6 +52,30 @@ class DivergenceAdviceTest {
   void aNewRunGetsAtMostTheUsualRate() {
     assertThat(DivergenceAdvice.of(attempt, diverged(0.001), Optional.empty(), 0.00003).message())
         .endsWith("trainyard clone run-1 --set learning-rate=0.00003");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"LEARNING_RATE_TOO_HIGH, 0.00001", "LEARNING_RATE_TOO_LOW, 0.00032"})
+  void aNewRunDoesNotGetTheRateWithWhichAnAncestorHasFailed(String cause, String advised) {
+    Hyperparameters earlier = RunScenario.spec().hyperparameters().withLearningRate(0.0001);
+    FailedSettings failed =
+        new FailedSettings(List.of(new FailedSettings.Failure(earlier, cause, Remedy.none())));
+    AttemptSpec clone =
+        new AttemptSpec(
+            "run-2",
+            1,
+            RunScenario.spec(),
+            "dataset",
+            List.of(),
+            null,
+            List.of(),
+            null,
+            null,
+            null,
+            failed);
+
+    assertThat(DivergenceAdvice.of(clone, diverged(0.001), Optional.empty(), 0.001).message())
+        .endsWith("learning-rate=" + advised);
   }
 
   private static TrainingOutcome.Diverged diverged(double rate) {

@@ -15,6 +15,7 @@ import io.trainyard.engine.assessment.TrainingPredictions;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
 import io.trainyard.engine.diagnosis.Diagnosis;
+import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.SoftwareVersions;
@@ -133,7 +134,18 @@ public final class LargeNetworkMain implements TrainingListener {
                 TrainingPredictions.NONE,
                 new DatasetLabels(job, 0)))
         .save(
-            new AttemptSpec("run", 1, spec, "d", List.of(), null, List.of(), null, null, null),
+            new AttemptSpec(
+                "run",
+                1,
+                spec,
+                "d",
+                List.of(),
+                null,
+                List.of(),
+                null,
+                null,
+                null,
+                FailedSettings.NONE),
             new ModelMaker.Plain(submitted, job)
                 .make((TrainingOutcome.Finished) outcome, TrainingPredictions.NONE),
             0,

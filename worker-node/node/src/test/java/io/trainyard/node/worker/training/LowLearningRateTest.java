@@ -7,6 +7,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.score.Finding;
+import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.node.dataset.DatasetsService;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.UploadedFile;
@@ -44,14 +45,25 @@ class LowLearningRateTest {
               new Hyperparameters(10, 16, 2e-5, 1, Map.of("units", List.of(32)));
           RunSpec spec = new RunSpec(ModelType.MLP, "tickets", settings, null, List.of(), 1);
           AttemptSpec attempt =
-              new AttemptSpec("a", 1, spec, dataset, List.of(), null, List.of(), null, null, null);
+              new AttemptSpec(
+                  "a",
+                  1,
+                  spec,
+                  dataset,
+                  List.of(),
+                  null,
+                  List.of(),
+                  null,
+                  null,
+                  null,
+                  FailedSettings.NONE);
 
           SessionOutcome outcome =
               RecordingSessionListener.train(attempt, resources, session -> {}).outcome.get();
 
           List<Finding> findings = ((SessionOutcome.Finished) outcome).result().findings();
           assertThat(findings.get(0).text())
-              .contains("0.00002 is far below the usual 0.01", "hardly learned its training items");
+              .contains("0.00002 is too low", "hardly learned its training items", "rate of 0.01.");
           assertThat(findings.get(0).remedy().command("a"))
               .contains("trainyard clone a --set learningRate=0.01");
           assertThat(findings)

@@ -11,6 +11,7 @@ import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.ItemPage;
 import io.trainyard.contract.score.Remedy;
+import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.worker.AttemptSpec;
 import java.util.List;
@@ -50,7 +51,17 @@ class MissingEncoderFindingTest {
         RunScenario.spec().withChoice(new ModelChoice("", List.of(CodedReason.of(why, values))));
     AttemptSpec attempt =
         new AttemptSpec(
-            "run", 1, spec, "0123456789abcdef", List.of(), null, List.of(), null, null, null);
+            "run",
+            1,
+            spec,
+            "0123456789abcdef",
+            List.of(),
+            null,
+            List.of(),
+            null,
+            null,
+            null,
+            FailedSettings.NONE);
     Assessment assessment =
         new Assessment(
             null,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.train.EarlyStopReport;
 import io.trainyard.engine.train.EpochReport;
@@ -25,7 +26,17 @@ class RunMetersTest {
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final AttemptSpec attemptSpec =
       new AttemptSpec(
-          "run-1", 1, RunScenario.spec(), "dataset", List.of(), null, List.of(), null, null, null);
+          "run-1",
+          1,
+          RunScenario.spec(),
+          "dataset",
+          List.of(),
+          null,
+          List.of(),
+          null,
+          null,
+          null,
+          FailedSettings.NONE);
   private final RunReporter reporter =
       new RunReporter(attemptSpec, "worker-1", metric -> {}, Clock.systemUTC(), () -> 0);
 

@@ -7,6 +7,7 @@ import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.data.threads.ComputeThreads;
+import io.trainyard.engine.diagnosis.FailedSettings;
 import io.trainyard.engine.train.IterationReport;
 import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.worker.AttemptSpec;
@@ -35,7 +36,8 @@ class RunReporterTest {
               List.of(),
               null,
               null,
-              null),
+              null,
+              FailedSettings.NONE),
           "worker-1",
           metric -> metrics.add((Metric.Iteration) metric),
           Clock.fixed(NOW, ZoneOffset.UTC),
