@@ -3,6 +3,7 @@ package io.trainyard.desktop.text;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import java.util.ArrayList;
@@ -28,7 +29,10 @@ record ReasonValues(Translations texts) {
 
   /** The reasons whose last value is an import note in English. */
   private static final Set<String> WITH_NOTE =
-      names(ReasonCode.FAULTY_ITEMS, ReasonCode.INVALID_PICTURE);
+      Set.of(
+          ReasonCode.FAULTY_ITEMS.name(),
+          ReasonCode.INVALID_PICTURE.name(),
+          BoxRefusal.FAULTY.code());
 
   private static Set<String> names(ReasonCode... codes) {
     return Arrays.stream(codes).map(ReasonCode::name).collect(Collectors.toUnmodifiableSet());

@@ -37,9 +37,9 @@ public final class AnnotatedArchive {
       Set.of(BoxRefusal.TOO_MANY.code(), ReasonCode.TOO_MANY_CLASSES.name());
   private static final int MAX_NAMED = 3;
 
-  private final String name;
   private final List<String> unused = new ArrayList<>();
   private Annotations taken;
+  private Optional<TrainyardException> suspicion = Optional.empty();
   private Optional<TrainyardException> obstacle = Optional.empty();
 
   public record Picture(ArchivePath path, ZipEntry entry, Split split, Annotation annotation) {}
@@ -51,7 +51,6 @@ public final class AnnotatedArchive {
    */
   public AnnotatedArchive(UntrustedZipFile zip, Path folder) throws IOException {
     AnnotationFiles files = new AnnotationFiles(zip, folder);
-    name = zip.file().name();
     taken = new Annotations("", files);
     TrainyardException excess = null;
     for (IOFunction<AnnotationFiles, Annotations> format : FORMATS) {
@@ -75,20 +74,10 @@ public final class AnnotatedArchive {
   private void consider(Annotations read) {
     if (read.pictures() > 0) {
       unused.add(read.format);
-      taken = read.pictures() > taken.pictures() ? read : taken;
+      taken = !hasBoxes() || read.usablePictures() > taken.usablePictures() ? read : taken;
     }
-    obstacle =
-        obstacle
-            .or(
-                () ->
-                    read.notes
-                        .first(ImportNote.ANNOTATIONS_WITHOUT_PICTURE)
-                        .map(BoxRefusal.UNMATCHED::of))
-            .or(
-                () ->
-                    read.faults.stream()
-                        .findFirst()
-                        .map(fault -> BoxRefusal.UNREADABLE.of(fault.file(), read.format)));
+    suspicion = suspicion.or(() -> read.suspicion);
+    obstacle = obstacle.or(read::obstacle);
   }
 
   public BoxLabel label() {
@@ -103,20 +92,36 @@ public final class AnnotatedArchive {
     return Shares.isMost(taken.pictures(), taken.files.pictures.size());
   }
 
-  /** Returns why files that seem to have boxes gave none, if that is known. */
-  public Optional<TrainyardException> obstacle() {
-    return obstacle;
+  /**
+   * Returns whether the names of the pictures are no classes, even if they look like some: they
+   * only tell which pictures have objects, or many pictures show several classes.
+   */
+  public boolean outweighsNames() {
+    List<Annotation> boxed =
+        taken.ofPictures.values().stream().filter(any -> !any.boxes.isEmpty()).toList();
+    long mixed =
+        boxed.stream()
+            .filter(any -> any.boxes.stream().map(DrawnBox::name).distinct().count() > 1)
+            .count();
+    long names =
+        boxed.stream()
+            .map(any -> any.picture.file().replaceFirst("\\d+\\.\\w+$", ""))
+            .distinct()
+            .count();
+    return annotatesMostPictures() && (names == 1 || Shares.exceeds(mixed, boxed.size(), 10));
   }
 
   /**
-   * Returns the pictures that have an annotation, and notes all else. Call it once.
+   * Returns why there are no boxes, if that is known.
    *
-   * @throws TrainyardException INVALID_DATASET if there is no box
+   * @param expected whether the archive is known to have boxes; if not, a broken file is no reason
    */
+  public Optional<TrainyardException> obstacle(boolean expected) {
+    return suspicion.or(() -> obstacle.filter(any -> expected));
+  }
+
+  /** Returns the pictures that have an annotation, and notes all else. Call it once, with boxes. */
   public List<Picture> pictures(DatasetFaults faults, List<String> notes) throws IOException {
-    if (!hasBoxes()) {
-      throw obstacle.orElseGet(() -> BoxRefusal.NONE.of(name));
-    }
     Function<ArchivePath, Split> splits = AnnotatedSplits.of(taken);
     List<Picture> pictures = new ArrayList<>();
     taken.files.pictures.forEach(
@@ -125,13 +130,19 @@ public final class AnnotatedArchive {
           if (annotation == null) {
             taken.notes.add(ImportNote.PICTURES_WITHOUT_ANNOTATION, path.whole());
           } else {
-            pictures.add(new Picture(path, entry, splits.apply(path), annotation));
+            taken
+                .faultOf(annotation)
+                .ifPresentOrElse(
+                    faults::add,
+                    () -> pictures.add(new Picture(path, entry, splits.apply(path), annotation)));
           }
         });
     taken.faults.forEach(faults::add);
-    notes.add(
-        ImportNote.BOXES_READ.sentence(
-            taken.format, CountedNotes.shown(pictures.get(0).annotation.file.whole())));
+    pictures.stream()
+        .filter(picture -> !picture.annotation.boxes.isEmpty())
+        .limit(1)
+        .map(first -> CountedNotes.shown(first.annotation.file.whole()))
+        .forEach(file -> notes.add(ImportNote.BOXES_READ.sentence(taken.format, file)));
     NamingNotes.of(ImportNote.BOX_FORMATS_UNUSED, unused, MAX_NAMED).ifPresent(notes::add);
     notes.addAll(taken.notes.sentences());
     return pictures;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.SplitName;
@@ -15,6 +16,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.zip.ZipException;
 import org.apache.commons.io.function.IOConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** The annotations of an archive in one format, as its reader finds them. Not thread-safe. */
 final class Annotations {
@@ -43,7 +46,13 @@ final class Annotations {
   /** The classes that the files list, with or without boxes. */
   final Set<String> declared = new LinkedHashSet<>();
 
+  Optional<TrainyardException> suspicion = Optional.empty();
+
+  /** A reason only if boxes are expected, because any table may lie beside pictures. */
+  Optional<TrainyardException> unreadTable = Optional.empty();
+
   private final Map<String, String> names = new HashMap<>();
+  private final Set<String> boxed = new HashSet<>();
   private int boxes;
 
   /** The pictures of the file that is being read, with what earlier files said about them. */
@@ -65,25 +74,54 @@ final class Annotations {
       } catch (AnnotationFiles.TooLargeException e) {
         faults.add(
             DatasetFault.ofFile(path.toString(), ImportNote.FAULT_ANNOTATION_TOO_LARGE.sentence()));
-      } catch (MalformedAnnotationException
-          | JacksonException
-          | CharConversionException
-          | ZipException
-          | EOFException e) {
-        boxes = boxesBefore;
-        earlier.forEach(
-            (picture, old) -> ofPictures.compute(picture, (same, now) -> old.orElse(null)));
-        faults.add(
+      } catch (MalformedAnnotationException e) {
+        discard(boxesBefore, e.in(path));
+      } catch (JacksonException | CharConversionException | ZipException | EOFException e) {
+        discard(
+            boxesBefore,
             DatasetFault.ofFile(path.toString(), ImportNote.FAULT_NO_ANNOTATION.sentence(format)));
       }
     }
+  }
+
+  private void discard(int boxesBefore, DatasetFault fault) {
+    boxes = boxesBefore;
+    earlier.forEach((picture, old) -> ofPictures.compute(picture, (same, now) -> old.orElse(null)));
+    faults.add(fault);
+  }
+
+  /** Notes what is wrong with a file that seems to have boxes, in case no other file has any. */
+  void suspect(TrainyardException refusal) {
+    suspicion = suspicion.or(() -> Optional.of(refusal));
+  }
+
+  /** Returns why the files gave no boxes, if they were meant to. */
+  Optional<TrainyardException> obstacle() {
+    return notes
+        .first(ImportNote.ANNOTATIONS_WITHOUT_PICTURE)
+        .map(BoxRefusal.UNMATCHED::of)
+        .or(() -> unreadTable)
+        .or(() -> faults.stream().findFirst().map(this::refusal));
+  }
+
+  TrainyardException refusal(DatasetFault fault) {
+    return fault.line() == null
+        ? BoxRefusal.UNREADABLE.of(fault.file(), format)
+        : BoxRefusal.FAULTY.of(fault.place(), fault.why());
   }
 
   /** Formats that usually have pixels are also written with fractions, as by Open Images. */
   private void decideUnit() {
     List<Annotation> own =
         earlier.keySet().stream().map(ofPictures::get).filter(any -> !any.boxes.isEmpty()).toList();
-    long small = own.stream().filter(any -> any.fitsInto(MAX_FRACTION, MAX_FRACTION)).count();
+    long small =
+        own.stream()
+            .filter(
+                any ->
+                    any.boxes.stream()
+                        .flatMapToDouble(DrawnBox::values)
+                        .allMatch(value -> value <= MAX_FRACTION))
+            .count();
     own.forEach(annotation -> annotation.fractions |= Shares.isMost(small, own.size()));
   }
 
@@ -114,7 +152,7 @@ final class Annotations {
     } else if (match.foreign()) {
       notes.add(ImportNote.PICTURES_FOUND_BY_NAME, written);
     }
-    Annotation annotation = new Annotation(file, match.written(), fit);
+    Annotation annotation = new Annotation(file, match.picture(), match.written(), fit);
     earlier.putIfAbsent(match.picture(), Optional.ofNullable(known));
     ofPictures.put(match.picture(), annotation);
     return Optional.of(annotation);
@@ -128,11 +166,51 @@ final class Annotations {
       notes.add(ImportNote.BOXES_WITHOUT_CLASS, annotation.file.whole());
       name = UNNAMED;
     }
-    annotation.boxes.add(
-        new DrawnBox(names.computeIfAbsent(name, same -> same), box.bounds(), box.crowd()));
+    if (!box.values().allMatch(Double::isFinite)) {
+      annotation.lose(name);
+      return;
+    }
+    if (!box.isCrowd()) {
+      boxed.add(name);
+    }
+    annotation.boxes.add(box.with(names.computeIfAbsent(name, same -> same), box.kind()));
     if (names.size() > ClassNumbering.MAX_CLASSES) {
       throw DatasetErrors.invalidFile(ReasonCode.TOO_MANY_CLASSES, ClassNumbering.MAX_CLASSES);
     }
+  }
+
+  /** Leaves a picture out because one of its boxes cannot be read. */
+  void fail(Annotation annotation, long line, @Nullable String column, String why) {
+    checkCount(++boxes);
+    annotation.fail(DatasetFault.ofLine(annotation.file.toString(), line, column, why));
+  }
+
+  /** Notes a shape that has no box. It may be a part of an object, or stand for one. */
+  void mark(Annotation annotation, String name) {
+    if (annotation.marks.size() < ClassNumbering.MAX_CLASSES
+        && ClassNumbering.isValidName(name)
+        && !annotation.marks.contains(name)) {
+      annotation.marks.add(name);
+    }
+  }
+
+  /**
+   * Returns why a picture is left out. A mark is an object if only other pictures box its class.
+   */
+  Optional<DatasetFault> faultOf(Annotation annotation) {
+    // A class that has only crowds, such as "ignore", is not learned.
+    if (annotation.boxes.stream().anyMatch(box -> !box.isCrowd())) {
+      annotation.boxes.removeIf(box -> !boxed.contains(box.name()));
+    }
+    annotation.marks.stream()
+        .filter(boxed::contains)
+        .filter(name -> annotation.boxes.stream().noneMatch(box -> box.name().equals(name)))
+        .forEach(annotation::lose);
+    return annotation.fault;
+  }
+
+  long usablePictures() {
+    return pictures() - ofPictures.values().stream().filter(any -> any.fault.isPresent()).count();
   }
 
   /** Throws INVALID_DATASET if a reader holds too many boxes, pictures or classes. */

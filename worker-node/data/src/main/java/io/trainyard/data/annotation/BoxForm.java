@@ -16,9 +16,9 @@ public enum BoxForm {
       "x0 y0 x1 y1",
       "left top right bottom"),
   /** Left, top, width and height. */
-  CORNER_AND_SIZE("x y w h", "xmin ymin w h", "left top w h"),
+  CORNER_AND_SIZE("xmin ymin w h", "left top w h", "x1 y1 w h", "x y w h"),
   /** The centre, width and height. */
-  CENTRE_AND_SIZE("xcenter ycenter w h", "centerx centery w h", "cx cy w h");
+  CENTRE_AND_SIZE("xcenter ycenter w h", "centerx centery w h", "cx cy w h", "xc yc w h");
 
   /** A name, four coordinates and a class, as RetinaNet takes them without a header. */
   public static final List<String> UNNAMED = List.of("1", "2", "3", "4", "5", "6");
@@ -44,9 +44,13 @@ public enum BoxForm {
         .replace("height", "h");
   }
 
-  /** Takes the first four numbers; with fewer, the box has no area. */
-  BoundingBox of(double... numbers) {
-    double[] n = numbers.length < 4 ? new double[4] : numbers;
+  /** Returns a text such as "xmin, ymin, xmax, ymax". */
+  String words() {
+    return String.join(", ", columns().findFirst().orElseThrow());
+  }
+
+  /** Takes the first four numbers. */
+  BoundingBox of(double... n) {
     return switch (this) {
       case CORNERS -> DrawnBox.around(Arrays.copyOf(n, 4));
       case CORNER_AND_SIZE -> CORNERS.of(n[0], n[1], n[0] + n[2], n[1] + n[3]);

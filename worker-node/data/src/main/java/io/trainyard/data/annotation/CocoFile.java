@@ -1,14 +1,16 @@
 package io.trainyard.data.annotation;
 
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.data.annotation.DrawnBox.Kind;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.staging.ClassNumbering;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,17 +30,33 @@ final class CocoFile {
           "category_id",
           "bbox",
           "caption",
-          "iscrowd");
+          "iscrowd",
+          "segmentation",
+          "segmentation.",
+          "attributes.",
+          "attributes.rotation");
   private static final int MAX_ID_LENGTH = 40;
 
   private final List<Image> images = new ArrayList<>();
   private final Map<String, String> categories = new LinkedHashMap<>();
 
   /** By the id of their image, and with the id of their category as their name. */
-  private final Map<String, List<DrawnBox>> boxes = new HashMap<>();
+  private final Map<String, List<Entry>> boxes = new LinkedHashMap<>();
 
   private int entries;
   private boolean hasBoxes;
+  private boolean onlyCrowds = true;
+  private boolean ofLabelStudio;
+
+  private record Entry(DrawnBox box, Shape shape) {}
+
+  private enum Shape {
+    NONE,
+    RECTANGLE,
+    OUTLINE,
+    /** CVAT, which is known by its attributes, gives every mask iscrowd. */
+    MASK_OF_CVAT
+  }
 
   private record Image(String id, String file, double width, double height) {}
 
@@ -58,14 +76,29 @@ final class CocoFile {
       }
       for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
         String list = name;
-        parser.nextToken();
+        if (parser.nextToken() == JsonToken.START_OBJECT && name.equals("info")) {
+          ofLabelStudio =
+              JsonFields.read(parser, Set.of("contributor"), "")
+                  .text("contributor")
+                  .equals("Label Studio");
+        }
         JsonFields.forEach(parser, FIELDS, entry -> add(list, entry));
       }
+    } catch (JsonParseException e) {
+      throw new MalformedAnnotationException(
+          e.getLocation().getLineNr(), ImportNote.FAULT_SYNTAX.sentence("JSON"), e);
     }
     // Files with captions, and those of a competition's test, list pictures without their objects.
-    if (hasBoxes) {
+    if (hasBoxes && !images.isEmpty()) {
       all.declared.addAll(categories.values().stream().limit(ClassNumbering.MAX_CLASSES).toList());
-      images.forEach(image -> all.of(image.file, file).ifPresent(own -> fill(own, image, all)));
+      Set<Annotation> filled = new HashSet<>();
+      for (Image image : images) {
+        all.of(image.file, file).ifPresent(own -> fill(own, image, !filled.add(own), all));
+      }
+      images.forEach(image -> boxes.remove(image.id));
+      boxes
+          .keySet()
+          .forEach(id -> all.notes.add(ImportNote.ANNOTATIONS_WITHOUT_PICTURE, "image_id " + id));
     }
   }
 
@@ -80,16 +113,18 @@ final class CocoFile {
                   entry.number("height")));
       case "categories" -> categories.put(id(entry, "id"), entry.text("name").strip());
       case "annotations" -> {
-        double[] numbers = entry.numbers("bbox");
-        if (numbers.length == 0 && entry.fields().containsKey("caption")) {
+        Shape shape = shapeOf(entry);
+        if (shape == Shape.NONE && entry.has("caption")) {
           return;
         }
-        hasBoxes |= numbers.length > 0;
-        boolean crowd = entry.text("iscrowd").matches("1|true");
+        boolean crowd = entry.text("iscrowd").matches("1|1\\.0|true");
+        hasBoxes |= shape != Shape.NONE;
+        onlyCrowds &= crowd;
+        DrawnBox box =
+            boxOf(entry, shape).with(id(entry, "category_id"), crowd ? Kind.CROWD : Kind.OBJECT);
         boxes
             .computeIfAbsent(id(entry, "image_id"), image -> new ArrayList<>())
-            .add(
-                new DrawnBox(id(entry, "category_id"), BoxForm.CORNER_AND_SIZE.of(numbers), crowd));
+            .add(new Entry(box, shape));
       }
       default -> {
         return;
@@ -98,20 +133,65 @@ final class CocoFile {
     Annotations.checkCount(++entries);
   }
 
+  private static Shape shapeOf(JsonFields entry) {
+    if (entry.has("segmentation.")) {
+      return entry.has("attributes.") ? Shape.MASK_OF_CVAT : Shape.OUTLINE;
+    }
+    if (!entry.text("segmentation").isEmpty()) {
+      return Shape.OUTLINE;
+    }
+    return entry.text("bbox").isEmpty() ? Shape.NONE : Shape.RECTANGLE;
+  }
+
+  /** The bbox of an outline surrounds it, however it was turned. */
+  private static DrawnBox boxOf(JsonFields entry, Shape shape) {
+    DrawnBox box = DrawnBox.of("", BoxForm.CORNER_AND_SIZE, entry.numbers("bbox"));
+    if (box.bounds().area() > 0) {
+      return shape == Shape.RECTANGLE ? box.turned(entry.number("attributes.rotation")) : box;
+    }
+    double[] polygon = entry.numbers("segmentation");
+    return polygon.length > 0 && polygon.length < JsonFields.MAX_VALUES
+        ? new DrawnBox("", DrawnBox.around(polygon))
+        : box;
+  }
+
   /** Scripts that use pandas write the id 7 as 7.0. */
   private static String id(JsonFields entry, String field) {
     return StringUtils.right(entry.text(field), MAX_ID_LENGTH).replaceFirst("\\.0$", "");
   }
 
-  private void fill(Annotation annotation, Image image, Annotations all) {
-    annotation.sized(image.width, image.height);
-    for (DrawnBox box : boxes.getOrDefault(image.id, List.of())) {
-      if (!categories.containsKey(box.name())) {
-        all.notes.add(ImportNote.CLASS_NAMES_MISSING, annotation.file.whole());
-      }
-      all.add(
-          annotation,
-          new DrawnBox(categories.getOrDefault(box.name(), box.name()), box.bounds(), box.crowd()));
+  /**
+   * Label Studio lists a picture for each of its annotations, the newest first. Scripts may list it
+   * for each of its boxes.
+   */
+  private void fill(Annotation annotation, Image image, boolean again, Annotations all) {
+    if (again && ofLabelStudio) {
+      all.notes.add(ImportNote.NEWEST_ANNOTATION_USED, annotation.picture.whole());
+      return;
     }
+    annotation.sized(image.width, image.height).upright = ofLabelStudio;
+    for (Entry entry : boxes.getOrDefault(image.id, List.of())) {
+      DrawnBox box = named(entry, annotation, all);
+      if (entry.shape == Shape.NONE) {
+        all.notes.add(ImportNote.BOXES_WITHOUT_AREA, annotation.picture.whole());
+        Annotations.checkCount(++entries);
+        all.mark(annotation, box.name());
+      } else {
+        all.add(annotation, box);
+      }
+    }
+  }
+
+  private DrawnBox named(Entry entry, Annotation annotation, Annotations all) {
+    String id = entry.box.name();
+    if (!categories.containsKey(id)) {
+      all.notes.add(ImportNote.CLASS_NAMES_MISSING, annotation.file.whole());
+    }
+    Kind kind = ofLabelStudio && entry.shape == Shape.OUTLINE ? Kind.STRETCHED : entry.box.kind();
+    if (kind == Kind.CROWD && (onlyCrowds || entry.shape == Shape.MASK_OF_CVAT)) {
+      all.notes.add(ImportNote.MASKS_AS_OBJECTS, annotation.picture.whole());
+      kind = Kind.OBJECT;
+    }
+    return entry.box.with(categories.getOrDefault(id, id), kind);
   }
 }

@@ -40,13 +40,15 @@ final class CvatFile implements XmlElements.Visitor {
                   .map(
                       own ->
                           own.sized(number.applyAsDouble("width"), number.applyAsDouble("height")));
-      case "/annotations/image/box" -> {
-        BoundingBox box =
-            BoxForm.CORNERS.of(Stream.of("xtl", "ytl", "xbr", "ybr").mapToDouble(number).toArray());
-        double x = box.xmin() + box.width() / 2;
-        double y = box.ymin() + box.height() / 2;
-        add(attributes, DrawnBox.aroundTurned(box, number.applyAsDouble("rotation"), x, y));
-      }
+      case "/annotations/image/box" ->
+          add(
+              attributes,
+              DrawnBox.of(
+                      "",
+                      BoxForm.CORNERS,
+                      Stream.of("xtl", "ytl", "xbr", "ybr").mapToDouble(number).toArray())
+                  .turned(number.applyAsDouble("rotation"))
+                  .bounds());
       case "/annotations/image/mask" ->
           add(
               attributes,
@@ -65,6 +67,11 @@ final class CvatFile implements XmlElements.Visitor {
                       .splitAsStream(attributes.apply("points"))
                       .mapToDouble(DrawnBox::number)
                       .toArray()));
+      case "/annotations/image/points",
+          "/annotations/image/polyline",
+          "/annotations/image/cuboid",
+          "/annotations/image/skeleton" ->
+          picture.ifPresent(own -> all.mark(own, attributes.apply("label")));
       default -> {}
     }
   }

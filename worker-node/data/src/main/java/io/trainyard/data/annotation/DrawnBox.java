@@ -4,6 +4,7 @@ import io.trainyard.contract.detection.BoundingBox;
 import java.awt.geom.AffineTransform;
 import java.awt.geom.Rectangle2D;
 import java.util.DoubleSummaryStatistics;
+import java.util.stream.DoubleStream;
 import org.apache.commons.lang3.math.NumberUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -11,11 +12,59 @@ import org.jspecify.annotations.Nullable;
  * A box as an annotation has it, in the unit of its file. Its numbers may be NaN.
  *
  * @param name its class; empty if the file names none
- * @param crowd whether it surrounds many objects, as in COCO
+ * @param numbers four, in the order of the file
+ * @param form what the file says that they stand for; null for the corners around another shape
  */
-record DrawnBox(String name, BoundingBox bounds, boolean crowd) {
+record DrawnBox(String name, BoundingBox numbers, @Nullable BoxForm form, Kind kind) {
+  enum Kind {
+    OBJECT,
+    /** It surrounds many objects, as in COCO. */
+    CROWD,
+    /** Label Studio stretches polygons to the size in the annotation, even if that is unturned. */
+    STRETCHED
+  }
+
   DrawnBox(String name, BoundingBox bounds) {
-    this(name, bounds, false);
+    this(name, bounds, null, Kind.OBJECT);
+  }
+
+  /** Takes the first four numbers; with fewer, the box is unreadable. */
+  static DrawnBox of(String name, BoxForm form, double... n) {
+    return n.length < 4
+        ? unreadable(name)
+        : new DrawnBox(name, new BoundingBox(n[0], n[1], n[2], n[3]), form, Kind.OBJECT);
+  }
+
+  static DrawnBox unreadable(String name) {
+    return new DrawnBox(name, new BoundingBox(Double.NaN, 0, 0, 0));
+  }
+
+  boolean isCrowd() {
+    return kind == Kind.CROWD;
+  }
+
+  DoubleStream values() {
+    return DoubleStream.of(numbers.xmin(), numbers.ymin(), numbers.xmax(), numbers.ymax());
+  }
+
+  BoundingBox bounds() {
+    return form == null ? numbers : form.of(values().toArray());
+  }
+
+  DrawnBox with(String otherName, Kind otherKind) {
+    return new DrawnBox(otherName, numbers, form, otherKind);
+  }
+
+  DrawnBox readAs(BoxForm other) {
+    return form == null ? this : new DrawnBox(name, numbers, other, kind);
+  }
+
+  /** Returns the box around this one after it is turned about its centre, as CVAT does. */
+  DrawnBox turned(double degrees) {
+    BoundingBox box = bounds();
+    BoundingBox around =
+        aroundTurned(box, degrees, box.xmin() + box.width() / 2, box.ymin() + box.height() / 2);
+    return around.equals(box) ? this : new DrawnBox(name, around, null, kind);
   }
 
   /** Returns NaN for a text that is no number. Some tools write a decimal comma. */

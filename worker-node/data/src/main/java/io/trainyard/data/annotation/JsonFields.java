@@ -15,7 +15,7 @@ import org.apache.commons.lang3.StringUtils;
 
 /**
  * Some fields of a JSON object, each as the list of the plain values in it. All other fields are
- * skipped, so that outlines and masks take no memory.
+ * skipped, so that masks take no memory.
  */
 record JsonFields(Map<String, List<String>> fields) {
   /** Python writes NaN, and pandas saves lists with single quotes. */
@@ -24,7 +24,7 @@ record JsonFields(Map<String, List<String>> fields) {
           .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS, JsonReadFeature.ALLOW_SINGLE_QUOTES)
           .build();
 
-  private static final int MAX_VALUES = 10_000;
+  static final int MAX_VALUES = 10_000;
   private static final int MAX_LENGTH = 300;
 
   /** Visits the objects of the array that the parser is at, or skips any other value. */
@@ -36,17 +36,21 @@ record JsonFields(Map<String, List<String>> fields) {
     }
     while (parser.nextToken() != JsonToken.END_ARRAY) {
       if (parser.isExpectedStartObjectToken()) {
-        visitor.accept(read(parser, wanted));
+        visitor.accept(read(parser, wanted, ""));
       }
       parser.skipChildren();
     }
   }
 
-  private static JsonFields read(JsonParser parser, Set<String> wanted) throws IOException {
+  /** Reads the object that the parser is at. "a." asks for an inner object, "a.b" for its field. */
+  static JsonFields read(JsonParser parser, Set<String> wanted, String prefix) throws IOException {
     Map<String, List<String>> fields = new HashMap<>();
-    for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-      parser.nextToken();
-      if (wanted.contains(name)) {
+    for (String own = parser.nextFieldName(); own != null; own = parser.nextFieldName()) {
+      String name = prefix + own;
+      if (parser.nextToken() == JsonToken.START_OBJECT && wanted.contains(name + ".")) {
+        fields.put(name + ".", List.of());
+        fields.putAll(read(parser, wanted, name + ".").fields);
+      } else if (wanted.contains(name)) {
         fields.put(name, values(parser));
       }
       parser.skipChildren();
@@ -71,6 +75,10 @@ record JsonFields(Map<String, List<String>> fields) {
   /** Returns the first value of a field, or an empty text. */
   String text(String name) {
     return fields.getOrDefault(name, List.of()).stream().findFirst().orElse("");
+  }
+
+  boolean has(String name) {
+    return fields.containsKey(name);
   }
 
   double number(String name) {

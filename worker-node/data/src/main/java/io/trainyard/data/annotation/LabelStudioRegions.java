@@ -5,32 +5,50 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.data.table.predict.TableRows;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the cells in which Label Studio lists rectangles and polygons as JSON, in percent. */
 final class LabelStudioRegions {
-  private static final Pattern START = Pattern.compile("\\[\\s*\\{[^{}]*[\"'](x|points)[\"']\\s*:");
-  private static final Set<String> FIELDS =
-      Set.of(
-          "x",
-          "y",
-          "width",
-          "height",
-          "rotation",
-          "points",
+  private static final Pattern START =
+      Pattern.compile("\\[\\s*\\{[^{}]*[\"'](x|points|rle)[\"']\\s*:");
+  private static final List<String> LABELS =
+      List.of(
           "rectanglelabels",
           "polygonlabels",
-          "labels",
-          "original_width",
-          "original_height");
+          "ellipselabels",
+          "brushlabels",
+          "keypointlabels",
+          "labels");
+  private static final Set<String> FIELDS =
+      Stream.concat(
+              LABELS.stream(),
+              Stream.of(
+                  "x y width height rotation points original_width original_height radiusX"
+                      .split(" ")))
+          .collect(Collectors.toSet());
   private static final BoundingBox PERCENT = new BoundingBox(0, 0, 100, 100);
 
-  private LabelStudioRegions() {}
+  private final Annotations all;
+  private final int id;
+  private final int cancelled;
+  private final int time;
+  private final Map<Annotation, String> times = new HashMap<>();
+
+  LabelStudioRegions(BoxTable table, Annotations all) {
+    this.all = all;
+    this.id = table.find("annotationid");
+    this.cancelled = table.find("wascancelled|skipped");
+    this.time = table.find("updatedat", "createdat");
+  }
 
   static boolean areIn(TableRows rows) throws IOException {
     AtomicBoolean found = new AtomicBoolean();
@@ -43,35 +61,55 @@ final class LabelStudioRegions {
     return START.matcher(cell).lookingAt();
   }
 
-  /** A picture has a row for each person who annotated it, and the last one counts. */
-  static void add(List<String> row, Optional<Annotation> picture, Annotations all)
-      throws IOException {
-    if (picture.isEmpty()) {
+  /** A picture has a row for each annotation, and one without an id if it has none. */
+  void add(List<String> row, Supplier<Optional<Annotation>> picture) throws IOException {
+    boolean open =
+        id >= 0 && row.get(id).isBlank() && row.stream().noneMatch(LabelStudioRegions::isList);
+    Annotation annotation =
+        open || BoxTable.cell(row, cancelled).matches("(?i)true|1")
+            ? null
+            : picture.get().orElse(null);
+    if (annotation == null || !isNewest(annotation, BoxTable.cell(row, time))) {
       return;
     }
-    Annotation annotation = picture.get();
-    if (annotation.fractions) {
-      all.notes.add(ImportNote.PICTURES_ANNOTATED_TWICE, annotation.file.whole());
-      annotation.boxes.clear();
-    }
+    annotation.boxes.clear();
+    annotation.marks.clear();
+    annotation.fault = Optional.empty();
     annotation.fractions = true;
     for (String cell : row.stream().filter(LabelStudioRegions::isList).toList()) {
       try (JsonParser parser = JsonFields.JSON.createParser(cell)) {
         parser.nextToken();
-        JsonFields.forEach(parser, FIELDS, region -> add(region, annotation, all));
+        JsonFields.forEach(parser, FIELDS, region -> add(region, annotation));
       }
     }
   }
 
-  private static void add(JsonFields region, Annotation annotation, Annotations all) {
+  /** Label Studio writes the newest first, so that one counts unless the times say otherwise. */
+  private boolean isNewest(Annotation annotation, String when) {
+    String known = times.putIfAbsent(annotation, when);
+    if (known == null) {
+      return true;
+    }
+    all.notes.add(ImportNote.NEWEST_ANNOTATION_USED, annotation.picture.whole());
+    return when.matches("\\d{4}-.*")
+        && when.compareTo(known) > 0
+        && times.replace(annotation, known, when);
+  }
+
+  private void add(JsonFields region, Annotation annotation) {
     annotation.sized(region.number("original_width"), region.number("original_height"));
-    String name =
-        region.text("rectanglelabels") + region.text("polygonlabels") + region.text("labels");
-    BoundingBox bounds =
-        region.fields().containsKey("points")
-            ? DrawnBox.around(region.numbers("points")).mapped(PERCENT, BoundingBox.WHOLE)
-            : rectangle(region, annotation);
-    all.add(annotation, new DrawnBox(name, bounds));
+    String name = LABELS.stream().map(region::text).collect(Collectors.joining());
+    if (region.has("points")) {
+      all.add(
+          annotation,
+          new DrawnBox(
+              name, DrawnBox.around(region.numbers("points")).mapped(PERCENT, BoundingBox.WHOLE)));
+    } else if (region.has("height") || region.has("radiusX") || region.has("brushlabels")) {
+      // An ellipse or a brush has no height, which leaves its picture out.
+      all.add(annotation, new DrawnBox(name, rectangle(region, annotation)));
+    } else {
+      all.mark(annotation, name);
+    }
   }
 
   /** A rectangle turns about its first corner, in pixels. */

@@ -67,17 +67,13 @@ public final class StagedBoxes {
   public void add(
       Split split, String name, Annotation annotation, UprightSize size, BoundingBox place)
       throws UnreadablePictureException {
-    List<ClassBox> boxes =
-        new UprightBoxes(notes)
-            .of(annotation, size, name).stream()
-                .map(
-                    box ->
-                        new ClassBox(
-                            numbering.numberOf(box.name()),
-                            1,
-                            box.bounds().mapped(BoundingBox.WHOLE, place)))
-                .toList();
-    part(split).add(new PictureBoxes(place, boxes));
+    List<ClassBox> boxes = new ArrayList<>();
+    List<ClassBox> crowds = new ArrayList<>();
+    for (DrawnBox box : new UprightBoxes(notes).of(annotation, size, name)) {
+      BoundingBox bounds = box.bounds().mapped(BoundingBox.WHOLE, place);
+      (box.isCrowd() ? crowds : boxes).add(new ClassBox(numbering.numberOf(box.name()), 1, bounds));
+    }
+    part(split).add(new PictureBoxes(place, boxes, crowds));
   }
 
   /** Gives the staged items their boxes. Throws INVALID_DATASET if none is trained on. */
@@ -86,8 +82,8 @@ public final class StagedBoxes {
       throw BoxRefusal.NONE_TO_TRAIN.of();
     }
     int[] positions = numbering.sortedPositions();
-    int values =
-        PictureBoxes.valuesFor(all().mapToInt(label -> label.boxes().size()).max().orElseThrow());
+    IntStream counts = all().mapToInt(label -> label.boxes().size() + label.crowds().size());
+    int values = PictureBoxes.valuesFor(counts.max().orElseThrow());
     ClassCounts balance =
         staged.count(
             numbering.sortedNames(),
@@ -103,10 +99,13 @@ public final class StagedBoxes {
 
   private static PictureBoxes sorted(PictureBoxes label, int[] positions) {
     return new PictureBoxes(
-        label.picture(),
-        label.boxes().stream()
-            .map(box -> new ClassBox(positions[box.classIndex()], 1, box.bounds()))
-            .toList());
+        label.picture(), sorted(label.boxes(), positions), sorted(label.crowds(), positions));
+  }
+
+  private static List<ClassBox> sorted(List<ClassBox> boxes, int[] positions) {
+    return boxes.stream()
+        .map(box -> new ClassBox(positions[box.classIndex()], 1, box.bounds()))
+        .toList();
   }
 
   private List<String> warnings(ClassCounts balance, ItemShape item) {

@@ -6,17 +6,16 @@ import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.data.picture.file.ExifOrientation;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Converts the boxes of annotations to fractions of their upright pictures, and notes what it
  * guesses and leaves out. Not thread-safe.
  */
 final class UprightBoxes {
-  /** Pascal VOC counts pixels from 1, and tools round. */
-  private static final double TOLERATED_PIXELS = 2;
-
   private final CountedNotes notes;
 
   UprightBoxes(CountedNotes notes) {
@@ -35,19 +34,36 @@ final class UprightBoxes {
       return List.of();
     }
     boolean asStored = isDrawnAsStored(annotation, picture, name);
-    BoundingBox frame = frame(annotation, asStored ? picture.swapped() : picture, name);
+    BoundingBox stated = annotation.frame(asStored ? picture.swapped() : picture);
+    boolean swap = !asStored && picture.isSideways() && annotation.hasSwappedSize(picture);
+    BoundingBox frame = swap ? new BoundingBox(0, 0, stated.ymax(), stated.xmax()) : stated;
+    if (!annotation.fractions && !frame.equals((asStored ? picture.swapped() : picture).pixels())) {
+      notes.add(ImportNote.BOXES_SCALED, name);
+    }
     List<DrawnBox> boxes = new ArrayList<>();
-    for (DrawnBox box : annotation.boxes) {
-      BoundingBox fractions = box.bounds().mapped(frame, BoundingBox.WHOLE);
+    for (DrawnBox box : distinct(annotation.boxes, name)) {
+      BoundingBox fractions =
+          box.bounds()
+              .mapped(box.kind() == DrawnBox.Kind.STRETCHED ? stated : frame, BoundingBox.WHOLE);
       BoundingBox upright =
           asStored ? ExifOrientation.upright(fractions, picture.orientation()) : fractions;
       inside(box, upright, picture, name).ifPresent(boxes::add);
     }
-    if (boxes.isEmpty()) {
+    if (boxes.stream().allMatch(DrawnBox::isCrowd)) {
       // As a picture without objects, it would teach the model to overlook them.
       throw new UnreadablePictureException(ImportNote.FAULT_NO_USABLE_BOX);
     }
     return boxes;
+  }
+
+  private Set<DrawnBox> distinct(List<DrawnBox> boxes, String name) {
+    Set<DrawnBox> distinct = new LinkedHashSet<>();
+    for (DrawnBox box : boxes) {
+      if (!distinct.add(box)) {
+        notes.add(ImportNote.BOXES_REPEATED, name);
+      }
+    }
+    return distinct;
   }
 
   /** Some tools ignore how the camera was held. That shows only if the picture is on its side. */
@@ -55,11 +71,9 @@ final class UprightBoxes {
       throws UnreadablePictureException {
     boolean swapped =
         annotation.hasSize()
-            ? (annotation.width - annotation.height) * (picture.width() - picture.height()) < 0
-            : !annotation.fractions
-                && !fits(annotation, picture)
-                && fits(annotation, picture.swapped());
-    if (swapped && ExifOrientation.isSideways(picture.orientation())) {
+            ? annotation.hasSwappedSize(picture) && !(annotation.upright && picture.isSideways())
+            : annotation.sideOf(picture) < 0;
+    if (swapped && picture.isSideways()) {
       notes.add(ImportNote.BOXES_TURNED, name);
       return true;
     }
@@ -72,38 +86,19 @@ final class UprightBoxes {
     return false;
   }
 
-  private static boolean fits(Annotation annotation, UprightSize picture) {
-    return annotation.fitsInto(
-        picture.width() + TOLERATED_PIXELS, picture.height() + TOLERATED_PIXELS);
-  }
-
-  /** Returns the whole picture in the unit of the annotation. */
-  private BoundingBox frame(Annotation annotation, UprightSize picture, String name) {
-    if (annotation.fractions) {
-      return BoundingBox.WHOLE;
-    }
-    if (!annotation.hasSize()) {
-      return new BoundingBox(0, 0, picture.width(), picture.height());
-    }
-    if (annotation.width != picture.width() || annotation.height != picture.height()) {
-      notes.add(ImportNote.BOXES_SCALED, name);
-    }
-    return new BoundingBox(0, 0, annotation.width, annotation.height);
-  }
-
   private Optional<DrawnBox> inside(
       DrawnBox box, BoundingBox upright, UprightSize picture, String name) {
     BoundingBox clipped = upright.clippedTo(BoundingBox.WHOLE);
-    if (box.crowd() || !(clipped.area() > 0)) {
-      ImportNote empty =
-          upright.area() > 0 ? ImportNote.BOXES_OUTSIDE : ImportNote.BOXES_WITHOUT_AREA;
-      notes.add(box.crowd() ? ImportNote.BOXES_OF_CROWDS : empty, name);
+    if (!(clipped.area() > 0)) {
+      notes.add(
+          upright.area() > 0 ? ImportNote.BOXES_OUTSIDE : ImportNote.BOXES_WITHOUT_AREA, name);
       return Optional.empty();
     }
-    if ((upright.width() - clipped.width()) * picture.width() > TOLERATED_PIXELS
-        || (upright.height() - clipped.height()) * picture.height() > TOLERATED_PIXELS) {
+    if (box.isCrowd()) {
+      notes.add(ImportNote.CROWDS_IGNORED, name);
+    } else if (picture.clips(upright)) {
       notes.add(ImportNote.BOXES_CLIPPED, name);
     }
-    return Optional.of(new DrawnBox(box.name(), clipped));
+    return Optional.of(new DrawnBox(box.name(), clipped, null, box.kind()));
   }
 }

@@ -1,6 +1,5 @@
 package io.trainyard.data.annotation;
 
-import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.data.archive.ArchivePath;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,14 +13,16 @@ import org.apache.commons.lang3.StringUtils;
 /** Reads the XML file of one picture in the format of Pascal VOC. */
 final class VocFile implements XmlElements.Visitor {
   private static final String OBJECT = "/annotation/object";
+  private static final String ATTRIBUTE = OBJECT + "/attributes/attribute/";
   private static final Pattern WANTED =
       Pattern.compile(
-          "/annotation/(filename|size/(width|height)|object/(name|bndbox/[xy]m(in|ax)))");
+          "/annotation/(filename|size/(width|height)|object/(name|bndbox/[xy]m(in|ax)|rotation))");
 
   /** By the name of the element. The parts of an object, such as a hand, are not among them. */
   private final Map<String, String> values = new HashMap<>();
 
   private final List<DrawnBox> boxes = new ArrayList<>();
+  private String attribute = "";
   private boolean complete;
 
   private VocFile() {}
@@ -48,10 +49,15 @@ final class VocFile implements XmlElements.Visitor {
     complete |= path.equals("/annotation");
     if (WANTED.matcher(path).matches()) {
       values.put(StringUtils.substringAfterLast(path, '/'), text);
+    } else if (path.equals(ATTRIBUTE + "name")) {
+      attribute = text;
+    } else if (path.equals(ATTRIBUTE + "value") && attribute.equals("rotation")) {
+      values.put(attribute, text);
     } else if (path.equals(OBJECT)) {
-      BoundingBox bounds =
-          BoxForm.CORNERS.of(take("xmin"), take("ymin"), take("xmax"), take("ymax"));
-      boxes.add(new DrawnBox(Objects.requireNonNullElse(values.remove("name"), ""), bounds));
+      String name = Objects.requireNonNullElse(values.remove("name"), "");
+      boxes.add(
+          DrawnBox.of(name, BoxForm.CORNERS, take("xmin"), take("ymin"), take("xmax"), take("ymax"))
+              .turned(take("rotation")));
       Annotations.checkCount(boxes.size());
     }
   }

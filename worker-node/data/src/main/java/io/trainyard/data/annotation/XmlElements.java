@@ -1,5 +1,6 @@
 package io.trainyard.data.annotation;
 
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.data.archive.ArchivePath;
 import java.io.IOException;
 import java.io.StringReader;
@@ -36,7 +37,10 @@ final class XmlElements {
     try {
       visit(factory.createXMLStreamReader(new StringReader(files.text(file))), "/" + root, visitor);
     } catch (XMLStreamException e) {
-      throw new MalformedAnnotationException("no XML", e);
+      throw new MalformedAnnotationException(
+          e.getLocation() == null ? 0 : e.getLocation().getLineNumber(),
+          ImportNote.FAULT_SYNTAX.sentence("XML"),
+          e);
     }
   }
 

@@ -3,80 +3,102 @@ package io.trainyard.data.annotation;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.data.archive.ArchivePath;
+import io.trainyard.data.detection.Shares;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
-/**
- * Reads YOLO's text file of each picture. A line is the number of a class, and the centre and size
- * of a box or the points of a polygon, as fractions of the picture.
- */
+/** Reads YOLO's text file of each picture, whose numbers are fractions of the picture. */
 final class YoloFiles {
-  private static final Pattern BLANKS = Pattern.compile("\\s+");
-  private static final int BOX_NUMBERS = 4;
   private static final int MAX_NAME_FILES = 200;
+  private static final Pattern BACKGROUND =
+      Pattern.compile("(?i)(^|/)(background|bg|empty|negative)s?[^a-z/]*(/|\\.\\w+$)");
 
   private final Annotations all;
+  private final boolean pose;
   private final Map<ArchivePath, YoloNames> lists = new LinkedHashMap<>();
 
-  private YoloFiles(Annotations all) {
-    this.all = all;
+  // A polygon can look like a pose, but hardly all polygons, and those differ in length.
+  private final IntSummaryStatistics lengths = new IntSummaryStatistics();
+  private long poses;
+
+  private YoloFiles(AnnotationFiles files, boolean pose) throws IOException {
+    this.all = new Annotations("YOLO", files);
+    this.pose = pose;
+    all.read(
+        files.named(YoloNames.FILES).stream().limit(MAX_NAME_FILES).toList(),
+        file -> lists.put(file, YoloNames.read(files, file)));
+    all.read(files.named(".*\\.txt"), this::read);
+    if (all.faults.isEmpty()) {
+      addBackgrounds();
+    }
   }
 
   static Annotations readAll(AnnotationFiles files) throws IOException {
-    YoloFiles yolo = new YoloFiles(new Annotations("YOLO", files));
-    yolo.all.read(
-        files.named(YoloNames.FILES).stream().limit(MAX_NAME_FILES).toList(),
-        file -> yolo.lists.put(file, YoloNames.read(files, file)));
-    yolo.all.read(files.named(".*\\.txt"), yolo::read);
-    return yolo.all;
+    YoloFiles first = new YoloFiles(files, /* pose= */ false);
+    boolean poses =
+        first.lengths.getMin() == first.lengths.getMax()
+            && Shares.isNearlyAll(first.poses, first.lengths.getCount());
+    return poses ? new YoloFiles(files, /* pose= */ true).all : first.all;
+  }
+
+  /** Ultralytics needs no file for a background, but a picture may also be yet to be annotated. */
+  private void addBackgrounds() {
+    for (ArchivePath picture : all.files.pictures.keySet()) {
+      if (BACKGROUND.matcher(picture.whole()).find()) {
+        all.ofPictures.computeIfAbsent(picture, same -> new Annotation(same, same, same, 0));
+      }
+    }
   }
 
   private void read(ArchivePath file) throws IOException {
-    List<double[]> lines =
+    AtomicLong line = new AtomicLong();
+    List<YoloRow> rows =
         all.files
-            .lines(file)
+            .text(file)
+            .lines()
+            .map(text -> new YoloRow(line.incrementAndGet(), text.strip()))
+            .filter(row -> !row.text.isEmpty())
             // One more than a picture may have is enough to leave it out.
             .limit(PredictedObjects.MAX_BOXES + 1)
-            .map(line -> BLANKS.splitAsStream(line).mapToDouble(DrawnBox::number).toArray())
             .toList();
-    boolean valid = lines.stream().allMatch(YoloFiles::isObject);
-    if (all.files.index.find(file.file(), file).isEmpty() && (!valid || lines.isEmpty())) {
+    YoloRow invalid = rows.stream().filter(row -> !row.isObject()).findFirst().orElse(null);
+    if (all.files.index.find(file.file(), file).isEmpty() && (invalid != null || rows.isEmpty())) {
       return; // A list or a README.
     }
-    if (!valid) {
-      throw new MalformedAnnotationException("a line is no class with a box", null);
+    if (invalid != null) {
+      MalformedAnnotationException why =
+          new MalformedAnnotationException(
+              invalid.line, ImportNote.FAULT_YOLO_ROW.sentence(), null);
+      if (rows.stream().anyMatch(YoloRow::hasFourNumbers)) {
+        all.suspect(all.refusal(why.in(file)));
+      }
+      throw why;
     }
-    all.of(file.file(), file).ifPresent(annotation -> fill(annotation, lines));
+    all.of(file.file(), file).ifPresent(annotation -> fill(annotation, rows));
   }
 
-  private static boolean isObject(double[] line) {
-    return line.length > BOX_NUMBERS
-        && line[0] >= 0
-        && line[0] == (int) line[0]
-        && Arrays.stream(line).allMatch(Double::isFinite);
-  }
-
-  private void fill(Annotation annotation, List<double[]> lines) {
+  private void fill(Annotation annotation, List<YoloRow> rows) {
     YoloNames names = namesFor(annotation.file);
     annotation.fractions = true;
-    for (double[] line : lines) {
-      int number = (int) line[0];
-      double[] rest = Arrays.copyOfRange(line, 1, line.length);
-      // A fifth number is the confidence of a model, or the id of a track.
-      boolean polygon = rest.length > BOX_NUMBERS && rest.length % 2 == 0 && !names.keypoints();
+    for (YoloRow row : rows) {
+      int number = row.classNumber();
       if (!names.names().containsKey(number)) {
         all.notes.add(ImportNote.CLASS_NAMES_MISSING, annotation.file.whole());
       }
-      all.add(
-          annotation,
-          new DrawnBox(
-              names.names().getOrDefault(number, Integer.toString(number)),
-              polygon ? DrawnBox.around(rest) : BoxForm.CENTRE_AND_SIZE.of(rest)));
+      lengths.accept(row.rest.length);
+      poses += row.mayBePose() ? 1 : 0;
+      String name = names.names().getOrDefault(number, Integer.toString(number));
+      row.fault()
+          .ifPresentOrElse(
+              why -> all.fail(annotation, row.line, null, why),
+              () -> all.add(annotation, row.box(name, pose || names.keypoints())));
     }
   }
 

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Recognises the files of object detection beside pictures, by their content. */
-final class BoxFiles {
+public final class BoxFiles {
   /** The limit for each file ending. Files of pictures without objects have no boxes. */
   private static final int MAX_FILES = 200;
 
@@ -33,18 +33,30 @@ final class BoxFiles {
       Pattern.compile(
           "\\A\\W{0,3}\\d{1,4}(\\.0)?[ \\t]+0?\\.\\d+([ \\t]+[01]?\\.?\\d[\\de-]*+){3}(\\s|$)");
 
+  /** COCO, Label Studio, LabelMe, Create ML, VIA, Supervisely and the files of scripts. */
+  private static final Pattern JSON =
+      Pattern.compile(
+          "\"((bbox(es)?|boxes|segmentation|bounding_?[bB]ox(es)?|box2d)\"\\s*:\\s*[\\[{][\\s\\[{]*[-\\d\"]"
+              + "|(rectanglelabels|polygonlabels|shape_type|shape_attributes|geometryType|x_?min)\""
+              + "|coordinates\"\\s*:\\s*\\{\\s*\"x\")");
+
   private static final Map<String, Pattern> MARKS =
       Map.of(
           // Pascal VOC and CVAT
-          "xml", Pattern.compile("<bndbox>| xtl=\""),
-          // COCO, Label Studio, LabelMe and Create ML
+          "xml",
+          Pattern.compile("<(ro)?bndbox>| xtl=\"|<polygon( label=|>)"),
           "json",
-              Pattern.compile(
-                  "\"(bbox\"\\s*:\\s*\\[\\s*[-\\d]|(rectanglelabels|polygonlabels|shape_type)\"|coordinates\"\\s*:\\s*\\{\\s*\"x\")"),
+          JSON,
+          "jsonl",
+          JSON,
+          "ndjson",
+          JSON,
           // Edge Impulse
-          "labels", Pattern.compile("\"bounding-box-labels\""),
+          "labels",
+          Pattern.compile("\"bounding-box-labels\""),
           // YOLO, also with all boxes of a picture behind its name
-          "txt", Pattern.compile(YOLO.pattern() + "|\\.\\w{3,4} (\\d+,){4}\\d"));
+          "txt",
+          Pattern.compile(YOLO.pattern() + "|\\.\\w{3,4} (\\d+,){4}\\d"));
 
   private static final Pattern FORMAT_FOLDER =
       Pattern.compile("(?i)(jpeg|png)images|segmentation(class|object)");
@@ -56,7 +68,7 @@ final class BoxFiles {
 
   private BoxFiles() {}
 
-  static Optional<ArchivePath> firstIn(UntrustedZipFile zip) throws IOException {
+  public static Optional<ArchivePath> firstIn(UntrustedZipFile zip) throws IOException {
     BoxFiles search = new BoxFiles();
     zip.forEach((path, entry) -> search.look(zip, path, entry));
     return search.found;
@@ -81,7 +93,7 @@ final class BoxFiles {
         && entry.getSize() != 0
         && seen.merge(path.ending(), 1, Integer::sum) <= MAX_FILES) {
       try (InputStream in = zip.open(entry)) {
-        found = contains(in, mark, path.ending().equals("json")) ? Optional.of(path) : found;
+        found = contains(in, mark, path.ending().contains("json")) ? Optional.of(path) : found;
       } catch (ZipException | EOFException e) {
         LOG.debug("{} is damaged, and left out like any other file: {}", path, e.getMessage());
       }

@@ -10,6 +10,7 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.data.annotation.AnnotatedArchive;
 import io.trainyard.data.archive.ArchiveContent;
 import io.trainyard.data.archive.ArchivePath;
 import io.trainyard.data.archive.FolderLayout;
@@ -82,6 +83,9 @@ final class FilePlaces {
               ? forms.stream().filter(FileNameClasses::areClasses).findFirst().orElse(null)
               : null;
       check(tables, files);
+      if (names != null && !test && choice.kind() == null && kind.mayHaveBoxes()) {
+        preferBoxes(tables.regions(), folder);
+      }
       groups =
           ListedGroups.of(
               tables.ofFiles(), table, name -> classOf(name, files), files, choice.group(), test);
@@ -112,6 +116,12 @@ final class FilePlaces {
         .map(file -> ImportNote.BOXES_OFFERED.sentence(file.toString()))
         .ifPresent(doubts::add);
     tables.ofFiles().stream().flatMap(table -> offer(table).stream()).limit(1).forEach(doubts::add);
+  }
+
+  private void preferBoxes(Optional<ArchivePath> regions, Path folder) throws IOException {
+    if (regions.isPresent() && new AnnotatedArchive(zip, folder).outweighsNames()) {
+      throw kind.refuseRegions(regions.get());
+    }
   }
 
   /** The files of a test need no labels. */

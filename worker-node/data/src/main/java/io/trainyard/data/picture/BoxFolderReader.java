@@ -8,6 +8,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.data.annotation.AnnotatedArchive;
 import io.trainyard.data.archive.UntrustedZipFile;
+import io.trainyard.data.folder.BoxFiles;
 import io.trainyard.data.folder.FileStaging;
 import io.trainyard.data.kind.DataReader;
 import io.trainyard.data.kind.Upload;
@@ -15,6 +16,7 @@ import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Reads a zip archive of pictures with boxes, for object detection. Blocking. */
@@ -37,8 +39,22 @@ public final class BoxFolderReader implements DataReader {
       throw BoxRefusal.NONE.of(upload.file().name());
     }
     try (UntrustedZipFile zip = UntrustedZipFile.open(upload.file())) {
-      return read(upload, zip, new AnnotatedArchive(zip, upload.folder()));
+      return read(upload, zip, withBoxes(zip, upload));
     }
+  }
+
+  private static AnnotatedArchive withBoxes(UntrustedZipFile zip, Upload upload)
+      throws IOException {
+    AnnotatedArchive archive = new AnnotatedArchive(zip, upload.folder());
+    if (archive.hasBoxes()) {
+      return archive;
+    }
+    Optional<TrainyardException> layout =
+        BoxFiles.firstIn(zip).map(file -> BoxRefusal.LAYOUT.of(file.toString()));
+    throw archive
+        .obstacle(/* expected= */ true)
+        .or(() -> layout)
+        .orElseGet(() -> BoxRefusal.NONE.of(zip.file().name()));
   }
 
   /**
@@ -56,10 +72,14 @@ public final class BoxFolderReader implements DataReader {
     boolean seen = reason.code().equals(ReasonCode.LABELS_ARE_BOXES.name());
     try (UntrustedZipFile zip = UntrustedZipFile.open(upload.file())) {
       AnnotatedArchive archive = new AnnotatedArchive(zip, upload.folder());
-      if (seen ? archive.hasBoxes() : archive.annotatesMostPictures()) {
+      if (reason.code().equals(ReasonCode.ONE_CLASS.name())
+          ? archive.annotatesMostPictures()
+          : archive.hasBoxes()) {
         return read(upload, zip, archive);
       }
-      throw archive.obstacle().filter(any -> seen).orElse(refusal);
+      throw archive
+          .obstacle(seen)
+          .orElseGet(() -> seen ? BoxRefusal.LAYOUT.of(reason.values().get(0)) : refusal);
     }
   }
 
@@ -73,7 +93,7 @@ public final class BoxFolderReader implements DataReader {
           staging.add(zip, archive, /* test= */ false);
           if (upload.test().isPresent()) {
             try (UntrustedZipFile test = UntrustedZipFile.open(upload.test().get())) {
-              staging.add(test, new AnnotatedArchive(test, upload.folder()), /* test= */ true);
+              staging.add(test, withBoxes(test, upload), /* test= */ true);
             }
           }
           return staging.toDataset();

@@ -6,6 +6,7 @@ import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.internal.converter.HeifConverter;
 import io.trainyard.data.annotation.AnnotatedArchive;
 import io.trainyard.data.annotation.Annotation;
+import io.trainyard.data.annotation.BoxReading;
 import io.trainyard.data.annotation.StagedBoxes;
 import io.trainyard.data.annotation.UprightSize;
 import io.trainyard.data.archive.ArchivePath;
@@ -31,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.apache.commons.io.function.IOConsumer;
 
@@ -93,8 +93,10 @@ final class BoxStaging {
               new PictureArchive.Picture(path, place, zip, own.entry(), limit, new AtomicBoolean()),
               own.annotation()));
     }
+    List<BoxReading.Measured> sample = measure(new Sample(all));
+    BoxReading.correct(all.stream().map(Annotated::annotation).toList(), sample, files.notes());
     if (!test) {
-      pictures.useSize(size(new Sample(all)));
+      pictures.useSize(size(sample));
       pictures.prepareFor(new Sample(all)).ifPresent(files.notes()::add);
     }
     new PictureBatches<Annotated, Decoded>(
@@ -105,23 +107,37 @@ final class BoxStaging {
         .readAll(all);
   }
 
-  private PictureSize size(Sample sample) throws IOException {
+  private static List<BoxReading.Measured> measure(Sample all) throws IOException {
+    List<BoxReading.Measured> measured = new ArrayList<>();
+    new PictureBatches<Annotated, UprightSize>(
+            () -> PictureBatches.MAX_PICTURES,
+            picture ->
+                PictureMemory.withFile(
+                    picture.file.bytes(), picture.file::unpack, BoxStaging::sizeOf),
+            (picture, size) -> measured.add(new BoxReading.Measured(picture.annotation, size)),
+            // It is reported when all pictures are read.
+            (picture, why) -> {})
+        .readAll(all.some(SAMPLES));
+    return measured;
+  }
+
+  private static UprightSize sizeOf(byte[] file) throws UnreadablePictureException {
+    PictureDecoder.Header header = PictureDecoder.readHeader(file);
+    return new UprightSize(header.columns(), header.rows(), ExifOrientation.of(file));
+  }
+
+  private PictureSize size(List<BoxReading.Measured> sample) {
     if (options.rows() != null && options.columns() != null) {
       return DetectionSize.nearest(new PictureSize(options.rows(), options.columns()));
     }
-    List<PictureSize> sizes = new ArrayList<>();
-    DoubleStream.Builder objects = DoubleStream.builder();
-    new PictureBatches<Annotated, PictureSize>(
-            () -> PictureBatches.MAX_PICTURES,
-            picture -> ItemSizeChoice.sizeOf(picture.file),
-            (picture, size) -> {
-              sizes.add(size);
-              picture.annotation.objectSizes(size.columns(), size.rows()).forEach(objects);
-            },
-            // It is reported when all pictures are read.
-            (picture, why) -> {})
-        .readAll(sample.some(SAMPLES));
-    return DetectionSize.choose(sizes, objects.build().toArray());
+    return DetectionSize.choose(
+        sample.stream()
+            .map(one -> new PictureSize(one.size().height(), one.size().width()))
+            .toList(),
+        sample.stream()
+            .flatMapToDouble(
+                one -> one.annotation().objectSizes(one.size().width(), one.size().height()))
+            .toArray());
   }
 
   private Decoded decode(Annotated picture) throws IOException, UnreadablePictureException {

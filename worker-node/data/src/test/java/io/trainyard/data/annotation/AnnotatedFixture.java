@@ -2,6 +2,7 @@ package io.trainyard.data.annotation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.contract.internal.label.ClassBox;
@@ -27,6 +28,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Writes pictures of 100 x 50 pixels with annotations, and reads them as an upload is read. */
@@ -73,6 +75,22 @@ abstract class AnnotatedFixture {
     return "<annotation><size><width>%d</width><height>%d</height></size><object><name>nut</name>"
             .formatted(width, height)
         + "<bndbox><xmin>10</xmin><ymin>10</ymin><xmax>40</xmax><ymax>30</ymax></bndbox></object></annotation>";
+  }
+
+  /** Returns a COCO file in which each picture has these annotations. Quotes may be single. */
+  static String coco(String... annotations) {
+    return "{'images':[«{'id':#,'file_name':'#.jpg','width':100,'height':50}»,],'annotations':[«"
+        + Stream.of(annotations)
+            .map(fields -> "{'image_id':#,'category_id':1," + fields + "}")
+            .collect(Collectors.joining(","))
+        + "»,],'categories':[{'id':1,'name':'nut'}]}";
+  }
+
+  static List<ImportNote> notes(ParsedDataset dataset) {
+    return dataset.warnings().stream()
+        .flatMap(note -> ImportNote.find(note).stream())
+        .map(ImportNote.Found::note)
+        .toList();
   }
 
   DatasetFile archive() throws IOException {

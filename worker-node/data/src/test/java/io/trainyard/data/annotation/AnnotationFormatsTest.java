@@ -134,10 +134,15 @@ class AnnotationFormatsTest extends AnnotatedFixture {
         "names: [~'a, b',~'it''s'~]",
         "names: {1: it's, 0: 'a, b'}",
         "names: # all~- a, b~# rare~- it's~nc: 2",
-        "names:~0: a, b # first~1: \"it's\"~path: ."
+        "names:~  0: a, b # first~  1: \"it's\"~path: .",
+        "names:~- \"a\\x2C b\"~- \"it\\u0027s\"",
+        "classes: &id001 ['a, b', it's]~names: *id001",
+        "path: \"C:\\data\"~names:~\t0: a, b~\t1: it's~val: [",
+        "data:~  names: ['a, b', it's]",
+        "x: !!python/object:os.system {}~names: ['a, b', it's]"
       })
-  void yamlHasSeveralWaysToListNames(String yaml) {
-    assertThat(YoloNames.ofYaml(List.of(yaml.split("~"))).names())
+  void yamlHasSeveralWaysToListNames(String yaml) throws IOException {
+    assertThat(YoloNames.ofYaml(yaml.replace('~', '\n')).names())
         .isEqualTo(Map.of(0, "a, b", 1, "it's"));
   }
 
@@ -175,14 +180,9 @@ class AnnotationFormatsTest extends AnnotatedFixture {
   }
 
   @Test
-  void groupedDigitsAreNotTakenForFractions() {
-    pictures("#.jpg");
-    text(
-        "boxes.csv",
-        "file;width;height;class;xmin;ymin;xmax;ymax\n«#.jpg;1.280;960;nut;1;2;1.100;4\n»");
-
-    assertThatThrownBy(() -> read("predict", "boxes"))
-        .hasMessageContaining("boxes.csv cannot be read");
+  void namesInYamlStayTexts() throws IOException {
+    assertThat(YoloNames.ofYaml("names: [no, 007, \"\\u732B\", \"K\\xE4fer\"]").names().values())
+        .containsExactly("no", "007", "猫", "Käfer");
   }
 
   @Test

@@ -2,10 +2,13 @@ package io.trainyard.data.annotation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.DatasetFault;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.internal.label.ClassBox;
+import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SplitAssignment;
 import io.trainyard.data.picture.PictureArchiveBuilder;
@@ -65,12 +68,12 @@ class BoxDatasetTest extends AnnotatedFixture {
           .containsExactly(new ClassCount("7", 1, 0), new ClassCount("nut", 4, 0));
       assertThat(dataset.firstFaults())
           .extracting(DatasetFault::file)
-          .containsExactly("pixels.jpg", "full.jpg");
+          .containsExactly("pixels.txt", "full.jpg");
       assertThat(dataset.warnings())
           .contains(
               ImportNote.BOX_FORMATS_UNUSED.sentence("Pascal VOC"),
               ImportNote.BOXES_WITHOUT_AREA.sentence(1, "0.jpg"),
-              ImportNote.BOXES_OUTSIDE.sentence(2, "0.jpg"),
+              ImportNote.BOXES_OUTSIDE.sentence(1, "0.jpg"),
               ImportNote.BOXES_CLIPPED.sentence(1, "0.jpg"),
               ImportNote.CLASS_NAMES_MISSING.sentence(1, "0.txt"),
               ImportNote.PICTURES_WITHOUT_OBJECTS.sentence(1, "1.jpg"),
@@ -81,25 +84,30 @@ class BoxDatasetTest extends AnnotatedFixture {
     }
   }
 
-  private static String coco(int category) {
+  private static String withCrowds(int category) {
     return """
         {"images":[«{"id":#,"file_name":"#.jpg"}»,],"annotations":[{"image_id":0,"iscrowd":1,"category_id":9,"bbox":[1,1,9,9]},
-        «{"image_id":#,"category_id":%d,"bbox":[10,10,30,20]}»,]}"""
+        {"image_id":0,"iscrowd":1,"category_id":%1$d,"segmentation":{"counts":[1]},"bbox":[50,0,50,50]},
+        «{"image_id":#,"category_id":%1$d,"bbox":[10,10,30,20]}»,]}"""
         .formatted(category);
   }
 
   @Test
-  void cocoFilesFindTheirOwnPicturesAndSplitsAndLoseTheirCrowds() throws IOException {
+  void cocoFilesFindTheirOwnPicturesAndSplitsAndCrowds() throws IOException {
     pictures("val2017/#.jpg");
     pictures("train2017/#.jpg");
-    text("annotations/instances_train2017.json", coco(1));
-    text("annotations/instances_val2017.json", coco(2));
+    text("annotations/instances_train2017.json", withCrowds(1));
+    text("annotations/instances_val2017.json", withCrowds(2));
 
     try (ParsedDataset dataset = read()) {
       assertThat(boxes(dataset, 0)).isEqualTo("1 10 20 40 60");
+      assertThat(dataset.balance().names()).containsExactly("1", "2");
+      assertThat(PictureBoxes.ofLabel(dataset.training().labelValues(0)).crowds())
+          .extracting(ClassBox::classIndex, crowd -> crowd.bounds().xmin())
+          .containsExactly(tuple(0, 0.5));
       assertThat(dataset.validation().orElseThrow().items()).isEqualTo(PICTURES);
       assertThat(dataset.warnings())
-          .contains(ImportNote.BOXES_OF_CROWDS.sentence(2, "val2017/0.jpg"));
+          .contains(ImportNote.CROWDS_IGNORED.sentence(2, "val2017/0.jpg"));
     }
   }
 

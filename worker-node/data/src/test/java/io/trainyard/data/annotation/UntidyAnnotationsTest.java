@@ -45,7 +45,7 @@ class UntidyAnnotationsTest extends AnnotatedFixture {
     pictures("#.jpg");
     files.put("more.jpg", noise());
     text("boxes.csv", TABLE + ROWS);
-    text("train.csv", "file,bbox\n0.jpg,[1 1 9 9]\nmore.jpg,[[1 1 9 9] [2 2 8 8]]\n");
+    text("train.csv", "image,label\n0.jpg,[{'x':1}]\nmore.jpg,[{'x':1\n");
 
     try (ParsedDataset dataset = read("predict", "boxes")) {
       assertThat(dataset.items()).isEqualTo(PICTURES);

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -199,7 +200,8 @@ public record ImportableDataset(
       case BOXES -> {
         PictureBoxes label = PictureBoxes.ofLabel(chunk.labelOf(item));
         require(isInItem(label.picture()), "a picture lies outside its item");
-        for (ClassBox box : label.boxes()) {
+        for (ClassBox box :
+            Stream.concat(label.boxes().stream(), label.crowds().stream()).toList()) {
           require(
               box.classIndex() >= 0
                   && box.classIndex() < manifest.classes()

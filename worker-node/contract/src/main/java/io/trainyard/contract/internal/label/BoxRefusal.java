@@ -13,6 +13,12 @@ public enum BoxRefusal {
   UNMATCHED,
   /** There are no boxes, and a file cannot be read (the file, the format). */
   UNREADABLE,
+  /** There are no boxes, and a line is faulty (its place, an import note that says why). */
+  FAULTY,
+  /** A table seems to have boxes, but not the known columns (the file). */
+  COLUMNS,
+  /** A file has boxes in a layout without a reader (the file). */
+  LAYOUT,
   /** There are too many boxes (the most). */
   TOO_MANY,
   NONE_TO_TRAIN,

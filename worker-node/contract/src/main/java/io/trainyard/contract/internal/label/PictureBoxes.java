@@ -8,16 +8,23 @@ import java.util.List;
 /**
  * The label of a picture with boxes, in fractions of the item's width and height. Its stored values
  * are the four of the picture, then five for each box: its class plus 1, xmin, ymin, xmax and ymax.
- * Zeros fill the rest.
+ * Crowds follow with that number negated, which ends the boxes for versions before 0.7.0. Zeros
+ * fill the rest.
  *
  * @param picture the part of the item that is not padding
+ * @param crowds areas with many objects of a class that have no boxes of their own
  */
-public record PictureBoxes(BoundingBox picture, List<ClassBox> boxes) {
+public record PictureBoxes(BoundingBox picture, List<ClassBox> boxes, List<ClassBox> crowds) {
   private static final int PICTURE_VALUES = 4;
   private static final int BOX_VALUES = 5;
 
   public PictureBoxes {
     boxes = List.copyOf(boxes);
+    crowds = List.copyOf(crowds);
+  }
+
+  public PictureBoxes(BoundingBox picture, List<ClassBox> boxes) {
+    this(picture, boxes, List.of());
   }
 
   /** Returns how many values each label has, if no picture of the dataset has more boxes. */
@@ -27,18 +34,21 @@ public record PictureBoxes(BoundingBox picture, List<ClassBox> boxes) {
 
   public static PictureBoxes ofLabel(double[] label) {
     List<ClassBox> boxes = new ArrayList<>();
+    List<ClassBox> crowds = new ArrayList<>();
     for (int at = PICTURE_VALUES;
-        at + BOX_VALUES <= label.length && label[at] > 0;
+        at + BOX_VALUES <= label.length && label[at] != 0;
         at += BOX_VALUES) {
-      boxes.add(new ClassBox((int) label[at] - 1, 1, boundsAt(label, at + 1)));
+      (label[at] > 0 ? boxes : crowds)
+          .add(new ClassBox((int) Math.abs(label[at]) - 1, 1, boundsAt(label, at + 1)));
     }
-    return new PictureBoxes(boundsAt(label, 0), boxes);
+    return new PictureBoxes(boundsAt(label, 0), boxes, crowds);
   }
 
   /** Returns the values of this label, see {@link #valuesFor}. */
   public double[] toLabel(int values) {
     DoubleBuffer label = put(DoubleBuffer.allocate(values), picture);
     boxes.forEach(box -> put(label.put(box.classIndex() + 1), box.bounds()));
+    crowds.forEach(box -> put(label.put(-box.classIndex() - 1), box.bounds()));
     return label.array();
   }
 

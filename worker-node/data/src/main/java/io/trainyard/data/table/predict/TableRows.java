@@ -182,7 +182,7 @@ public final class TableRows implements Closeable {
   }
 
   /** The line on which the latest row starts. */
-  long line() {
+  public long line() {
     return row.line();
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.engine.detection.score;
 
+import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.contract.internal.label.ClassBox;
 import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.engine.targets.HeldOutPrediction;
@@ -15,18 +16,19 @@ import java.util.stream.IntStream;
  * box first, each with the free object of its class that it overlaps most. So a threshold on the
  * probability leaves the matches of the remaining boxes as they are.
  *
- * @param matches the most probable first
+ * @param all the most probable first
  */
-record MatchedPicture(PictureBoxes label, List<Match> matches) {
+record MatchedPicture(PictureBoxes label, List<Match> all) {
   /** The IoU from which an object counts as found. */
   static final double MIN_IOU = 0.5;
 
   /**
    * A predicted box.
    *
-   * @param object the index of the labelled box that it matches; negative for a false positive
+   * @param object the index of the labelled box that it matches; negative if there is none
+   * @param ignored whether it matches no object but lies in a crowd, and so is no false positive
    */
-  record Match(ClassBox box, int object) {
+  record Match(ClassBox box, int object, boolean ignored) {
     boolean isHit() {
       return object >= 0;
     }
@@ -44,13 +46,18 @@ record MatchedPicture(PictureBoxes label, List<Match> matches) {
 
   /** Matches the same boxes with another IoU threshold. */
   MatchedPicture atIou(double minIou) {
-    return match(label, matches.stream().map(Match::box).toList(), minIou);
+    return match(label, all.stream().map(Match::box).toList(), minIou);
   }
 
   /** Keeps the boxes whose probability reaches the threshold. */
   MatchedPicture from(double threshold) {
     return new MatchedPicture(
-        label, matches.stream().filter(match -> match.box.probability() >= threshold).toList());
+        label, all.stream().filter(match -> match.box.probability() >= threshold).toList());
+  }
+
+  /** Returns the hits and the false positives. */
+  List<Match> matches() {
+    return all.stream().filter(match -> !match.ignored).toList();
   }
 
   int objects() {
@@ -58,15 +65,15 @@ record MatchedPicture(PictureBoxes label, List<Match> matches) {
   }
 
   int found() {
-    return (int) matches.stream().filter(Match::isHit).count();
+    return (int) all.stream().filter(Match::isHit).count();
   }
 
   int invented() {
-    return matches.size() - found();
+    return matches().size() - found();
   }
 
   List<ClassBox> missed() {
-    Set<Integer> found = matches.stream().map(Match::object).collect(Collectors.toSet());
+    Set<Integer> found = all.stream().map(Match::object).collect(Collectors.toSet());
     return IntStream.range(0, objects())
         .filter(object -> !found.contains(object))
         .mapToObj(label.boxes()::get)
@@ -91,8 +98,16 @@ record MatchedPicture(PictureBoxes label, List<Match> matches) {
       if (best >= 0) {
         taken[best] = true;
       }
-      matches.add(new Match(box, best));
+      matches.add(new Match(box, best, best < 0 && isInCrowd(box, label, minIou)));
     }
     return new MatchedPicture(label, matches);
+  }
+
+  /** With a crowd, the intersection is divided by the area of the predicted box alone. */
+  private static boolean isInCrowd(ClassBox box, PictureBoxes label, double minIou) {
+    BoundingBox own = box.bounds();
+    return label.crowds().stream()
+        .filter(crowd -> crowd.classIndex() == box.classIndex())
+        .anyMatch(crowd -> own.clippedTo(crowd.bounds()).area() / own.area() >= minIou);
   }
 }

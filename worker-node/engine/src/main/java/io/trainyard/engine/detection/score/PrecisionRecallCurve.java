@@ -40,9 +40,9 @@ final class PrecisionRecallCurve {
         objects.get(object.classIndex()).add(picture);
       }
       int[] counts = new int[classes];
-      for (MatchedPicture.Match match : pictures.get(picture).matches()) {
+      for (MatchedPicture.Match match : pictures.get(picture).all()) {
         ClassBox box = match.box();
-        if (counts[box.classIndex()]++ < MAX_BOXES_OF_PICTURE) {
+        if (counts[box.classIndex()]++ < MAX_BOXES_OF_PICTURE && !match.ignored()) {
           boxes.get(box.classIndex()).add(new Ranked(picture, box.probability(), match.isHit()));
         }
       }

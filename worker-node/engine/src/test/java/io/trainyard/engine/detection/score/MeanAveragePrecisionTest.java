@@ -41,6 +41,42 @@ class MeanAveragePrecisionTest {
         .isCloseTo(map50to95, within(1e-8));
   }
 
+  @ParameterizedTest
+  @CsvSource({"8, 2, 200, 3, 0.652514002, 0.252341248", "21, 3, 10, 22, 0.611165669, 0.210737274"})
+  void ignoresBoxesInCrowdsAsPycocotoolsDoes(
+      int seed, int classes, int mostObjects, int count, double map50, double map50to95) {
+    List<MatchedPicture> pictures =
+        new SimulatedDetector(new Random(seed), classes, mostObjects, 32)
+            .pictures(count).stream()
+                .map(
+                    picture ->
+                        MatchedPicture.of(
+                            SimulatedDetector.withCrowds(PictureBoxes.ofLabel(picture.label())),
+                            ClassBox.ofOutputs(picture.outputs())))
+                .toList();
+
+    assertThat(MeanAveragePrecision.of(pictures, classes)).isCloseTo(map50, within(1e-8));
+    assertThat(MeanAveragePrecision.map50to95(pictures, classes))
+        .isCloseTo(map50to95, within(1e-8));
+  }
+
+  @Test
+  void onlyABoxOfAnotherClassIsAFalsePositiveInAStoredCrowd() {
+    BoundingBox part = new BoundingBox(0.1, 0.1, 0.2, 0.2);
+    double[] stored =
+        new PictureBoxes(
+                BoundingBox.WHOLE, List.of(), List.of(new ClassBox(0, 1, BoundingBox.WHOLE)))
+            .toLabel(PictureBoxes.valuesFor(2));
+
+    MatchedPicture picture =
+        MatchedPicture.of(
+            PictureBoxes.ofLabel(stored),
+            List.of(new ClassBox(0, 0.9, part), new ClassBox(1, 0.8, part)));
+
+    assertThat(picture.objects()).isZero();
+    assertThat(picture.matches()).extracting(match -> match.box().classIndex()).containsExactly(1);
+  }
+
   @Test
   void boxesAreClippedToThePictureAndDroppedInItsPadding() {
     BoundingBox picture = new BoundingBox(0, 0.4, 1, 0.6);

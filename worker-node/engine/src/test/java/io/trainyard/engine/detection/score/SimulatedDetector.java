@@ -20,6 +20,21 @@ record SimulatedDetector(Random random, int classes, int mostObjects, int grid) 
     return IntStream.range(0, count).mapToObj(this::picture).toList();
   }
 
+  /** Turns every third object into a crowd that reaches a little farther. */
+  static PictureBoxes withCrowds(PictureBoxes label) {
+    List<ClassBox> objects = new ArrayList<>();
+    List<ClassBox> crowds = new ArrayList<>();
+    for (ClassBox box : label.boxes()) {
+      BoundingBox at = box.bounds();
+      if ((objects.size() + crowds.size()) % 3 == 1) {
+        crowds.add(box.with(new BoundingBox(at.xmin(), at.ymin(), at.xmax() + 0.125, at.ymax())));
+      } else {
+        objects.add(box);
+      }
+    }
+    return new PictureBoxes(label.picture(), objects, crowds);
+  }
+
   static HeldOutPrediction picture(
       Split split, int index, List<ClassBox> objects, List<ClassBox> boxes) {
     double[] label =

@@ -1,0 +1,92 @@
+package io.trainyard.data.annotation;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.data.detection.Shares;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** A line of a YOLO file: the number of a class, and a box or the points of a polygon. */
+final class YoloRow {
+  private static final Pattern BLANKS = Pattern.compile("\\s+");
+  private static final int BOX = 4;
+
+  /** The boxes of a cropped set reach over the edge, and the points of a pose have a 2. */
+  private static final double MAX_FRACTION = 2;
+
+  final long line;
+  final String text;
+  private final double first;
+  final double[] rest;
+
+  YoloRow(long line, String text) {
+    this.line = line;
+    this.text = text;
+    double[] numbers = BLANKS.splitAsStream(text).mapToDouble(DrawnBox::number).toArray();
+    this.first = numbers[0];
+    this.rest = Arrays.copyOfRange(numbers, 1, numbers.length);
+  }
+
+  boolean isObject() {
+    return rest.length >= BOX && isWhole(first) && Arrays.stream(rest).allMatch(Double::isFinite);
+  }
+
+  boolean hasFourNumbers() {
+    return Arrays.stream(rest).filter(Double::isFinite).count() >= BOX
+        || text.matches("[^,]+(,[\\d.]+){4,9}");
+  }
+
+  int classNumber() {
+    return (int) first;
+  }
+
+  private double last() {
+    return rest[rest.length - 1];
+  }
+
+  private static boolean isWhole(double number) {
+    return number >= 0 && number == (int) number;
+  }
+
+  /** Each point of a pose has a third number, which is 0, 1 or 2, or the confidence of a model. */
+  boolean mayBePose() {
+    int points = (rest.length - BOX) / 3;
+    int more = (rest.length - BOX) % 3;
+    int visible = 0;
+    int inside = 0;
+    for (int at = BOX; at + 2 < rest.length; at += 3) {
+      boolean unseen = rest[at] + rest[at + 1] == 0;
+      boolean inColumn = 2 * Math.abs(rest[at] - rest[0]) <= rest[2];
+      inside += unseen || (inColumn && 2 * Math.abs(rest[at + 1] - rest[1]) <= rest[3]) ? 1 : 0;
+      visible += isWhole(rest[at + 2]) ? 1 : 0;
+    }
+    return points > more && more < 2 && (visible == points || Shares.reaches(inside, points, 75));
+  }
+
+  /** The points of a polygon may be followed by a confidence, and then by the id of a track. */
+  DrawnBox box(String name, boolean pose) {
+    boolean tracked = isWhole(last()) && (last() > 1 || (last() == 1 && rest.length == BOX + 2));
+    int length = rest.length - (tracked ? 1 : 0);
+    return pose || length <= BOX + 1
+        ? DrawnBox.of(name, BoxForm.CENTRE_AND_SIZE, rest)
+        : new DrawnBox(name, DrawnBox.around(Arrays.copyOf(rest, length - length % 2)));
+  }
+
+  /** Returns why the numbers of an object are no box in fractions. */
+  Optional<String> fault() {
+    if (Arrays.stream(rest).filter(number -> number > MAX_FRACTION).count() >= BOX) {
+      String word =
+          BLANKS
+              .splitAsStream(text)
+              .skip(1)
+              .filter(any -> DrawnBox.number(any) > 1)
+              .findFirst()
+              .orElseThrow();
+      return Optional.of(ImportNote.FAULT_YOLO_PIXELS.sentence(Words.printable(word)));
+    }
+    // A fifth number that is no confidence and no id is an angle, in an unknown unit.
+    boolean turned = rest.length == BOX + 1 && !isWhole(last()) && (last() < 0 || last() > 1);
+    return turned ? Optional.of(ImportNote.FAULT_YOLO_ROW.sentence()) : Optional.empty();
+  }
+}
