@@ -2,6 +2,7 @@ package io.trainyard.data.annotation;
 
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.detection.BoundingBox;
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.data.detection.Shares;
 import java.util.List;
 import java.util.Optional;
@@ -36,18 +37,32 @@ public final class BoxReading {
       return annotation.boxes.stream().filter(box -> !fits(box.readAs(form))).count();
     }
 
+    /** Returns whether a table has the picture's size where that of its boxes was expected. */
+    private boolean lacksBoxSizes() {
+      return annotation.file.ending().endsWith("sv")
+          && annotation.boxes.stream()
+              .map(DrawnBox::numbers)
+              .allMatch(box -> box.xmax() == size.width() && box.ymax() == size.height());
+    }
+
     private boolean mayBePercent() {
       return annotation.fitsInto(101, 101) && annotation.frame(size).area() > 200 * 200;
     }
   }
 
-  /** Corrects the annotations of an archive, and notes what it guesses. */
+  /**
+   * Corrects the annotations of an archive, and notes what it guesses. Throws INVALID_DATASET if a
+   * table is provably misread.
+   */
   public static void correct(List<Annotation> all, List<Measured> sample, List<String> notes) {
     List<DrawnBox> boxes = sample.stream().flatMap(one -> one.annotation.boxes.stream()).toList();
     List<BoxForm> forms = boxes.stream().map(DrawnBox::form).distinct().toList();
     BoxForm written = forms.size() == 1 ? forms.get(0) : null;
     BoxForm better = written == null ? null : betterThan(written, sample, boxes).orElse(null);
     if (written != null && better != null) {
+      if (sample.stream().allMatch(Measured::lacksBoxSizes)) {
+        throw BoxRefusal.COLUMNS.of(sample.get(0).annotation.file.toString());
+      }
       notes.add(ImportNote.BOXES_REREAD.sentence(written.words(), better.words()));
       all.forEach(one -> one.boxes.replaceAll(box -> box.readAs(better)));
     }

@@ -18,6 +18,7 @@ class UnreadAnnotationsTest extends AnnotatedFixture {
 
   static Stream<Arguments> refused() {
     return Stream.of(
+        Arguments.of("a.csv", "file,width,height,x,y,dx,dy\n«#.jpg,100,50,10,10,30,20\n»", COLUMNS),
         Arguments.of("a.csv", "«nut,10,10,30,20,#.jpg,100,50\n»", COLUMNS),
         Arguments.of(
             "a.csv",
