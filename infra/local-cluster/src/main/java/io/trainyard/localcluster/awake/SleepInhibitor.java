@@ -17,7 +17,33 @@ interface SleepInhibitor {
     if (SystemRequirements.isWindows(system)) {
       return awake -> (Kernel32.isAvailable() && Kernel32.requireSystem(awake)) || !awake;
     }
-    return new CommandInhibitor(commandsOf(system));
+    SleepInhibitor ofSystem = new CommandInhibitor(commandsOf(system));
+    return SystemRequirements.isMac(system) ? ofSystem : both(ofSystem, ofGnome());
+  }
+
+  /**
+   * Before systemd 257, logind ignores a lock if its own user asks for the suspend, as an idle
+   * GNOME does. So GNOME is asked, too.
+   */
+  private static SleepInhibitor ofGnome() {
+    return new CommandInhibitor(
+        List.of(
+            List.of(
+                "gnome-session-inhibit",
+                "--app-id",
+                "Trainyard",
+                "--reason",
+                "A run is training",
+                "--inhibit",
+                "suspend")));
+  }
+
+  /** Asks both, and fails only if both do. */
+  static SleepInhibitor both(SleepInhibitor first, SleepInhibitor second) {
+    return awake -> {
+      boolean byFirst = first.set(awake);
+      return second.set(awake) || byFirst;
+    };
   }
 
   /**

@@ -46,6 +46,21 @@ class CommandInhibitorTest {
   }
 
   @Test
+  void asksTheSystemAndTheDesktopAndNeedsOnlyOne() {
+    SleepInhibitor two =
+        SleepInhibitor.both(
+            new CommandInhibitor(List.of(tool(notes()))),
+            new CommandInhibitor(List.of(tool(notes()))));
+
+    assertThat(two.set(true)).isTrue();
+    awaitNotes(2);
+    assertThat(two.set(false)).isTrue();
+    awaitNotes(4);
+    assertThat(SleepInhibitor.both(awake -> true, awake -> false).set(true)).isTrue();
+    assertThat(SleepInhibitor.both(awake -> false, awake -> false).set(true)).isFalse();
+  }
+
+  @Test
   void theHoldEndsWithAProcessThatIsKilled() throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String classes = System.getProperty("java.class.path");
