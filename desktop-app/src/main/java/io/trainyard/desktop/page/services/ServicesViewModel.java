@@ -159,7 +159,7 @@ record ServicesViewModel(
     }
     if (service.exitCode() != null) {
       facts.add(texts.get("services.exitCode", service.exitCode()));
-    } else if (service.why() != null) {
+    } else if (service.why() != null && service.state() == ServiceStatus.State.RESTARTING) {
       facts.add(service.why());
     }
     String address = service.address().replaceFirst("^redis://", "");

@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -63,7 +64,7 @@ public final class DownCommand extends ProcessCommand {
     if (purge && !yes && !confirmPurge(LocalClusterDataPurge.of(home, cluster.kind()).describe())) {
       return ExitCode.USAGE;
     }
-    HomeLock starts = HomeLock.againstStarts(home);
+    HomeLock starts = lockAgainstStarts(home);
     try (starts) {
       stop(home);
       if (purge) {
@@ -71,6 +72,15 @@ public final class DownCommand extends ProcessCommand {
       }
     }
     return ExitCode.OK;
+  }
+
+  private HomeLock lockAgainstStarts(TrainyardHome home) throws IOException, InterruptedException {
+    Optional<HomeLock> free = HomeLock.tryAcquire(home.launchLock());
+    if (free.isPresent()) {
+      return free.get();
+    }
+    console.errorWriter().println("Waiting for another command that starts or stops Trainyard ...");
+    return HomeLock.againstStarts(home);
   }
 
   private void purge(TrainyardHome home) throws IOException {
@@ -126,7 +136,7 @@ public final class DownCommand extends ProcessCommand {
         Files.exists(LocalClusterFolder.of(home, Topology.embedded()).startedProcessesFile());
     String what = joined ? "this computer's workers" : LocalClusterStatusPrinter.name(embedded);
     console.print("Stopping " + what + " ...");
-    end.shutDown();
+    end.shutDown(console.errorWriter()::println);
     cleanUp(home);
     console.print(
         joined

@@ -21,6 +21,7 @@ import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.localcluster.mode.HomeMode;
 import io.trainyard.localcluster.port.RequestedPorts;
+import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -170,7 +171,7 @@ public final class LocalClusterAccess implements ClusterAccess {
                   service ->
                       service.kind() == ServiceKind.WORKER
                           && service.restarts() > 1
-                          && service.why() != null)
+                          && service.state() == ServiceStatus.State.RESTARTING)
               .findFirst()
               .map(
                   service ->

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param name unique within the cluster
  * @param pid the process id; absent if the process does not run
  * @param address where clients connect
- * @param why the reason for the last exit, while the state is RESTARTING
+ * @param why the reason for the last exit, while the state is RESTARTING; while it is STOPPING,
+ *     what the process still does
  * @param exitCode of the last process, while the state is RESTARTING; null if it could not start or
  *     hung while it started
  */

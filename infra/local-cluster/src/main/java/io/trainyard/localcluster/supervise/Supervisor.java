@@ -3,10 +3,13 @@ package io.trainyard.localcluster.supervise;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.ServiceEndpoints;
 import io.trainyard.localcluster.ServiceKind;
+import io.trainyard.localcluster.install.ClassDataSharing;
+import io.trainyard.localcluster.process.LaunchSpec;
 import io.trainyard.localcluster.process.ServiceProcess;
 import io.trainyard.localcluster.supervise.ServiceState.Down;
 import io.trainyard.localcluster.supervise.ServiceState.Restarting;
 import io.trainyard.localcluster.supervise.ServiceState.Starting;
+import io.trainyard.localcluster.supervise.ServiceState.Stopping;
 import io.trainyard.localcluster.supervise.ServiceState.Up;
 import io.trainyard.localcluster.supervise.ServiceState.Waiting;
 import java.nio.file.Path;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the services of the local cluster running. Starts the data services first and the nodes
@@ -220,9 +224,23 @@ final class Supervisor {
         pid,
         String.valueOf(addresses.get(supervised.service().name())),
         state.reported(),
-        state instanceof Restarting restarting ? restarting.why() : null,
+        why(supervised),
         supervised.restarts(),
         state instanceof Restarting restarting ? restarting.exitCode() : null);
+  }
+
+  private static @Nullable String why(SupervisedService service) {
+    if (!(service.state() instanceof Stopping)) {
+      return service.state() instanceof Restarting restarting ? restarting.why() : null;
+    }
+    LaunchSpec spec = service.launchSpec();
+    String work =
+        ClassDataSharing.isWrittenBy(spec.command())
+            ? "writes a class archive, once, so that it starts faster"
+            : service.service().kind() == ServiceKind.WORKER
+                ? "saves a checkpoint of any run that it trains"
+                : "shuts down";
+    return "%s (at most %d s)".formatted(work, spec.shutdownTimeout().toSeconds());
   }
 
   /** A cluster also works without other computers, and the embedded mode without a worker. */

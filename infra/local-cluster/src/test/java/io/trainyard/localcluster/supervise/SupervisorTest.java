@@ -126,6 +126,9 @@ class SupervisorTest extends SupervisorFixture {
     ticks(1);
     assertThat(child("master-1").isAlive()).isFalse();
     assertThat(child("kafka-1").isAlive()).isTrue();
+    assertThat(status("worker-1").why())
+        .startsWith("saves a checkpoint")
+        .endsWith("(at most " + SHUTDOWN_TIMEOUT.toSeconds() + " s)");
     clock.move(SHUTDOWN_TIMEOUT);
     ticks(3);
 
