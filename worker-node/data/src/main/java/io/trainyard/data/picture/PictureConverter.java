@@ -29,8 +29,33 @@ record PictureConverter(ItemShape shape, PicturePreparation trained, Invert inve
       return decode(file, DRAWING, this::asDrawing);
     }
     PredictionItem whole = decode(file, trained.fit(), this::asTrained);
+    if (stays(whole)) {
+      return whole;
+    }
+    PredictionItem negative = inverted(whole);
+    if (invert == Invert.AUTO && fit == Fit.AUTO && isTypicalGrey(negative)) {
+      return negative;
+    }
     // A drawing is decoded in its own way: white strokes on nothing get a dark background.
-    return stays(whole) ? whole : decode(file, DRAWING, this::cutOut).orElse(whole);
+    return decode(file, DRAWING, this::cutOut).orElse(whole);
+  }
+
+  private boolean isTypicalGrey(PredictionItem made) {
+    PictureStyle style = trained.style();
+    ItemLook look = ItemLook.of(made.item(), shape);
+    return style != null
+        && shape.pictureChannels() == 1
+        && look.has(style)
+        && look.isTypicalOf(style);
+  }
+
+  private static PredictionItem inverted(PredictionItem whole) {
+    byte[] item = new byte[whole.item().length];
+    for (int i = 0; i < item.length; i++) {
+      item[i] = (byte) ~whole.item()[i];
+    }
+    return new PredictionItem(
+        item, new PictureUse(whole.use().width(), whole.use().height(), true, false));
   }
 
   private <T> T decode(byte[] file, PicturePreparation.Fit as, Function<DecodedPicture, T> reduce)
@@ -43,10 +68,8 @@ record PictureConverter(ItemShape shape, PicturePreparation trained, Invert inve
     PictureSize size = new PictureSize(shape.length(0), shape.length(1));
     RgbPixels fitted = PictureScaling.fit(trained.fit(), size, picture.pixels());
     byte[] item = shape.pictureChannels() == 1 ? fitted.grey() : fitted.rgb().clone();
-    for (int i = 0; invert == Invert.YES && i < item.length; i++) {
-      item[i] = (byte) ~item[i];
-    }
-    return new PredictionItem(item, use(picture, invert == Invert.YES));
+    PredictionItem whole = new PredictionItem(item, use(picture, false));
+    return invert == Invert.YES ? inverted(whole) : whole;
   }
 
   private PredictionItem asDrawing(DecodedPicture picture) {
@@ -74,8 +97,9 @@ record PictureConverter(ItemShape shape, PicturePreparation trained, Invert inve
     if (style == null) {
       return trained.fit() != DRAWING || itemSize;
     }
-    // Lines in a picture of a size that the dataset never had come from elsewhere.
-    return (itemSize || style.resized() || style.ink().stroke() == null) && hasStyle(whole);
+    ItemLook look = ItemLook.of(whole.item(), shape);
+    // The ranges include outliers, which only a picture of the dataset's sizes can be one of.
+    return look.has(style) && (itemSize || style.resized() || look.isTypicalOf(style));
   }
 
   private boolean hasStyle(PredictionItem made) {

@@ -71,7 +71,12 @@ record InkFinder(PictureStyle.Ink style) {
         denoised(Planes.reduced(ChannelPixels.grey(picture), MAX_SIDE_FOR_OBJECTS));
     Optional<FoundInk> lighter = new PaperRemoval(plane, true, style).find();
     Optional<FoundInk> darker = new PaperRemoval(plane, false, style).find();
-    return isLight(weight(lighter) / weight(darker), invert)
+    // The gaps in a sandal can outweigh its straps, but are no darker than the paper.
+    float paper = plane.borderMedian();
+    double above = plane.brightest() - paper;
+    double below = plane.inverted().brightest() - (ChannelPixels.WHITE - paper);
+    boolean oneSided = Math.max(above, below) > HOLE_RATIO * Math.min(above, below);
+    return isLight(oneSided ? above / below : weight(lighter) / weight(darker), invert)
         .flatMap(light -> light ? lighter : darker);
   }
 

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public record InkPlacement(PictureStyle style, ItemShape shape, boolean insists) {
   /** Lines below this fraction of the style's width are widened. */
-  private static final double THIN = 0.8;
+  static final double THIN = 0.8;
 
   /** Lines are widened in a drawing of at least so many pixels, so that the result is smooth. */
   private static final int WIDENED_SIDE = 160;

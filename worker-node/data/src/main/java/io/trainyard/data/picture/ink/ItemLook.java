@@ -105,6 +105,22 @@ public record ItemLook(
         && figure(light).map(figure -> fits(figure, style)).orElse(true);
   }
 
+  /** Returns whether its ink has the size, place and stroke that cutting it out would give it. */
+  public boolean isTypicalOf(PictureStyle style) {
+    PictureStyle.Place place = style.place();
+    Measure stroke = style.ink().stroke();
+    return figure(style.ink().light())
+        .filter(ink -> isTypical(place.size(), ink.size()))
+        .filter(ink -> isTypical(place.x(), place.byMass() ? ink.massX() : ink.boxX()))
+        .filter(ink -> isTypical(place.y(), place.byMass() ? ink.massY() : ink.boxY()))
+        .filter(ink -> stroke == null || ink.stroke() >= InkPlacement.THIN * stroke.typical())
+        .isPresent();
+  }
+
+  private static boolean isTypical(Measure measure, double value) {
+    return measure.meaningful() || Math.abs(value - measure.typical()) <= PLACE_MARGIN;
+  }
+
   private static boolean fits(Figure figure, PictureStyle style) {
     PictureStyle.Place place = style.place();
     Measure stroke = style.ink().stroke();

@@ -35,6 +35,16 @@ record PaperRemoval(ChannelPixels picture, boolean light, PictureStyle.Ink style
 
   private static final double MAX_BUSY_SHARE = 0.2;
 
+  /** Returns whether a search for lines would take a part of this ink for paper. */
+  static boolean hasAreas(ChannelPixels ink) {
+    ChannelPixels wide = Planes.opened(ink, lineRadius(ink), /* continued= */ false);
+    return wide.brightest() >= InkShape.THRESHOLD * WHITE;
+  }
+
+  private static int lineRadius(ChannelPixels plane) {
+    return (int) Math.ceil(LINE_RADIUS * Math.max(plane.width(), plane.height()));
+  }
+
   Optional<FoundInk> find() {
     Optional<FoundInk> found = find(/* continued= */ true, 0);
     if (style.stroke() == null || found.filter(ink -> !ink.crossesPicture()).isPresent()) {
@@ -50,7 +60,7 @@ record PaperRemoval(ChannelPixels picture, boolean light, PictureStyle.Ink style
   private Optional<FoundInk> find(boolean continued, float faintest) {
     ChannelPixels shown = light ? picture : picture.inverted();
     int side = Math.max(shown.width(), shown.height());
-    int radius = style.stroke() == null ? side : (int) Math.ceil(LINE_RADIUS * side);
+    int radius = style.stroke() == null ? side : lineRadius(shown);
     ChannelPixels paper = Planes.opened(shown, radius, continued);
     float darkest = Planes.quantile(paper, 0, WHITE, 0);
     boolean shaded = paper.brightest() - darkest > VISIBLE_SHADE;

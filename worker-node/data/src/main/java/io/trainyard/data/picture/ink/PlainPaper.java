@@ -18,11 +18,13 @@ import java.util.stream.IntStream;
  *
  * @param light whether the ink on it is lighter
  * @param framed whether some pictures have a frame around their ink
+ * @param solid whether some pictures have areas of ink that are too wide to be found as lines
  */
-record PlainPaper(List<Integer> colour, boolean light, boolean framed) {
+record PlainPaper(List<Integer> colour, boolean light, boolean framed, boolean solid) {
   private static final int SAMPLES = 100;
   private static final double MIN_SHARE = 0.9;
   private static final double MIN_FRAMED_SHARE = 0.05;
+  private static final double MIN_SOLID_SHARE = 0.25;
 
   /** An object that fills the picture covers a part of the border. */
   private static final double MIN_EVENNESS = 0.5;
@@ -34,7 +36,12 @@ record PlainPaper(List<Integer> colour, boolean light, boolean framed) {
   private static final double ONE_SIDED = 3;
 
   private record Sample(
-      List<Float> colour, double paper, boolean plain, boolean light, boolean framed) {}
+      List<Float> colour,
+      double paper,
+      boolean plain,
+      boolean light,
+      boolean framed,
+      boolean solid) {}
 
   static Optional<PlainPaper> of(IndexedItems items) throws IOException {
     InterleavedOrder order = new InterleavedOrder(items.items());
@@ -57,7 +64,13 @@ record PlainPaper(List<Integer> colour, boolean light, boolean framed) {
             .mapToObj(channel -> (int) median(alike, sample -> sample.colour().get(channel)))
             .toList();
     long framed = alike.stream().filter(Sample::framed).count();
-    return Optional.of(new PlainPaper(colour, light, framed >= MIN_FRAMED_SHARE * alike.size()));
+    long solid = alike.stream().filter(Sample::solid).count();
+    return Optional.of(
+        new PlainPaper(
+            colour,
+            light,
+            framed >= MIN_FRAMED_SHARE * alike.size(),
+            solid >= MIN_SOLID_SHARE * alike.size()));
   }
 
   static byte[] read(IndexedItems items, long index) throws IOException {
@@ -73,11 +86,13 @@ record PlainPaper(List<Integer> colour, boolean light, boolean framed) {
         look.evenness() >= MIN_EVENNESS
             && look.contrast(light) >= Math.max(MIN_CONTRAST, ONE_SIDED * look.contrast(!light));
     if (!plain) {
-      return new Sample(List.of(), look.paper(), false, light, false);
+      return new Sample(List.of(), look.paper(), false, light, false, false);
     }
-    InkParts parts = new InkParts(look.ink(light));
+    ChannelPixels ink = look.ink(light);
+    InkParts parts = new InkParts(ink);
     boolean framed = parts.all().stream().anyMatch(parts::isFrame);
-    return new Sample(colour(item, shape, look), look.paper(), true, light, framed);
+    return new Sample(
+        colour(item, shape, look), look.paper(), true, light, framed, PaperRemoval.hasAreas(ink));
   }
 
   private static List<Float> colour(byte[] item, ItemShape shape, ItemLook look) {

@@ -132,7 +132,8 @@ public final class StyleMeasurement {
   }
 
   private PictureStyle style(boolean resized) {
-    boolean lines = median(Property.STROKE_BY_SIZE).typical() <= MAX_LINE_WIDTH;
+    // The pattern of an object lengthens its outline, so its mean width can be that of a line.
+    boolean lines = !paper.solid() && median(Property.STROKE_BY_SIZE).typical() <= MAX_LINE_WIDTH;
     Measure stroke = lines ? of(Property.STROKE).measure(0.25) : null;
     boolean byMass =
         of(Property.MASS_X).spread() + of(Property.MASS_Y).spread()

@@ -77,6 +77,15 @@ final class Sketch {
     return this;
   }
 
+  Sketch inverted() {
+    for (int y = 0; y < image.getHeight(); y++) {
+      for (int x = 0; x < image.getWidth(); x++) {
+        image.setRGB(x, y, image.getRGB(x, y) ^ 0xFFFFFF);
+      }
+    }
+    return this;
+  }
+
   Sketch grainy(double share) {
     Random random = new Random(1);
     return lit((x, y) -> 1 + share * random.nextGaussian());

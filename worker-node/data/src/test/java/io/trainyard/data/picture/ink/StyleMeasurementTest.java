@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.UploadOptions;
+import io.trainyard.contract.dataset.picture.PictureStyle;
 import io.trainyard.contract.model.PictureUse;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
@@ -73,6 +74,57 @@ class StyleMeasurementTest {
             .lit((x, y) -> 1 - x / 900);
 
     assertThat(trained.likeness(photo, clothes.apply(0))).isGreaterThan(0.95);
+  }
+
+  /** Its pattern gives it the mean width of a line. One is an outlier, which widens the ranges. */
+  private static Sketch stripedShirt(int number, int zoom, Color paper) {
+    int side = 28 * zoom;
+    Sketch sketch = new Sketch(side, side, BLACK);
+    sketch.fill(at(SHIRT, side / 2.0, side / 2.0, number == 3 ? side / 4.0 : side), WHITE);
+    int period = 4 + number % 2 * 2;
+    sketch.lit((x, y) -> (int) y / zoom % period < 2 ? 0.3 : 1);
+    return paper.equals(WHITE) ? sketch.inverted() : sketch;
+  }
+
+  @Test
+  void theSameObjectAtAnotherSizeOrInvertedGivesTheSameItem() throws IOException {
+    Trained trained = train(i -> stripedShirt(i, 1, BLACK));
+    PictureStyle style = Objects.requireNonNull(trained.preparation().style());
+    Sketch own = stripedShirt(0, 1, BLACK);
+
+    assertThat(style.ink().stroke()).isNull();
+    for (Color paper : List.of(BLACK, WHITE)) {
+      Sketch larger = stripedShirt(0, 2, paper);
+      assertThat(trained.ask(larger).use())
+          .isEqualTo(new PictureUse(56, 56, paper.equals(WHITE), false));
+      assertThat(trained.likeness(larger, own)).isGreaterThan(0.97);
+    }
+  }
+
+  @Test
+  void anObjectAsSmallAsAnOutlierStillGetsTheTypicalSize() throws IOException {
+    Trained trained = train(i -> stripedShirt(i, 1, BLACK));
+    Sketch far = new Sketch(112, 112, BLACK).fill(at(SHIRT, 56, 56, 56), WHITE);
+    Sketch near = new Sketch(28, 28, BLACK).fill(at(SHIRT, 14, 14, 28), WHITE);
+
+    assertThat(trained.likeness(far, near)).isGreaterThan(0.95);
+  }
+
+  @Test
+  void theGapsOfAnObjectAreNotTakenForIt() throws IOException {
+    Trained trained = train(i -> stripedShirt(i, 1, BLACK));
+    Sketch hollow = new Sketch(200, 150, BLACK).draw(at(RING, 80, 70, 90), WHITE, 5);
+
+    assertThat(trained.ask(hollow).use().inverted()).isFalse();
+  }
+
+  @Test
+  void thickLinesThatFillTheFrameStayLines() throws IOException {
+    Trained trained =
+        train(
+            i -> new Sketch(28, 28, BLACK).draw(at(i % 2 == 0 ? ZED : RING, 14, 14, 24), WHITE, 4));
+
+    assertThat(Objects.requireNonNull(trained.preparation().style()).ink().stroke()).isNotNull();
   }
 
   @Test

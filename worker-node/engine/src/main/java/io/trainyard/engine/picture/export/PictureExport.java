@@ -117,6 +117,7 @@ public record PictureExport(
     Stream<Measure> imposed = Stream.of(place.size(), place.x(), place.y(), ink.contrast());
     return Templates.beside(PictureExport.class)
         .with("cuts", imposed.noneMatch(Measure::meaningful))
+        .with("fills", stroke == null && place.size().typical() == 1)
         .with("lightInk", ink.light())
         .with("paper", style.paper().colour().get(0))
         .with("contrast", Math.round(ink.contrast().typical() * (ink.light() ? WHITE : -WHITE)))
