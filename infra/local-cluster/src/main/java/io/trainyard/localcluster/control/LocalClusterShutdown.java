@@ -56,9 +56,7 @@ public final class LocalClusterShutdown {
     shutDown(sentence -> {});
   }
 
-  /**
-   * Shuts down in the same way, and tells the listener once about each thing that takes long.
-   */
+  /** Shuts down in the same way, and tells the listener once about each thing that takes long. */
   public void shutDown(Consumer<String> waits) throws IOException, InterruptedException {
     requestShutdown();
     if (process.isPresent() && !awaitExit(process.get(), waits)) {

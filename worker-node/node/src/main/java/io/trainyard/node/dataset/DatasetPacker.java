@@ -50,6 +50,15 @@ public final class DatasetPacker {
       return chunks().mapToLong(BlobRecord::storedBytes).sum();
     }
 
+    /** The stored bytes of the blobs that the other dataset does not have. */
+    public long bytesBeyond(DatasetManifest other) {
+      Set<String> counted = new HashSet<>(other.blobs());
+      return chunks()
+          .filter(blob -> counted.add(blob.id()))
+          .mapToLong(BlobRecord::storedBytes)
+          .sum();
+    }
+
     boolean underReplicated() {
       return blobs.stream().anyMatch(BlobRecord::underReplicated);
     }

@@ -236,7 +236,7 @@ public final class DatasetPublisher {
             manifest.items(),
             manifest.classes()),
         TagLabel.of(manifest.preparation()),
-        manifest.version() == null ? null : manifest.version().info(),
+        manifest.version() == null ? null : manifest.version().info().adding(details.addedBytes()),
         /* allowedChanges= */ null,
         manifest.submittedBy(),
         BoxLabel.of(manifest.preparation()));

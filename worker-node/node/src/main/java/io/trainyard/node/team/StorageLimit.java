@@ -2,6 +2,7 @@ package io.trainyard.node.team;
 
 import io.trainyard.contract.cluster.ClusterEvent;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.VersionInfo;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.RunResult;
@@ -10,6 +11,7 @@ import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Role;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,16 +66,31 @@ public record StorageLimit(
     }
   }
 
-  /** The versions of a dataset share most of their chunks, so only the largest one counts. */
   private long usedBytes(Person person, Stream<DatasetView> all) {
-    Map<String, Long> largest =
+    Map<String, List<DatasetView>> versions =
         all.filter(view -> person.owns(view.submittedBy()))
-            .collect(Collectors.toMap(DatasetView::name, DatasetView::storedBytes, Math::max));
-    return largest.values().stream().mapToLong(Long::longValue).sum()
+            .sorted(Comparator.comparingInt(DatasetView::versionNumber))
+            .collect(Collectors.groupingBy(DatasetView::name));
+    return versions.values().stream().mapToLong(StorageLimit::bytesOfVersions).sum()
         + registry.get().runs().values().stream()
             .filter(run -> person.owns(run.spec().submittedBy()))
             .mapToLong(StorageLimit::bytesOf)
             .sum();
+  }
+
+  /**
+   * Versions share chunks, so each counts with what it adds. Of those that do not say so, only the
+   * largest counts: they were accepted by that rule, and an upgrade must not exceed a limit.
+   */
+  static long bytesOfVersions(List<DatasetView> oldestFirst) {
+    long used = 0;
+    long largest = 0;
+    for (DatasetView view : oldestFirst) {
+      long added = Optional.ofNullable(view.version()).map(VersionInfo::addedBytes).orElse(0L);
+      used += Math.max(added, view.storedBytes() - largest);
+      largest = Math.max(largest, view.storedBytes());
+    }
+    return used;
   }
 
   private static long bytesOf(Run run) {

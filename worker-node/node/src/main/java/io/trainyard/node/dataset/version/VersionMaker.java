@@ -100,7 +100,10 @@ public record VersionMaker(
           new Made(
               packed,
               new DatasetDetails(
-                  parent.source(), warnings, List.copyOf(layout.classItems().values())),
+                  parent.source(),
+                  warnings,
+                  List.copyOf(layout.classItems().values()),
+                  packed.bytesBeyond(plan.parent().manifest())),
               notes));
     }
   }

@@ -91,6 +91,17 @@ class DatasetVersionsIT extends DatasetsServiceFixture {
   }
 
   @Test
+  void aVersionSaysWhatItAddsToTheStore() throws IOException {
+    List<DatasetView> all = threeVersions();
+    DatasetView last = all.get(2);
+
+    // Its validation and test items are unchanged.
+    assertThat(Objects.requireNonNull(last.version()).addedBytes())
+        .isPositive()
+        .isLessThan(last.storedBytes());
+  }
+
+  @Test
   void removesTheEndsOrAll() throws IOException {
     threeVersions();
 
