@@ -11,6 +11,7 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.StatePill;
 import io.trainyard.desktop.page.Page;
+import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.theme.StyleSheets;
 import java.util.List;
 import java.util.function.Consumer;
@@ -33,6 +34,7 @@ public final class SearchPage extends Page {
   private final SearchDetailsView details;
   private final StatePill state = new StatePill();
   private final Label problem = LabelFactory.wrapped("", "warning-text");
+  private final Label notes = LabelFactory.optional("warning-text", "search-problem");
   private final Label owner = LabelFactory.muted("");
   private final Button pause;
   private final Button resume;
@@ -107,6 +109,7 @@ public final class SearchPage extends Page {
     setTitle(texts.get("search.new"));
     form.open();
     owner.setText("");
+    notes.setText("");
     showActions();
     replaceContent(form);
   }
@@ -118,6 +121,7 @@ public final class SearchPage extends Page {
     setTitle(SearchTexts.name(now));
     RowColumns.State shown = searchTexts.state(now);
     state.show(shown.tone(), shown.word());
+    notes.setText(ReasonTexts.notes(texts, now.choice()));
     submittedBy = now.submittedBy();
     owner.setText(context.access().byline(submittedBy));
     if (!context.snapshot().me().mayChange(submittedBy)) {
@@ -141,7 +145,7 @@ public final class SearchPage extends Page {
   private void replaceContent(Node content) {
     if (!node.getChildren().contains(content)) {
       VBox.setVgrow(content, Priority.ALWAYS);
-      node.getChildren().setAll(problem, content);
+      node.getChildren().setAll(problem, notes, content);
       if (node.getScene() != null) {
         // Without it, the content of a new scroll pane is not in the window yet.
         node.applyCss();

@@ -2,11 +2,16 @@ package io.trainyard.desktop.page.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.facts.SettingNote;
+import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchState;
+import io.trainyard.contract.search.SearchView;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.page.FakeWindow;
@@ -134,6 +139,15 @@ class SearchPageTest {
     assertThat(finished).contains("first-best");
     assertThat(WindowThread.get(() -> button("#copy-command").getParent().isVisible())).isTrue();
     assertThat(WindowThread.get(() -> button("#pause-search").isVisible())).isFalse();
+  }
+
+  @Test
+  void showsThatASettingHasNoEffect() throws Exception {
+    var choice = ModelChoice.of(List.of(SettingNote.IDLE_ADAMW.reason()));
+    var search = (ObjectNode) Json.tree(Json.bytes(api.searches.get(0)));
+    api.searches.set(0, Json.read(Json.bytes(search.putPOJO("choice", choice)), SearchView.class));
+
+    assertThat(WindowThread.get(() -> openSearch(0))).contains(choice.reason());
   }
 
   @Test
