@@ -64,7 +64,7 @@ class FindingTextsTest {
       case DEAD_UNITS ->
           of("Iteration 7 waren in der Schicht relu2 94 % der Einheiten tot", "relu2", 94, 1, 7);
       case BATCH_TOO_SMALL -> of("Batchgröße 2 ist zu klein", 2);
-      case EXTREME_SETTING -> of("Die Drehung von 180 Grad ist extrem", 2, 180.0);
+      case EXTREME_SETTING -> of("Das Drehen mit 180 Grad ist extrem", 2, 180.0);
       case MIRRORING_HARMS -> of("von „left“ aus wie die von „right“", 1, "left", "right");
       case VANISHING_GRADIENTS ->
           of(

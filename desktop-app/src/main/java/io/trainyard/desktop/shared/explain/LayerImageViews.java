@@ -22,6 +22,7 @@ import javafx.scene.paint.Color;
 record LayerImageViews(Translations texts) {
   private static final int TILE = 40;
   private static final int FILTER_TILE = 96;
+  private static final int FILTER_GAP = 14;
   private static final int UNIT = 8;
   private static final int UNITS_OF_STRIP = 16;
 
@@ -54,7 +55,8 @@ record LayerImageViews(Translations texts) {
     String key =
         "explain.count." + (counted.equals("channels") && hasUnits(layer) ? "units" : counted);
     String count = texts.get(key, layer.total());
-    FlowPane tiles = new FlowPane(3, 3, images.map(ImageView::new).toArray(Node[]::new));
+    int gap = counted.equals("filters") ? FILTER_GAP : 3;
+    FlowPane tiles = new FlowPane(gap, gap, images.map(ImageView::new).toArray(Node[]::new));
     Label size =
         LabelFactory.caption(
             shown < layer.total() ? texts.get("explain.count.first", count, shown) : count);

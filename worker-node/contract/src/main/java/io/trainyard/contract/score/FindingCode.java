@@ -134,8 +134,9 @@ public enum FindingCode {
   /** Batch norm has too few items for its statistics (the batch size). */
   BATCH_TOO_SMALL,
   /**
-   * A setting is so high that the network cannot learn (0 for dropout, 1 for weight decay, 2 to 5
-   * for rotation, shift, zoom and brightness, or 6 for warmup epochs; its value).
+   * A setting is so extreme that the network cannot learn (0 for dropout, 1 for weight decay, 2 to
+   * 5 for rotation, shift, zoom and brightness, 6 for warmup epochs, or 7 for the clip norm; its
+   * value).
    */
   EXTREME_SETTING,
   /** Mirroring changes labels (1 if it turns one class into another or else 0, these classes). */

@@ -84,9 +84,11 @@ record Causes(
   }
 
   private Optional<Finding> rateTooLow(Optional<Figure> step) {
-    // A long run makes up for a low rate, so that a high loss then comes from the data.
+    // A long run makes up for a low rate, so that a high loss then comes from the data. In a run of
+    // half the usual length, twice that rate is as bad.
     boolean low =
-        UNUSUAL_RATE * rate <= usual.learningRate() && 2 * length * rate <= usual.learningRate();
+        2 * length * rate <= usual.learningRate()
+            && UNUSUAL_RATE * rate * Math.max(0.5, Math.min(1, length)) <= usual.learningRate();
     if (!low || scale.unlearned(loss) < PARTLY_LEARNED) {
       return Optional.empty();
     }

@@ -2,6 +2,7 @@ package io.trainyard.engine.diagnosis;
 
 import static io.trainyard.contract.run.HyperparameterCatalog.BATCH_SIZE;
 import static io.trainyard.contract.run.HyperparameterCatalog.BRIGHTNESS;
+import static io.trainyard.contract.run.HyperparameterCatalog.CLIP_NORM;
 import static io.trainyard.contract.run.HyperparameterCatalog.DROPOUT;
 import static io.trainyard.contract.run.HyperparameterCatalog.MIRROR;
 import static io.trainyard.contract.run.HyperparameterCatalog.OPTIMIZER;
@@ -45,17 +46,21 @@ record ExtremeSettings(TrainingJob job, Hyperparameters usual) {
   private static final double EXTREME_SHIFT_OR_ZOOM = 0.3;
   private static final double EXTREME_BRIGHTNESS = 0.5;
 
+  /** Only SGD takes smaller steps after clipping, from this norm down. */
+  private static final double EXTREME_CLIP_NORM = 0.01;
+
   private static final int MIRRORED_PICTURES = 1000;
 
   /** The order is that of the words in the finding. */
   private static final List<HyperparameterDefinition<Double>> NAMED =
-      List.of(DROPOUT, WEIGHT_DECAY, ROTATION, SHIFT, ZOOM, BRIGHTNESS, WARMUP_EPOCHS);
+      List.of(DROPOUT, WEIGHT_DECAY, ROTATION, SHIFT, ZOOM, BRIGHTNESS, WARMUP_EPOCHS, CLIP_NORM);
 
   List<Finding> list() {
     boolean coupled = List.of("adam", "sgd").contains(own(OPTIMIZER));
     return Stream.of(
             tinyBatch(),
             dropoutLayers(),
+            tightClipping(),
             from(EXTREME_DROPOUT, DROPOUT),
             from(coupled ? EXTREME_COUPLED_DECAY : EXTREME_DECOUPLED_DECAY, WEIGHT_DECAY),
             from(EXTREME_ROTATION, ROTATION),
@@ -84,6 +89,13 @@ record ExtremeSettings(TrainingJob job, Hyperparameters usual) {
         ? Optional.of(
             FindingCode.EXTREME_SETTING.with(remedy, NAMED.indexOf(setting), own(setting)))
         : Optional.empty();
+  }
+
+  private Optional<Finding> tightClipping() {
+    Remedy remedy = Remedy.cloneWith(Map.of(CLIP_NORM.key(), 0.0));
+    return Optional.of(own(CLIP_NORM))
+        .filter(norm -> norm > 0 && norm <= EXTREME_CLIP_NORM && own(OPTIMIZER).equals("sgd"))
+        .map(norm -> FindingCode.EXTREME_SETTING.with(remedy, NAMED.indexOf(CLIP_NORM), norm));
   }
 
   private Optional<Finding> dropoutLayers() {

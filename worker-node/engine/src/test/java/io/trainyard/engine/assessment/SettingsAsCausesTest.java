@@ -56,7 +56,7 @@ class SettingsAsCausesTest {
           dense 4, relu, dropout 0.9, dense 4, relu, dropout 0.9 | dropout      | 0   | dropout of 0.9
           dense 4, relu, dense 4, relu                           | dropout      | 0.9 | dropout of 0.9
           dense 8, tanh, dense 8, tanh                           | weightDecay  | 1   | weight decay of 1
-          dense 8, tanh                                          | warmupEpochs | 100 | warmup of 100 epochs
+          dense 8, tanh                                          | warmupEpochs | 100 | warm-up of 100 epochs
           """)
   void anExtremeSettingIsNamed(String layers, String key, double value, String named)
       throws IOException {
@@ -65,6 +65,19 @@ class SettingsAsCausesTest {
     assertThat(codes(result)).containsExactly("EXTREME_SETTING");
     assertThat(result.findings().get(0).text()).contains(named);
     assertThat(result.findings().get(0).remedy().cloneRequest()).isPresent();
+  }
+
+  @Test
+  void tightClippingHarmsOnlySgd() throws IOException {
+    assertThat(codes(table.with(Map.of("clipNorm", 0.001)).assess())).isEmpty();
+    assertThat(table.with(Map.of("optimizer", "sgd")).assess().findings().get(0).text())
+        .contains("gradient clipping of 0.001 is extreme");
+  }
+
+  @Test
+  void aShortRunMakesAFifthOfTheUsualRateTooLow() throws IOException {
+    assertThat(codes(table.learning(4, 0.0006).assess())).startsWith("LEARNING_RATE_TOO_LOW");
+    assertThat(codes(table.learning(10, 0.0006).assess())).doesNotContain("LEARNING_RATE_TOO_LOW");
   }
 
   @Test

@@ -71,16 +71,19 @@ public final class FindingBanner extends HBox {
     }
     drawn = content;
     lines.getChildren().clear();
-    for (Finding finding : findings.stream().limit(expanded ? findings.size() : 1).toList()) {
+    // The table of layers marks the evidence of all findings, so its tab shows them all.
+    int shown = expanded || tab.isSelected() ? findings.size() : 1;
+    for (Finding finding : findings.stream().limit(shown).toList()) {
       HBox actions = actions(run, finding);
       if (lines.getChildren().isEmpty()) {
         actions.getChildren().addAll(links(findings.size() - 1));
       }
       lines
           .getChildren()
-          .addAll(
-              LabelFactory.wrapped(new EstimateTexts(texts).finding(finding), "note-text"),
-              actions);
+          .add(LabelFactory.wrapped(new EstimateTexts(texts).finding(finding), "note-text"));
+      if (lines.getChildren().size() == 1 || !finding.remedy().request().isEmpty()) {
+        lines.getChildren().add(actions);
+      }
     }
   }
 
@@ -110,7 +113,7 @@ public final class FindingBanner extends HBox {
 
   private List<Node> links(int more) {
     List<Node> links = new ArrayList<>();
-    if (more > 0) {
+    if (more > 0 && !tab.isSelected()) {
       links.add(
           link(
               expanded ? texts.get("network.fewer") : texts.get("network.more", more),

@@ -144,13 +144,14 @@ class NetworkViewTest {
   }
 
   @Test
-  void showsTheIterationAndTheLayerThatAFindingQuotes() throws Exception {
-    Finding dead = FindingCode.DEAD_UNITS.with(Remedy.none(), "sigmoid3", 94, 1, 940);
-    answer = SigmoidNetwork.of(8, List.of(10L, 940L, 990L), dead);
+  void showsAllFindingsWithWhatTheyQuoteAndEachRemedyOnce() throws Exception {
+    Finding dead = FindingCode.DEAD_UNITS.with(VANISHING.remedy(), "sigmoid3", 94, 1, 940);
+    answer = SigmoidNetwork.of(8, List.of(10L, 940L, 990L), dead, VANISHING);
     open(RunState.RUNNING);
     deliver(SigmoidNetwork.point(1, 1000, null));
 
-    assertThat(texts()).contains("iteration 940", "94 %", "dense3, sigmoid3", "dense4");
+    assertThat(texts()).contains("iteration 940", "94 %", "dense3, sigmoid3", VANISHING.text());
+    assertThat(read(".remedy-clone", Object::toString)).hasSize(1);
 
     deliver(SigmoidNetwork.point(1, 1010, List.of()));
     assertThat(texts()).contains("iteration 1,010", "dense3");
