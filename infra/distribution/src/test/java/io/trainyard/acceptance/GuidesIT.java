@@ -110,6 +110,8 @@ class GuidesIT {
         .replace("R²", "R0")
         // The verdict of a detector words its count of false positives.
         .replaceAll("(?:no|0) false positives?", "0 false positives")
+        // Without any box, it has no precision.
+        .replace(", and the precision is 0 %", "")
         .replaceAll("\\s+", " ")
         .strip();
   }
