@@ -41,7 +41,8 @@ public final class ConfirmationDialogs {
     return isConfirmed(over, plainQuestion(texts, title, text, yes));
   }
 
-  private static boolean isConfirmed(Node over, Alert question) {
+  /** Shows a question over the window of a node, and waits for the answer. */
+  public static boolean isConfirmed(Node over, Alert question) {
     question.initOwner(over.getScene().getWindow());
     return question.showAndWait().filter(ConfirmationDialogs::isYes).isPresent();
   }

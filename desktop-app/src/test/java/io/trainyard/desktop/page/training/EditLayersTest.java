@@ -8,6 +8,7 @@ import io.trainyard.contract.internal.layers.LayerPreset;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SubmitAnswer;
+import io.trainyard.desktop.page.DialogAnswers;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleNetworks;
 import io.trainyard.desktop.page.SampleRuns;
@@ -33,10 +34,13 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import javafx.stage.WindowEvent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
 
@@ -55,8 +59,41 @@ class EditLayersTest {
 
   @AfterEach
   void close() throws Exception {
-    FxToolkit.cleanupStages();
+    WaitForAsyncUtils.asyncFx(() -> List.copyOf(Window.getWindows()).forEach(Window::hide)).get();
     master.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Escape", "Cancel", "title bar"})
+  void asksBeforeItDiscardsEditedLayers(String way) throws Exception {
+    onPage(
+        Language.ENGLISH,
+        page -> {
+          DialogPane editor = edit(page);
+          Window stage = editor.getScene().getWindow();
+          ((TextField) editor.lookup("#layers-text")).setText("dense 7");
+
+          assertThat(DialogAnswers.answer("Keep editing", () -> leave(editor, way)))
+              .contains("Discard the changed layers?");
+          assertThat(stage.isShowing()).isTrue();
+          assertThat(text(editor)).isEqualTo("dense 7");
+
+          assertThat(DialogAnswers.answer("Discard", () -> leave(editor, way))).isNotEmpty();
+          assertThat(stage.isShowing()).isFalse();
+
+          DialogPane unchanged = edit(page);
+          assertThat(text(unchanged)).isEqualTo(SampleNetworks.PLAIN);
+          assertThat(DialogAnswers.answer("Discard", () -> leave(unchanged, way))).isEmpty();
+        });
+  }
+
+  private static void leave(DialogPane editor, String way) {
+    Window stage = editor.getScene().getWindow();
+    switch (way) {
+      case "Escape" -> press(editor, KeyCode.ESCAPE, false, false);
+      case "Cancel" -> ((Button) editor.lookupButton(editor.getButtonTypes().get(1))).fire();
+      default -> stage.fireEvent(new WindowEvent(stage, WindowEvent.WINDOW_CLOSE_REQUEST));
+    }
   }
 
   @Test

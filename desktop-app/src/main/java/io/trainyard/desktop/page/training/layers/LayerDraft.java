@@ -87,8 +87,13 @@ record LayerDraft(List<Row> rows) {
 
   /** Adds a layer below a row and into its block, or a block below that block; first for -1. */
   Edit add(int index, List<Row> added) {
+    return add(index, added, true);
+  }
+
+  /** Without {@code nest}, a layer goes below the block, too. */
+  Edit add(int index, List<Row> added, boolean nest) {
     Row first = added.get(0);
-    if (first.isBlock()) {
+    if (first.isBlock() || !nest) {
       int at = index < 0 ? 0 : end(outer(index));
       return replace(at, at, added, at);
     }

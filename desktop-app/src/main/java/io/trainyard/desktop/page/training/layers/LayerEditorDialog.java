@@ -16,14 +16,16 @@ import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.StyleSheets;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.event.ActionEvent;
+import javafx.event.Event;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.control.Alert;
 import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBar.ButtonData;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.Dialog;
 import javafx.scene.control.DialogPane;
@@ -36,6 +38,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import javafx.stage.WindowEvent;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.material2.Material2AL;
 
@@ -65,7 +68,8 @@ public final class LayerEditorDialog {
     table = new LayerTable(texts, editor);
     parameters = new KeyFigureLabel(texts.get("layers.column.parameters"));
     time = new KeyFigureLabel(texts.get("layers.time"));
-    add = menu("layers-add", "layers.add", editor.addable().stream().map(this::addItem));
+    add = menu("layers-add", "layers.add", Stream.empty());
+    Buttons.fillOnShowing(add, () -> editor.addable().stream().map(this::addItem).toList());
     undo = Buttons.withId("layers-undo", texts.get("change.undo"), editor::undo);
     redo = Buttons.withId("layers-redo", texts.get("layers.redo"), editor::redo);
     reset = Buttons.withId("layers-reset", texts.get("layers.reset"), editor::reset);
@@ -78,8 +82,33 @@ public final class LayerEditorDialog {
   public void show(Node over, Consumer<String> onApply) {
     dialog.initOwner(over.getScene().getWindow());
     applyButton().addEventHandler(ActionEvent.ACTION, event -> onApply.accept(editor.result()));
+    DialogPane pane = dialog.getDialogPane();
+    // Escape presses Cancel. The dialog's own request to close comes too late to keep its window.
+    pane.lookupButton(pane.getButtonTypes().get(1))
+        .addEventFilter(ActionEvent.ACTION, this::confirmClosing);
+    pane.getScene()
+        .getWindow()
+        .addEventFilter(WindowEvent.WINDOW_CLOSE_REQUEST, this::confirmClosing);
     dialog.show();
     add.requestFocus();
+  }
+
+  private void confirmClosing(Event closing) {
+    if (editor.isEdited()) {
+      Alert question =
+          ConfirmationDialogs.question(
+              texts,
+              texts.get("layers.discard"),
+              texts.get("layers.discard.text"),
+              texts.get("layers.discard.yes"));
+      question
+          .getButtonTypes()
+          .set(1, new ButtonType(texts.get("layers.discard.no"), ButtonData.CANCEL_CLOSE));
+      ConfirmationDialogs.preferNo(question);
+      if (!ConfirmationDialogs.isConfirmed(table, question)) {
+        closing.consume();
+      }
+    }
   }
 
   private void build() {
@@ -126,12 +155,15 @@ public final class LayerEditorDialog {
   }
 
   private MenuItem addItem(LayerSpec layer) {
-    return Buttons.menuItem(
-        texts.get("layers.kind." + layer.keyword()),
-        () -> {
-          editor.add(layer);
-          table.focusSelected();
-        });
+    MenuItem item =
+        Buttons.menuItem(
+            texts.get("layers.kind." + layer.keyword()),
+            () -> {
+              editor.add(layer);
+              table.focusSelected();
+            });
+    item.setDisable(editor.withAdded(layer).isEmpty());
+    return item;
   }
 
   private MenuItem presetItem(LayerPreset preset) {
@@ -179,9 +211,10 @@ public final class LayerEditorDialog {
     LocalFormats formats = texts.formats();
     parameters.show(known.map(it -> formats.integer(it.parameters())).orElse(LocalFormats.NONE));
     time.show(
-        known
-            .filter(it -> it.problem() == null)
-            .map(it -> formats.expected(Duration.ofSeconds(it.expectedSeconds())))
+        editor
+            .expectedTime()
+            .filter(any -> !faulty)
+            .map(formats::expected)
             .orElse(LocalFormats.NONE));
   }
 

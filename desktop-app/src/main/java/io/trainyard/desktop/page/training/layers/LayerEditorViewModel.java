@@ -14,6 +14,7 @@ import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.page.training.layers.LayerDraft.Edit;
 import io.trainyard.desktop.shared.network.NetworkPreviews;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -153,7 +154,12 @@ public final class LayerEditorViewModel {
   }
 
   void add(LayerSpec layer) {
-    apply(draft().add(selected(), LayerDraft.parse(layer.text()).rows()), "");
+    withAdded(layer).ifPresent(edit -> apply(edit, ""));
+  }
+
+  /** Empty if the layer fits nowhere, such as a second global pooling. */
+  Optional<Edit> withAdded(LayerSpec layer) {
+    return new LayerPlace(draft(), layer, model == ModelType.LSTM).addBelow(selected());
   }
 
   void duplicate(int index) {
@@ -206,6 +212,11 @@ public final class LayerEditorViewModel {
 
   void reset() {
     defaultDraft().ifPresent(draft -> apply(atEnd(draft), ""));
+  }
+
+  /** Whether the layers or their text differ from those that the editor began with. */
+  boolean isEdited() {
+    return mistyped != null || (!history.isEmpty() && !history.getLast().draft().equals(draft()));
   }
 
   boolean canUndo() {
@@ -288,6 +299,13 @@ public final class LayerEditorViewModel {
   /** The last network that the master has described. */
   Optional<NetworkPreview> lastNetwork() {
     return Optional.ofNullable(network);
+  }
+
+  /** The default network is submitted without layers, and its run then has other defaults. */
+  Optional<Duration> expectedTime() {
+    return (defaultDraft().filter(draft()::equals).isPresent() ? usual.current() : lastNetwork())
+        .filter(known -> known.problem() == null)
+        .map(known -> Duration.ofSeconds(known.expectedSeconds()));
   }
 
   /** The network of the present rows; empty while it is awaited, and if they do not fit. */

@@ -9,12 +9,15 @@ import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.model.LayerView;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleNetworks;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -32,6 +35,23 @@ class LayerEditorViewModelTest {
   @AfterEach
   void close() {
     master.close();
+  }
+
+  @Test
+  void theDefaultNetworkHasTheTimeThatTheFormShows() {
+    LayerEditorViewModel editor = open(ModelType.CNN, Optional.empty());
+    NetworkPreview plain = SampleNetworks.plain();
+    answer.set(
+        new NetworkPreview(ModelType.CNN, null, "", List.of(), plain.table(), 0, 0, 900, null));
+
+    editor.type("dense 7");
+    window.tasks().doAll();
+    assertThat(editor.expectedTime()).hasValue(Duration.ofSeconds(900));
+
+    editor.undo();
+    window.tasks().doAll();
+    assertThat(editor.expectedTime()).hasValue(Duration.ofSeconds(plain.expectedSeconds()));
+    assertThat(editor.isEdited()).isFalse();
   }
 
   @Test
