@@ -133,7 +133,9 @@ class DesktopIT {
     window().write("#name", "by-hand");
     window().click("#start");
 
-    window().awaitTexts(List.of("by-hand", "Succeeded", "Expect about", "Recall"));
+    window().awaitTexts(List.of("by-hand", "Succeeded"));
+    window().click("#run-result");
+    window().awaitTexts(List.of("Expect about", "Recall"));
     window().click("#run-training");
     window().awaitTexts(List.of("Training loss", "1 of 1"));
     window().click("#run-network");

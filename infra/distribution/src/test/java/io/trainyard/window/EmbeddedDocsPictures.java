@@ -110,7 +110,11 @@ class EmbeddedDocsPictures {
           return presets;
         });
     DocsCamera.take(window, "layers", editor, "64×7×7");
-    window.answer("Cancel");
+    window.on(
+        () -> {
+          editor.getScene().getWindow().hide();
+          return editor;
+        });
   }
 
   /** Two pictures lie in the wrong folder, and twelve more have no label. */

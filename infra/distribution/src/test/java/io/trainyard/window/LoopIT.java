@@ -46,7 +46,9 @@ class LoopIT {
         add(window);
         window.click("#train-again");
 
-        window.awaitTexts(List.of("toys-mlp-2", "on new items"));
+        window.awaitTexts(List.of("toys-pretrained-2", "Succeeded"));
+        window.awaitVerdict();
+        window.awaitTexts(List.of("on new items"));
       } finally {
         System.clearProperty(LIB);
       }

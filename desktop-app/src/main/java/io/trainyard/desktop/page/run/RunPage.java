@@ -8,6 +8,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.chart.SharedChartSettings;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
+import io.trainyard.desktop.control.ButtonPlace;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClipboardText;
 import io.trainyard.desktop.control.FileChoosers;
@@ -38,6 +39,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.animation.Timeline;
 import javafx.geometry.Side;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
@@ -137,30 +139,28 @@ public final class RunPage extends Page {
     settingNotes.visibleProperty().bind(settingNotes.managedProperty());
     settingNotes.setMaxWidth(Double.MAX_VALUE);
     VBox.setVgrow(views, Priority.ALWAYS);
-    page.getChildren().addAll(new RateUndoBar(texts, viewModel, commands), settingNotes, views);
+    page.getChildren().addAll(settingNotes, views, new RateUndoBar(texts, viewModel, commands));
     StyleSheets.addTo(page, "chart/chart.css", "page/run/run.css");
   }
 
   private void buildActions() {
-    for (RunCommand command :
-        List.of(
-            RunCommand.PAUSE,
-            RunCommand.RESUME,
-            RunCommand.STEER,
-            RunCommand.CANCEL,
-            RunCommand.RETRY)) {
-      Button button = Buttons.of(texts.of("run.action.", command), () -> execute(command));
-      Nodes.collapseIfHidden(button);
-      buttons.put(command, button);
-    }
     more.setGraphic(new FontIcon(Material2MZ.MORE_HORIZ));
     more.setAccessibleText(texts.get("run.more"));
     more.setTooltip(new Tooltip(texts.get("run.more")));
     more.setId("run-more");
     more.setOnAction(event -> new ContextMenu(moreItems()).show(more, Side.BOTTOM, 0, 4));
+    Node first = place(RunCommand.PAUSE, RunCommand.RESUME, RunCommand.RETRY);
     setBar(
-        List.of(pill, owner), Stream.concat(buttons.values().stream(), Stream.of(more)).toList());
+        List.of(pill, owner),
+        List.of(first, place(RunCommand.STEER), place(RunCommand.CANCEL), more));
     showActions();
+  }
+
+  private Node place(RunCommand... alternatives) {
+    for (RunCommand command : alternatives) {
+      buttons.put(command, Buttons.of(texts.of("run.action.", command), () -> execute(command)));
+    }
+    return new ButtonPlace(Stream.of(alternatives).map(buttons::get).toList());
   }
 
   private MenuItem[] moreItems() {
@@ -193,7 +193,9 @@ public final class RunPage extends Page {
   }
 
   private void showActions() {
-    buttons.forEach((command, button) -> button.setVisible(offers(command)));
+    List<Button> offered =
+        buttons.keySet().stream().filter(this::offers).map(buttons::get).toList();
+    ButtonPlace.offer(actions(), offered, /* keep= */ !shown().isEmpty());
     owner.setText(shown().isEmpty() ? "" : context.access().byline(shown().get(0).submittedBy()));
     Nodes.setShown(owner, !owner.getText().isEmpty());
     more.setDisable(shown().isEmpty());
@@ -318,6 +320,8 @@ public final class RunPage extends Page {
 
   public void showRun(String runId) {
     viewModel.show(runId);
+    // A notification opens the run that has just ended on this page.
+    views.openResult();
   }
 
   @Override

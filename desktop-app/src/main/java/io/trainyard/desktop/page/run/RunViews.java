@@ -3,8 +3,9 @@ package io.trainyard.desktop.page.run;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.CardTabs;
-import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.page.run.network.FindingBanner;
 import io.trainyard.desktop.page.run.network.NetworkView;
 import io.trainyard.desktop.page.run.network.NetworkViewModel;
@@ -21,6 +22,7 @@ import javafx.beans.InvalidationListener;
 import javafx.beans.Observable;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
@@ -31,7 +33,7 @@ import org.kordamp.ikonli.material2.Material2MZ;
 
 /**
  * The tabs of a run's page: its training, its network and its log, and once it has succeeded, its
- * result and its model.
+ * result and its model. Tabs keep their places, and only the user changes the selected one.
  */
 final class RunViews extends VBox implements AutoCloseable {
   private final CardTabs tabs = new CardTabs();
@@ -47,6 +49,7 @@ final class RunViews extends VBox implements AutoCloseable {
   private final NetworkView network;
   private final ModelUseView use;
   private final ToggleButton useTab;
+  private final Button showResult;
 
   RunViews(PageContext context, Node training, Node log, RunFiles files, NetworkViewModel layers) {
     Translations texts = context.texts();
@@ -74,6 +77,10 @@ final class RunViews extends VBox implements AutoCloseable {
                 openTry();
               }
             });
+    showResult = Buttons.small(texts.get("run.showResult"), this::openResult);
+    showResult.setId("run-show-result");
+    showResult.getStyleClass().add("primary");
+    resultTab.selectedProperty().addListener((o, before, now) -> showResult.setVisible(false));
     tabs.getStyleClass().add("view-tabs");
     views.setMinSize(0, 0);
     views.setAlignment(Pos.TOP_LEFT);
@@ -81,9 +88,10 @@ final class RunViews extends VBox implements AutoCloseable {
     getStyleClass().add("run-column");
     getChildren()
         .addAll(
-            tabs,
-            new FindingBanner(context, layers, networkTab),
+            LabelFactory.line(16, tabs, showResult),
             views,
+            // What comes and goes stands below, where it pushes no button away.
+            new FindingBanner(context, layers, networkTab),
             new ChangeBar(changes, this, /* savesOnly= */ false));
     takeNewItems();
     show(null, null);
@@ -99,10 +107,10 @@ final class RunViews extends VBox implements AutoCloseable {
   }
 
   private void takeNewItems() {
-    Nodes.setShown(addTab, false);
+    addTab.setDisable(true);
     // For a dataset that takes no items, the tab says why.
     InvalidationListener offer =
-        any -> Nodes.setShown(addTab, changes.versions().get().isPresent() || changes.refusesAll());
+        any -> addTab.setDisable(changes.versions().get().isEmpty() && !changes.refusesAll());
     changes.versions().addListener(offer);
     changes.limit().addListener(offer);
     addTab.selectedProperty().addListener((o, before, now) -> newItems.setActive(now));
@@ -134,6 +142,17 @@ final class RunViews extends VBox implements AutoCloseable {
     tryPane.focusInput();
   }
 
+  /** Selects the result, if there is one. */
+  void openResult() {
+    if (!resultTab.isDisable()) {
+      // Otherwise the focus of the hidden view would move on to a button that starts a run.
+      if (isFocusWithin()) {
+        resultTab.requestFocus();
+      }
+      resultTab.setSelected(true);
+    }
+  }
+
   /** A run that has succeeded opens with its result; others with their training. */
   void show(@Nullable RunView before, @Nullable RunView now) {
     boolean done = now != null && now.result() != null;
@@ -141,12 +160,12 @@ final class RunViews extends VBox implements AutoCloseable {
     changes.open(ended.map(RunView::datasetId).orElse(""), ended.map(RunView::runId));
     boolean answers =
         done || (now != null && now.checkpoint() != null && !now.state().isTerminal());
-    Nodes.setShown(useTab, done);
-    Nodes.setShown(resultTab, done);
-    Nodes.setShown(tryTab, answers);
-    boolean tabIsGone =
-        resultTab.isSelected() || useTab.isSelected() || (tryTab.isSelected() && !answers);
-    if (!done && (before == null || tabIsGone)) {
+    useTab.setDisable(!done);
+    resultTab.setDisable(!done);
+    // The user may be typing there when the run fails.
+    tryTab.setDisable(!answers && (before == null || now == null || !tryTab.isSelected()));
+    if (!done && (before == null || now == null)) {
+      showResult.setVisible(false);
       trainingTab.setSelected(true);
     }
     if (now != null && answers) {
@@ -155,11 +174,10 @@ final class RunViews extends VBox implements AutoCloseable {
     if (now != null && done && (before == null || before.result() == null)) {
       result.show(now);
       use.show(now);
-      // Otherwise the focus of the hidden view would move on to a button that starts a run.
-      if (isFocusWithin()) {
-        resultTab.requestFocus();
+      showResult.setVisible(before != null);
+      if (before == null) {
+        openResult();
       }
-      resultTab.setSelected(true);
     }
   }
 }

@@ -5,6 +5,7 @@ import io.trainyard.contract.search.SearchView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
+import io.trainyard.desktop.control.ButtonPlace;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.control.LabelFactory;
@@ -74,10 +75,12 @@ public final class SearchPage extends Page {
   }
 
   private void build() {
-    setBar(List.of(state, owner), List.of(remove, cancel, pause, resume));
+    setBar(
+        List.of(state, owner),
+        List.of(new ButtonPlace(List.of(cancel, remove)), new ButtonPlace(List.of(pause, resume))));
     problem.getStyleClass().add("search-problem");
     StyleSheets.addTo(node, "chart/chart.css", "page/search/search.css");
-    Nodes.collapseIfHidden(state, pause, resume, cancel, remove, problem);
+    Nodes.collapseIfHidden(state, problem);
   }
 
   private void bind() {
@@ -110,7 +113,8 @@ public final class SearchPage extends Page {
     form.open();
     owner.setText("");
     notes.setText("");
-    showActions();
+    state.setVisible(false);
+    ButtonPlace.offer(actions(), List.of(), /* keep= */ false);
     replaceContent(form);
   }
 
@@ -124,22 +128,20 @@ public final class SearchPage extends Page {
     notes.setText(ReasonTexts.notes(texts, now.choice()));
     submittedBy = now.submittedBy();
     owner.setText(context.access().byline(submittedBy));
-    if (!context.snapshot().me().mayChange(submittedBy)) {
-      showActions(state);
-    } else if (now.state() == SearchState.RUNNING) {
-      showActions(state, cancel, pause);
-    } else if (now.state() == SearchState.PAUSED) {
-      showActions(state, cancel, resume);
-    } else {
-      showActions(state, remove);
-    }
+    state.setVisible(true);
+    boolean mayChange = context.snapshot().me().mayChange(submittedBy);
+    ButtonPlace.offer(
+        actions(), mayChange ? commandsFor(now.state()) : List.of(), /* keep= */ mayChange);
     details.show(now);
     replaceContent(details);
   }
 
-  private void showActions(Node... visible) {
-    Stream.of(state, pause, resume, cancel, remove)
-        .forEach(part -> part.setVisible(List.of(visible).contains(part)));
+  private List<Button> commandsFor(SearchState now) {
+    return switch (now) {
+      case RUNNING -> List.of(cancel, pause);
+      case PAUSED -> List.of(cancel, resume);
+      case FINISHED, CANCELLED -> List.of(remove);
+    };
   }
 
   private void replaceContent(Node content) {

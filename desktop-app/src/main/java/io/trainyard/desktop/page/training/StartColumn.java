@@ -49,7 +49,7 @@ final class StartColumn extends VBox {
     problem.setAlignment(Pos.CENTER);
     problem.setId("start-problem");
     // Above the explanation, the buttons are visible in a small window, too.
-    VBox buttons = new VBox(8, start, problem, quick, race);
+    VBox buttons = new VBox(8, start, race, quick, problem);
     TitledCard explanation = new TitledCard(texts.get("training.will"), steps);
     VBox.setVgrow(explanation, Priority.ALWAYS);
     getChildren().addAll(buttons, explanation);

@@ -187,6 +187,7 @@ class RunPageTest {
 
   private Button retry() {
     return page.actions().stream()
+        .flatMap(place -> place.lookupAll("Button").stream())
         .map(Button.class::cast)
         .filter(button -> button.getText().equals("Retry"))
         .findFirst()

@@ -59,7 +59,9 @@ class EditLayersTest {
 
   @AfterEach
   void close() throws Exception {
-    WaitForAsyncUtils.asyncFx(() -> List.copyOf(Window.getWindows()).forEach(Window::hide)).get();
+    // Closing its owner would make an open editor ask its question.
+    WaitForAsyncUtils.asyncFx(() -> List.copyOf(Window.getWindows().filtered(open -> open.getScene().getRoot() instanceof DialogPane)).forEach(Window::hide)).get();
+    FxToolkit.cleanupStages();
     master.close();
   }
 
