@@ -1,5 +1,7 @@
 package io.trainyard.desktop.text;
 
+import io.trainyard.contract.run.RunNames;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.ModelType;
@@ -19,16 +21,17 @@ public record RunTexts(Translations texts) {
 
   /** The name by which every page shows the run. */
   public static String name(RunView run) {
-    return name(run.name(), run.dataset(), run.model(), run.runId());
+    boolean encoder = Encoder.of(run.hyperparameters()).isPresent();
+    return name(run.name(), run.dataset(), RunNames.kind(run.model(), encoder, run.predictsBoxes() != null), run.runId());
   }
 
   /** The given name, or one such as {@code mnist-cnn-df42b9e8}. */
-  public static String name(@Nullable String given, String dataset, ModelType model, String runId) {
+  public static String name(@Nullable String given, String dataset, String kind, String runId) {
     if (given != null) {
       return given;
     }
     String start = DatasetNames.isId(dataset) ? "" : dataset + "-";
-    return start + model.name().toLowerCase(Locale.ROOT) + "-" + shortId(runId);
+    return start + kind + "-" + shortId(runId);
   }
 
   public static String shortId(String id) {

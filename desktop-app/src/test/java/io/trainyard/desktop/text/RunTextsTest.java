@@ -1,5 +1,8 @@
 package io.trainyard.desktop.text;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import io.trainyard.contract.run.RunNames;
+import io.trainyard.contract.internal.text.ModelNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.error.CodedReason;
@@ -23,6 +26,31 @@ class RunTextsTest {
   private static final RunView RUN = SampleRuns.run("a", RunState.RUNNING);
 
   private final RunTexts german = new RunTexts(new Translations(Language.GERMAN));
+
+  @ParameterizedTest
+  @CsvSource({
+    "dinov2-small, dinov2-small, pretrained, about 89.4 MB with the encoder",
+    "whisper-tiny, whisper-tiny, pretrained, about 34.2 MB with the encoder",
+    "chronos-2, chronos-2, pretrained, 1.2 MB",
+    "none, MLP, mlp, 1.2 MB"
+  })
+  void aModelHasTheNameAndTheSizeOfItsEncoder(String encoder, String model, String kind, String size) {
+    RunView run =
+        SampleRuns.run(
+            "a",
+            RunState.SUCCEEDED,
+            json -> {
+              json.put("model", "MLP").put("dataset", "own").remove("name");
+              json.withObject("/hyperparameters").put("encoder", encoder);
+              json.withObject("/result").put("modelBytes", 1_200_000);
+            });
+    ModelNames names = new Translations(Language.ENGLISH).modelNames();
+
+    assertThat(names.of(run)).isEqualTo(model);
+    assertThat(names.size(run)).isEqualTo(size);
+    assertThat(RunTexts.name(run)).isEqualTo("own-" + kind + "-a");
+    assertThat(RunNames.isGenerated("own-" + kind + "-3", run.model())).isTrue();
+  }
 
   @Test
   void translatesTheOutcomeOfAnAttempt() {

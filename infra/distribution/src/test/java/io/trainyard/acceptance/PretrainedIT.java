@@ -41,7 +41,7 @@ class PretrainedIT {
         .contains(
             "Trainyard chose the pretrained encoder dinov2-small",
             "Encoding 40 items takes about",
-            "MLP+dinov2-small on shapes");
+            "dinov2-small on shapes");
     assertThat(succeed("show", "shapes-first").out())
         .contains("Trainyard chose the pretrained encoder");
     assertThat(predicted("shapes-first", drawn.draw(folder.resolve("a.png"), true).toString()))

@@ -45,7 +45,7 @@ class UnreliableHubIT {
       assertThat(waited.out())
           .containsSubsequence(
               "Encoding 40 items",
-              "MLP+dinov2-small on photos",
+              "dinov2-small on photos",
               "the hub is busy; next try in",
               "Expect about")
           .doesNotContain("weaker", "Another run follows", TOKEN);

@@ -1,5 +1,7 @@
 package io.trainyard.desktop.page.datasets;
 
+import io.trainyard.contract.run.Recommendation;
+import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.run.ModelType;
@@ -180,7 +182,7 @@ final class TrainBar extends VBox {
 
   private void showPlan() {
     if (answer != null && entry != null && isVisible()) {
-      model.setText(texts.get("datasets.recommended", name(answer.best().model()), answer.time()));
+      model.setText(texts.get("datasets.recommended", name(answer.best()), answer.time()));
       plan.setText(answer.sentences(entry));
       reason.setText(ReasonTexts.of(texts, answer.best().choice()));
       quickTraining().ifPresent(offer -> quick.setText(offer.title(texts)));
@@ -189,7 +191,7 @@ final class TrainBar extends VBox {
   }
 
   /** Returns the name that the master will give to the run. */
-  private String name(ModelType type) {
+  private String name(Recommendation best) {
     String dataset =
         entry instanceof DatasetEntry.Stored stored
             ? stored.view().name()
@@ -201,8 +203,7 @@ final class TrainBar extends VBox {
                 && staged.upload().preview().boxLabel() != null;
     return RunNames.next(
         dataset,
-        type,
-        boxes,
+ModelOption.of(best.model(), best.hyperparameters()).kind(boxes),
         context.snapshot().runs().stream().map(RunView::name).filter(Objects::nonNull));
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.run;
 
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
@@ -32,8 +33,8 @@ final class TrainCommandLine {
   /** The additional hyperparameters appear only if they may differ from the default. */
   static String of(RunView run) {
     StringBuilder command =
-        new StringBuilder("trainyard train ")
-            .append(run.model().name().toLowerCase(Locale.ROOT))
+        new StringBuilder("trainyard train")
+            .append(isPretrained(run) ? "" : " " + run.model().name().toLowerCase(Locale.ROOT))
             .append(" --dataset ")
             .append(run.datasetId() == null ? run.dataset() : run.datasetId());
     for (HyperparameterDefinition<?> definition : HyperparameterCatalog.all()) {
@@ -46,9 +47,17 @@ final class TrainCommandLine {
     return command.toString();
   }
 
+  /** Then the encoder decides the model type. */
+  private static boolean isPretrained(RunView run) {
+    return Encoder.inFrontOf(run.hyperparameters()).isPresent();
+  }
+
   /** A run records what differs from its model type, but the command starts from the dataset. */
   private static boolean dependsOnDataset(HyperparameterDefinition<?> definition, RunView run) {
     if (TabularRecipe.isUsedBy(run.hyperparameters()) && definition == HyperparameterCatalog.KEEP) {
+      return true;
+    }
+    if (isPretrained(run) && (definition == HyperparameterCatalog.FOLDS || definition == HyperparameterCatalog.ANSWER)) {
       return true;
     }
     if (definition.equals(HyperparameterCatalog.FOLDS)) {

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.runs;
 
+import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record RunFilter(
     @Nullable DisplayedState state,
-    @Nullable ModelType model,
+    @Nullable ModelOption model,
     @Nullable String dataset,
     @Nullable String tag,
     String text,
@@ -29,7 +30,7 @@ record RunFilter(
     return new RunFilter(other, model, dataset, tag, text, archived);
   }
 
-  RunFilter withModel(@Nullable ModelType other) {
+  RunFilter withModel(@Nullable ModelOption other) {
     return new RunFilter(state, other, dataset, tag, text, archived);
   }
 
@@ -51,7 +52,7 @@ record RunFilter(
 
   boolean matches(RunView run, DatasetNames datasets) {
     return (state == null || DisplayedState.of(run) == state)
-        && (model == null || run.model() == model)
+        && (model == null || model.equals(ModelOption.of(run.model(), run.hyperparameters())))
         && (dataset == null || datasets.of(run).equals(dataset))
         && (tag == null || run.tags().contains(tag))
         && run.archived() == archived

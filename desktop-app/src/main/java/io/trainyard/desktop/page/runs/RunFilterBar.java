@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.runs;
 
+import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.control.Buttons;
@@ -46,7 +47,7 @@ final class RunFilterBar extends FlowPane {
                 items(
                     Stream.of(DisplayedState.values()), runTexts::state, v -> filter.withState(v)));
     model =
-        chip(() -> items(Stream.of(ModelType.values()), ModelType::name, v -> filter.withModel(v)));
+        chip(() -> items(ModelOption.all().stream(), v -> v.title(texts), v -> filter.withModel(v)));
     dataset =
         chip(
             () ->
@@ -126,9 +127,9 @@ final class RunFilterBar extends FlowPane {
   private void updateLabels() {
     String any = texts.get("runs.any");
     DisplayedState chosen = filter.state();
-    ModelType kind = filter.model();
+    ModelOption kind = filter.model();
     chip(state, "runs.chip.state", chosen == null ? null : runTexts.state(chosen), any);
-    chip(model, "runs.chip.model", kind == null ? null : kind.name(), any);
+    chip(model, "runs.chip.model", kind == null ? null : kind.title(texts), any);
     chip(dataset, "runs.chip.dataset", filter.dataset(), any);
     chip(tag, "runs.chip.tag", filter.tag(), any);
     archived.setText(texts.get(filter.archived() ? "runs.away" : "runs.current"));

@@ -23,7 +23,7 @@ final class RunSettings {
     List<RunSetting> settings = new ArrayList<>();
     settings.add(
         new RunSetting(
-            "model", texts.get("runs.column.model"), run -> run.model().name(), Object::toString));
+            "model", texts.get("runs.column.model"), texts.modelNames()::of, Object::toString));
     settings.add(
         new RunSetting(
             "dataset",

@@ -244,7 +244,7 @@ final class NewSearchForm extends ScrollPane {
   }
 
   private String name(ModelOption option) {
-    return option.pretrained() ? texts.get("training.pretrained") : option.type().name();
+    return option.title(texts);
   }
 
   private Optional<String> error(Optional<Fault> typed, String field) {

@@ -27,7 +27,7 @@ record SearchTexts(Translations texts) {
 
   /** Returns the given name, or one such as {@code mnist-cnn-df42b9e8}. */
   static String name(SearchView search) {
-    return RunTexts.name(search.name(), search.dataset(), search.model(), search.searchId());
+    return RunTexts.name(search.name(), search.dataset(), "search", search.searchId());
   }
 
   State state(SearchView search) {

@@ -59,7 +59,7 @@ final class ModelTypeCard extends VBox {
     this.texts = texts;
     name =
         LabelFactory.strong(
-            model.pretrained() ? texts.get("training.pretrained") : model.type().name());
+            model.title(texts));
     recommended = LabelFactory.of(texts.get("training.recommended"), "recommended");
     Nodes.collapseIfHidden(recommended);
     diagram = new NetworkDiagram(model.type(), model.pretrained());
@@ -77,7 +77,7 @@ final class ModelTypeCard extends VBox {
     setMinWidth(0);
     setId(
         "model-"
-            + (model.pretrained() ? "pretrained" : model.type().name().toLowerCase(Locale.ROOT)));
+            + model.kind(false));
     ClickableNode.makeClickable(this, name.getText(), choose);
     setAccessibleRole(AccessibleRole.RADIO_BUTTON);
     Nodes.collapseIfHidden(this);

@@ -178,7 +178,7 @@ public final class NewTrainingPage extends Page {
         .orElseGet(
             () ->
                 RunNames.next(
-                    form.dataset().get(), model.type(), form.options().detects(), names.stream()));
+                    form.dataset().get(), model.kind(form.options().detects()), names.stream()));
   }
 
   private void updateButtons() {

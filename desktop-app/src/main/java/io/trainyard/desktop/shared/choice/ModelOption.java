@@ -1,5 +1,7 @@
 package io.trainyard.desktop.shared.choice;
 
+import io.trainyard.contract.run.RunNames;
+import io.trainyard.desktop.text.Translations;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
@@ -29,6 +31,15 @@ public record ModelOption(ModelType type, boolean pretrained) {
     return Stream.concat(
             Stream.of(PRETRAINED), ModelType.mostAccurateFirst().stream().map(ModelOption::of))
         .toList();
+  }
+
+  public String title(Translations texts) {
+    return pretrained ? texts.get("training.pretrained") : type.name();
+  }
+
+  /** Its word in the names of runs. */
+  public String kind(boolean boxes) {
+    return RunNames.kind(type, pretrained, boxes);
   }
 
   /** Whether a run can set the hyperparameter. An encoder sees each picture once, unchanged. */

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.shared.model;
 
+import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.Checkpoint;
@@ -89,7 +90,7 @@ record ModelRow(
   static ModelRow finished(ModelView model) {
     return new ModelRow(
         model.runId(),
-        RunTexts.name(model.runName(), model.dataset(), model.model(), model.runId()),
+        RunTexts.name(model.runName(), model.dataset(), RunNames.kind(model), model.runId()),
         model.model(),
         ModelNames.encoderOf(model.hyperparameters()),
         model.hyperparameters().fineTunes(),

@@ -90,7 +90,7 @@ public final class ModelUseView extends ScrollPane {
     runId = run.runId();
     submittedBy = run.submittedBy();
     save.show(run);
-    size.setText(texts.formats().bytes(Objects.requireNonNull(run.result()).modelBytes()));
+    size.setText(texts.modelNames().size(run));
     labels.getChildren().clear();
     ofModel.setDisable(true);
     change(texts.get("models.use.labels"), id -> {});

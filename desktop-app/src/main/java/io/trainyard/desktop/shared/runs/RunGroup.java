@@ -32,7 +32,7 @@ public record RunGroup(String id, List<RunView> runs, @Nullable SearchView searc
 
   public String title() {
     if (search != null) {
-      return RunTexts.name(search.name(), search.dataset(), search.model(), search.searchId());
+      return RunTexts.name(search.name(), search.dataset(), "search", search.searchId());
     }
     return searchId().map(RunTexts::shortId).orElse(id);
   }

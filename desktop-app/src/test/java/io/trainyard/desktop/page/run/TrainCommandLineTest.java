@@ -61,7 +61,7 @@ class TrainCommandLineTest {
 
     assertThat(TrainCommandLine.of(run))
         .isEqualTo(
-            "trainyard train mlp --dataset flowers --epochs 5 --batch-size 64"
+            "trainyard train --dataset flowers --epochs 5 --batch-size 64"
                 + " --learning-rate 0.00001 --seed 7 --units 64,32 --optimizer sgd --weight-decay 0"
                 + " --schedule constant --warmup-epochs 0 --mirror true");
   }

@@ -1,5 +1,6 @@
 package io.trainyard.cli.model;
 
+import io.trainyard.contract.run.RunNames;
 import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.NewFileCheck;
@@ -30,7 +31,7 @@ abstract class ModelFileCommand extends ClusterCommand {
 
   /** The file to write; without {@code --output}, its name has this ending. */
   Path destination(ModelView view, String ending) {
-    String name = "%s-%.12s".formatted(view.model().name().toLowerCase(Locale.ROOT), view.id());
+    String name = "%s-%.12s".formatted(RunNames.kind(view), view.id());
     Path file = output == null ? Path.of(name + ending) : output;
     NewFileCheck.check(file, force);
     return file;

@@ -1,5 +1,6 @@
 package io.trainyard.cli.model;
 
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.ListCommand;
 import io.trainyard.cli.text.QuantityFormat;
@@ -49,7 +50,7 @@ public final class ModelListCommand extends ListCommand {
           estimate == null
               ? ScoreText.value(model.testScore())
               : VerdictSentences.PLAIN.figure(estimate),
-          QuantityFormat.bytes(model.bytes()),
+          QuantityFormat.bytes(model.bytes() + Encoder.bytesInExport(model.hyperparameters())),
           model.runId() + (name == null ? "" : " (" + name + ")"),
           String.join(" ", model.labels()),
           context.times().ago(model.createdAt()));

@@ -1,5 +1,6 @@
 package io.trainyard.cli.train;
 
+import io.trainyard.contract.encoder.Encoder;
 import static java.util.Objects.requireNonNullElse;
 
 import io.trainyard.cli.command.ClusterCommand;
@@ -124,7 +125,7 @@ public final class LayersCommand extends ClusterCommand {
         .printSentence(
             "Training this %s for %s takes about %s."
                 .formatted(
-                    endsInMap(preview) ? "detector" : preview.model(),
+                    endsInMap(preview) ? "detector" : Encoder.of(Objects.requireNonNull(preview.hyperparameters())).isPresent() ? "pretrained model" : preview.model(),
                     QuantityFormat.count(
                         Objects.requireNonNull(preview.hyperparameters()).epochs(), "epoch"),
                     time(preview.expectedSeconds())));

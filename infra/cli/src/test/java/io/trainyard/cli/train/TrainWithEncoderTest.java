@@ -138,7 +138,7 @@ class TrainWithEncoderTest {
     assertThat(cluster.out())
         .containsSubsequence(
             "Chose resnet18.",
-            "MLP+resnet18 on",
+            "resnet18 on",
             "downloading the weights [####",
             " 50 %  23 of 46 MB")
         .doesNotContain("waits: 23");

@@ -103,6 +103,12 @@ public enum Encoder {
     return files.stream().mapToLong(WeightsFile::bytes).sum();
   }
 
+  /** About how much the encoder of a run adds to the export of its model; 0 without one. */
+  public static long bytesInExport(Hyperparameters settings) {
+    // The file of Whisper also has its decoder, which is not used.
+    return inFrontOf(settings).map(it -> it == WHISPER_TINY ? 33_000_000 : it.bytes()).orElse(0L);
+  }
+
   /** The SPDX name of the licence under which its publisher offers it. */
   public String licence() {
     return switch (this) {

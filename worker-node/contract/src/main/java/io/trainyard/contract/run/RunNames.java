@@ -1,5 +1,8 @@
 package io.trainyard.contract.run;
 
+import io.trainyard.contract.score.ScoreMetric;
+import contract/encoder/Encoder.java;
+import io.trainyard.contract.model.ModelView;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,7 +20,8 @@ public final class RunNames {
 
   private static final Pattern OF_SEARCH = Pattern.compile(".*-search-\\d{1,6}( \\d+)?");
 
-  private static final String DETECTOR = "-detector";
+  private static final String DETECTOR = "detector";
+  private static final String PRETRAINED = "pretrained";
 
   private RunNames() {}
 
@@ -43,7 +47,22 @@ public final class RunNames {
 
   /** The same, but a model that finds boxes is called a detector. */
   public static String next(String dataset, ModelType model, boolean boxes, Stream<String> names) {
-    return next(shorten(dataset) + (boxes ? DETECTOR : ending(model)), 1, names);
+    return next(dataset, kind(model, false, boxes), names);
+  }
+
+  /** The same for any {@link #kind}. */
+  public static String next(String dataset, String kind, Stream<String> names) {
+    return next(shorten(dataset) + "-" + kind, 1, names);
+  }
+
+  /** The word for a model in names. The model type says little about one with an encoder. */
+  public static String kind(ModelType model, boolean encoder, boolean boxes) {
+    return boxes ? DETECTOR : encoder ? PRETRAINED : model.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** The word for a finished model. */
+  public static String kind(ModelView model) {
+    return kind(model.model(), Encoder.of(model.hyperparameters()).isPresent(), model.testScore().metric() == ScoreMetric.MAP50);
   }
 
   /** The name for a copy of a run, such as {@code baseline-2}. */
@@ -57,11 +76,7 @@ public final class RunNames {
     Matcher numbered = NUMBERED.matcher(name);
     return isOfSearch(name)
         || (numbered.matches()
-            && Stream.of(ending(model), DETECTOR).anyMatch(numbered.group(1)::endsWith));
-  }
-
-  private static String ending(ModelType model) {
-    return "-" + model.name().toLowerCase(Locale.ROOT);
+            && Stream.of(kind(model, false, false), PRETRAINED, DETECTOR).anyMatch(kind -> numbered.group(1).endsWith("-" + kind)));
   }
 
   private static String shorten(String stem) {

@@ -1,5 +1,6 @@
 package io.trainyard.node.master;
 
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.node.run.RunRegistry;
@@ -21,8 +22,7 @@ final class RunNaming {
     String name =
         RunNames.next(
             dataset,
-            spec.model(),
-            spec.predictsBoxes() != null,
+RunNames.kind(spec.model(), Encoder.of(spec.hyperparameters()).isPresent(), spec.predictsBoxes() != null),
             Stream.concat(known, reserved.stream()));
     reserved.add(name);
     return name;

@@ -27,7 +27,9 @@ final class RepeatCommand {
   static String of(Run trial, Search search) {
     RunSpec spec = trial.spec();
     List<String> words = new ArrayList<>();
-    words.add("trainyard train " + spec.model().name().toLowerCase(Locale.ROOT));
+    // The encoder decides the model type.
+    boolean pretrained = Encoder.inFrontOf(spec.hyperparameters()).isPresent();
+    words.add("trainyard train" + (pretrained ? "" : " " + spec.model().name().toLowerCase(Locale.ROOT)));
     words.add("--dataset " + quoted(sameVersion(spec.dataset(), trial.datasetId())));
     Hyperparameters settings = withEpochsLearned(trial);
     for (HyperparameterDefinition<?> known : HyperparameterCatalog.all()) {

@@ -73,6 +73,7 @@ public final class LayerEditorDialog {
     undo = Buttons.withId("layers-undo", texts.get("change.undo"), editor::undo);
     redo = Buttons.withId("layers-redo", texts.get("layers.redo"), editor::redo);
     reset = Buttons.withId("layers-reset", texts.get("layers.reset"), editor::reset);
+    dialog.setTitle(texts.get(encoder ? "layers.title.pretrained" : "layers.title", editor.model().name()));
     build();
     editor.changes().addListener((o, before, now) -> update());
     update();
@@ -123,7 +124,6 @@ public final class LayerEditorDialog {
     StyleSheets.addTo(pane, "page/training/layers/layers.css");
     ConfirmationDialogs.setAnswers(texts, pane, texts.get("change.apply"));
     applyButton().getStyleClass().add("primary");
-    dialog.setTitle(texts.get("layers.title", editor.model().name()));
     dialog.setResizable(true);
   }
 

@@ -108,7 +108,7 @@ public record TrainingSentences(Sentences sentences, RunView run) {
     String parts = sentences.get("fact.size.parameters", result.parameters(), folds());
     parts = run.hasTrees() ? sentences.get("fact.size.trees", parts) : parts;
     parts = run.hasAdapters() ? sentences.get("fact.size.adapters", parts) : parts;
-    return parts + ", " + sentences.numbers().bytes(result.modelBytes());
+    return parts + ", " + new ModelNames(sentences).size(run);
   }
 
   /** Returns the exact score on the test split, which programs get from JSON. */

@@ -1,5 +1,6 @@
 package io.trainyard.contract.internal.text;
 
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.ModelView;
@@ -13,8 +14,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names a model type with its encoder, adapters and trees: "MLP · minilm + LoRA" in the window, and
- * elsewhere one word, "MLP+minilm+LoRA".
+ * Names a model by its encoder or else its type, with adapters and trees: "minilm + LoRA" in the
+ * window, and elsewhere one word, "minilm+LoRA".
  */
 public record ModelNames(Sentences sentences) {
   public static final ModelNames PLAIN = new ModelNames(Sentences.PLAIN);
@@ -35,6 +36,9 @@ public record ModelNames(Sentences sentences) {
   }
 
   public String of(SearchView search) {
+    if (search.predictsBoxes() == null && search.space().containsKey(HyperparameterCatalog.ENCODER.key())) {
+      return sentences.get("model.pretrained");
+    }
     return search.predictsBoxes() != null
         ? detector(search.encoder())
         : of(search.model(), search.encoder(), false, false);
@@ -48,10 +52,16 @@ public record ModelNames(Sentences sentences) {
   }
 
   public String of(ModelType type, @Nullable String encoder, boolean adapters, boolean trees) {
-    String name = type.name();
-    name = encoder == null ? name : sentences.get("model.withEncoder", name, Words.safe(encoder));
+    String name = encoder == null ? type.name() : Words.safe(encoder);
     name = adapters ? sentences.get("model.withAdapters", name) : name;
     return trees ? sentences.get("model.withTrees", name) : name;
+  }
+
+  /** The size of the model of a run that has succeeded, as it is exported. */
+  public String size(RunView run) {
+    long encoder = Encoder.bytesInExport(run.hyperparameters());
+    String bytes = sentences.numbers().bytes(Objects.requireNonNull(run.result()).modelBytes() + encoder);
+    return encoder == 0 ? bytes : sentences.get("model.sizeWithEncoder", bytes);
   }
 
   /** Returns the key of the encoder, or null for a model that is trained from scratch. */

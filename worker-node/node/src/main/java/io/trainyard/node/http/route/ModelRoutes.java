@@ -1,5 +1,6 @@
 package io.trainyard.node.http.route;
 
+import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
@@ -144,6 +145,6 @@ public record ModelRoutes(
   private static String name(ModelView model) {
     String id = model.id().replaceAll("[^A-Za-z0-9]", "");
     String shown = id.substring(0, Math.min(ID_LENGTH_IN_FILE_NAME, id.length()));
-    return model.model().name().toLowerCase(Locale.ROOT) + "-" + shown;
+    return RunNames.kind(model) + "-" + shown;
   }
 }
