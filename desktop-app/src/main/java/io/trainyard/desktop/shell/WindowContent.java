@@ -65,6 +65,7 @@ final class WindowContent implements Navigation, AutoCloseable {
   private final ConnectionLostBanner lostBanner;
   private final Timeline refreshTimer = UiTimers.every(Duration.seconds(1), this::refresh);
   private final RunEndNotifier notifier;
+  private final JoinNotifier joins;
   private final ContentFocus contentFocus;
   private final WaitingAction waitingAction;
   private @Nullable Page visiblePage;
@@ -108,6 +109,7 @@ final class WindowContent implements Navigation, AutoCloseable {
             context, session.localCluster().computer(), this::startContainers);
     lostBanner = new ConnectionLostBanner(context, session.localCluster().computer());
     notifier = new RunEndNotifier(context);
+    joins = new JoinNotifier(context);
     contentFocus = new ContentFocus(pageArea, this::focusContent);
     waitingAction = new WaitingAction(session.connection(), () -> startLocal(StartIntent.HOME));
     build();
@@ -393,6 +395,7 @@ final class WindowContent implements Navigation, AutoCloseable {
     contentFocus.close();
     pages.close();
     notifier.close();
+    joins.close();
     notifications.close();
     side.close();
     status.close();

@@ -138,7 +138,7 @@ class SearchPageTest {
     assertThat(running).contains("28 of 30").doesNotContain("first-best");
     assertThat(finished).contains("first-best");
     assertThat(WindowThread.get(() -> button("#copy-command").getParent().isVisible())).isTrue();
-    assertThat(WindowThread.get(() -> button("#pause-search").isVisible())).isFalse();
+    assertThat(WindowThread.get(() -> button("#pause-search").isDisabled())).isTrue();
   }
 
   @Test

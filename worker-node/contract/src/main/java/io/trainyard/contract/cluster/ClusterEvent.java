@@ -51,7 +51,8 @@ public record ClusterEvent(
     DELETION_REFUSED,
     CHANGE_REFUSED,
     STORAGE_REFUSED,
-    REQUEST_REFUSED;
+    REQUEST_REFUSED,
+    PERSON_JOINED;
 
     public boolean isRefusal() {
       return Set.of(DELETION_REFUSED, CHANGE_REFUSED, STORAGE_REFUSED, REQUEST_REFUSED)

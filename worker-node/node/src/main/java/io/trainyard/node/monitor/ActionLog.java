@@ -1,5 +1,8 @@
 package io.trainyard.node.monitor;
 
+import java.util.Locale;
+import java.util.HashSet;
+import java.util.Set;
 import io.trainyard.contract.cluster.ClusterEvent;
 import io.trainyard.contract.internal.text.EventText;
 import io.trainyard.contract.internal.text.Sentences;
@@ -24,16 +27,32 @@ final class ActionLog {
   private final HistoryFile<ClusterEvent> file;
   private final Deque<ClusterEvent> events;
 
+  /** The people who have not joined since their last invitation. */
+  private final Set<String> awaited = new HashSet<>();
+
   ActionLog(ZoneId zone, Path path) {
     this.text = new EventText(Sentences.PLAIN, zone);
     this.file = new HistoryFile<>(path, ClusterEvent.class);
     this.events = new ArrayDeque<>(file.read());
+    events.forEach(this::noteInvitation);
   }
 
+  private void noteInvitation(ClusterEvent event) {
+    awaited.remove(event.person());
+    if (event.code().equals(ClusterEvent.Code.PERSON_INVITED.name())) {
+      awaited.add(event.subject().toLowerCase(Locale.ROOT));
+    }
+  }
+
+  /** Of all the requests of a person, only the first after an invitation is a joining. */
   synchronized void add(ClusterEvent.Code code, String person, String subject, Instant now) {
+    if (code == ClusterEvent.Code.PERSON_JOINED && !awaited.contains(person)) {
+      return;
+    }
     String sentence = text.of(new ClusterEvent(code.name(), subject, now, now, "", person));
     ClusterEvent event = new ClusterEvent(code.name(), subject, now, now, sentence, person);
     events.addLast(event);
+    noteInvitation(event);
     while (events.size() > MAX_EVENTS) {
       events.removeFirst();
     }

@@ -96,6 +96,9 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
    *     references to the things that were checked
    */
   public Admission admit(Route route, Caller caller, Map<String, String> path, MultiMap query) {
+    if (!caller.isHost()) {
+      storage.actions().record(Code.PERSON_JOINED, caller.name(), caller.name());
+    }
     References references =
         new References(caller.person(), storage.registry().get(), datasets, uploads);
     Optional<Thing> thing = resolve(path, references);
