@@ -1,14 +1,15 @@
 package io.trainyard.desktop.shell;
 
-import io.trainyard.contract.team.Role;
-import javafx.beans.value.ChangeListener;
-import java.util.List;
-import java.time.Instant;
-import java.time.Duration;
-import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.contract.cluster.ClusterEvent;
+import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.task.BackgroundTask;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import javafx.beans.value.ChangeListener;
+
 /** Tells those who can invite people that one has joined. Use it on the JavaFX thread. */
 final class JoinNotifier implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(5);

@@ -1,10 +1,9 @@
 package io.trainyard.desktop.text;
 
-import io.trainyard.contract.run.RunNames;
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.AttemptView;
-import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -22,7 +21,11 @@ public record RunTexts(Translations texts) {
   /** The name by which every page shows the run. */
   public static String name(RunView run) {
     boolean encoder = Encoder.of(run.hyperparameters()).isPresent();
-    return name(run.name(), run.dataset(), RunNames.kind(run.model(), encoder, run.predictsBoxes() != null), run.runId());
+    return name(
+        run.name(),
+        run.dataset(),
+        RunNames.kind(run.model(), encoder, run.predictsBoxes() != null),
+        run.runId());
   }
 
   /** The given name, or one such as {@code mnist-cnn-df42b9e8}. */

@@ -1,14 +1,13 @@
 package io.trainyard.desktop.text;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import io.trainyard.contract.run.RunNames;
-import io.trainyard.contract.internal.text.ModelNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.EncodingProgress;
+import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -19,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,7 +34,8 @@ class RunTextsTest {
     "chronos-2, chronos-2, pretrained, 1.2 MB",
     "none, MLP, mlp, 1.2 MB"
   })
-  void aModelHasTheNameAndTheSizeOfItsEncoder(String encoder, String model, String kind, String size) {
+  void aModelHasTheNameAndTheSizeOfItsEncoder(
+      String encoder, String model, String kind, String size) {
     RunView run =
         SampleRuns.run(
             "a",

@@ -1,10 +1,8 @@
 package io.trainyard.desktop.page.datasets;
 
-import io.trainyard.contract.run.Recommendation;
-import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.context.PageContext;
@@ -13,6 +11,7 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel.ControlError;
+import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.shared.choice.QuickTraining;
 import io.trainyard.desktop.shared.dataset.DatasetApi;
 import io.trainyard.desktop.shared.dataset.DatasetEntry;
@@ -203,7 +202,7 @@ final class TrainBar extends VBox {
                 && staged.upload().preview().boxLabel() != null;
     return RunNames.next(
         dataset,
-ModelOption.of(best.model(), best.hyperparameters()).kind(boxes),
+        ModelOption.of(best.model(), best.hyperparameters()).kind(boxes),
         context.snapshot().runs().stream().map(RunView::name).filter(Objects::nonNull));
   }
 

@@ -57,7 +57,9 @@ final class TrainCommandLine {
     if (TabularRecipe.isUsedBy(run.hyperparameters()) && definition == HyperparameterCatalog.KEEP) {
       return true;
     }
-    if (isPretrained(run) && (definition == HyperparameterCatalog.FOLDS || definition == HyperparameterCatalog.ANSWER)) {
+    if (isPretrained(run)
+        && (definition == HyperparameterCatalog.FOLDS
+            || definition == HyperparameterCatalog.ANSWER)) {
       return true;
     }
     if (definition.equals(HyperparameterCatalog.FOLDS)) {

@@ -1,9 +1,8 @@
 package io.trainyard.desktop.page.runs;
 
-import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.client.DatasetNames;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.RunTexts;
 import java.util.List;

@@ -1,10 +1,9 @@
 package io.trainyard.desktop.page.runs;
 
-import io.trainyard.desktop.shared.choice.ModelOption;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
@@ -47,7 +46,8 @@ final class RunFilterBar extends FlowPane {
                 items(
                     Stream.of(DisplayedState.values()), runTexts::state, v -> filter.withState(v)));
     model =
-        chip(() -> items(ModelOption.all().stream(), v -> v.title(texts), v -> filter.withModel(v)));
+        chip(
+            () -> items(ModelOption.all().stream(), v -> v.title(texts), v -> filter.withModel(v)));
     dataset =
         chip(
             () ->

@@ -57,9 +57,7 @@ final class ModelTypeCard extends VBox {
     setSpacing(4);
     this.model = model;
     this.texts = texts;
-    name =
-        LabelFactory.strong(
-            model.title(texts));
+    name = LabelFactory.strong(model.title(texts));
     recommended = LabelFactory.of(texts.get("training.recommended"), "recommended");
     Nodes.collapseIfHidden(recommended);
     diagram = new NetworkDiagram(model.type(), model.pretrained());
@@ -75,9 +73,7 @@ final class ModelTypeCard extends VBox {
     Nodes.fillWidth(this);
     setPrefWidth(320);
     setMinWidth(0);
-    setId(
-        "model-"
-            + model.kind(false));
+    setId("model-" + model.kind(false));
     ClickableNode.makeClickable(this, name.getText(), choose);
     setAccessibleRole(AccessibleRole.RADIO_BUTTON);
     Nodes.collapseIfHidden(this);

@@ -1,12 +1,12 @@
 package io.trainyard.desktop.shared.choice;
 
-import io.trainyard.contract.run.RunNames;
-import io.trainyard.desktop.text.Translations;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunNames;
+import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.stream.Stream;
 

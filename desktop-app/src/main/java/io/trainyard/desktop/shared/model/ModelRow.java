@@ -1,10 +1,10 @@
 package io.trainyard.desktop.shared.model;
 
-import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;

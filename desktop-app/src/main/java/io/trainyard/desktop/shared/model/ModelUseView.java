@@ -19,7 +19,6 @@ import io.trainyard.desktop.text.Translations;
 import java.io.File;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;

@@ -60,7 +60,13 @@ class EditLayersTest {
   @AfterEach
   void close() throws Exception {
     // Closing its owner would make an open editor ask its question.
-    WaitForAsyncUtils.asyncFx(() -> List.copyOf(Window.getWindows().filtered(open -> open.getScene().getRoot() instanceof DialogPane)).forEach(Window::hide)).get();
+    WaitForAsyncUtils.asyncFx(
+            () ->
+                List.copyOf(
+                        Window.getWindows()
+                            .filtered(open -> open.getScene().getRoot() instanceof DialogPane))
+                    .forEach(Window::hide))
+        .get();
     FxToolkit.cleanupStages();
     master.close();
   }

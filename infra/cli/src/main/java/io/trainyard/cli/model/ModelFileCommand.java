@@ -1,13 +1,12 @@
 package io.trainyard.cli.model;
 
-import io.trainyard.contract.run.RunNames;
 import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.NewFileCheck;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.run.RunNames;
 import java.nio.file.Path;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

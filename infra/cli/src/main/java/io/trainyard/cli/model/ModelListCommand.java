@@ -1,6 +1,5 @@
 package io.trainyard.cli.model;
 
-import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.ListCommand;
 import io.trainyard.cli.text.QuantityFormat;
@@ -8,6 +7,7 @@ import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.compare.SharedItems;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.model.ModelList;

@@ -1,6 +1,5 @@
 package io.trainyard.cli.train;
 
-import io.trainyard.contract.encoder.Encoder;
 import static java.util.Objects.requireNonNullElse;
 
 import io.trainyard.cli.command.ClusterCommand;
@@ -11,6 +10,7 @@ import io.trainyard.cli.run.RunLookup;
 import io.trainyard.cli.text.LayerTable;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -125,7 +125,11 @@ public final class LayersCommand extends ClusterCommand {
         .printSentence(
             "Training this %s for %s takes about %s."
                 .formatted(
-                    endsInMap(preview) ? "detector" : Encoder.of(Objects.requireNonNull(preview.hyperparameters())).isPresent() ? "pretrained model" : preview.model(),
+                    endsInMap(preview)
+                        ? "detector"
+                        : Encoder.of(Objects.requireNonNull(preview.hyperparameters())).isPresent()
+                            ? "pretrained model"
+                            : preview.model(),
                     QuantityFormat.count(
                         Objects.requireNonNull(preview.hyperparameters()).epochs(), "epoch"),
                     time(preview.expectedSeconds())));

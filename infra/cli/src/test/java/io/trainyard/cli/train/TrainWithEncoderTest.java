@@ -137,10 +137,7 @@ class TrainWithEncoderTest {
 
     assertThat(cluster.out())
         .containsSubsequence(
-            "Chose resnet18.",
-            "resnet18 on",
-            "downloading the weights [####",
-            " 50 %  23 of 46 MB")
+            "Chose resnet18.", "resnet18 on", "downloading the weights [####", " 50 %  23 of 46 MB")
         .doesNotContain("waits: 23");
   }
 

@@ -1,8 +1,8 @@
 package io.trainyard.contract.run;
 
-import io.trainyard.contract.score.ScoreMetric;
-import contract/encoder/Encoder.java;
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.score.ScoreMetric;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -62,7 +62,10 @@ public final class RunNames {
 
   /** The word for a finished model. */
   public static String kind(ModelView model) {
-    return kind(model.model(), Encoder.of(model.hyperparameters()).isPresent(), model.testScore().metric() == ScoreMetric.MAP50);
+    return kind(
+        model.model(),
+        Encoder.of(model.hyperparameters()).isPresent(),
+        model.testScore().metric() == ScoreMetric.MAP50);
   }
 
   /** The name for a copy of a run, such as {@code baseline-2}. */
@@ -76,7 +79,8 @@ public final class RunNames {
     Matcher numbered = NUMBERED.matcher(name);
     return isOfSearch(name)
         || (numbered.matches()
-            && Stream.of(kind(model, false, false), PRETRAINED, DETECTOR).anyMatch(kind -> numbered.group(1).endsWith("-" + kind)));
+            && Stream.of(kind(model, false, false), PRETRAINED, DETECTOR)
+                .anyMatch(kind -> numbered.group(1).endsWith("-" + kind)));
   }
 
   private static String shorten(String stem) {

@@ -22,7 +22,10 @@ final class RunNaming {
     String name =
         RunNames.next(
             dataset,
-RunNames.kind(spec.model(), Encoder.of(spec.hyperparameters()).isPresent(), spec.predictsBoxes() != null),
+            RunNames.kind(
+                spec.model(),
+                Encoder.of(spec.hyperparameters()).isPresent(),
+                spec.predictsBoxes() != null),
             Stream.concat(known, reserved.stream()));
     reserved.add(name);
     return name;

@@ -1,8 +1,5 @@
 package io.trainyard.node.monitor;
 
-import java.util.Locale;
-import java.util.HashSet;
-import java.util.Set;
 import io.trainyard.contract.cluster.ClusterEvent;
 import io.trainyard.contract.internal.text.EventText;
 import io.trainyard.contract.internal.text.Sentences;
@@ -13,7 +10,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -29,7 +29,8 @@ final class RepeatCommand {
     List<String> words = new ArrayList<>();
     // The encoder decides the model type.
     boolean pretrained = Encoder.inFrontOf(spec.hyperparameters()).isPresent();
-    words.add("trainyard train" + (pretrained ? "" : " " + spec.model().name().toLowerCase(Locale.ROOT)));
+    words.add(
+        "trainyard train" + (pretrained ? "" : " " + spec.model().name().toLowerCase(Locale.ROOT)));
     words.add("--dataset " + quoted(sameVersion(spec.dataset(), trial.datasetId())));
     Hyperparameters settings = withEpochsLearned(trial);
     for (HyperparameterDefinition<?> known : HyperparameterCatalog.all()) {

@@ -1,13 +1,15 @@
 package io.trainyard.node.monitor;
 
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.time.ZoneOffset;
-import java.time.Instant;
-import java.nio.file.Path;
-import io.trainyard.contract.cluster.ClusterEvent.Code;
-import io.trainyard.contract.cluster.ClusterEvent;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.cluster.ClusterEvent;
+import io.trainyard.contract.cluster.ClusterEvent.Code;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 class JoiningEventTest {
   @TempDir Path folder;
 
@@ -27,7 +29,8 @@ class JoiningEventTest {
     assertThat(after.since(Instant.EPOCH))
         .extracting(ClusterEvent::sentence)
         .filteredOn(sentence -> sentence.contains("joined"))
-        .containsExactly("alice joined at 00:00.", "bob joined at 00:00.", "alice joined at 00:00.");
+        .containsExactly(
+            "alice joined at 00:00.", "bob joined at 00:00.", "alice joined at 00:00.");
   }
 
   private ActionLog open() {

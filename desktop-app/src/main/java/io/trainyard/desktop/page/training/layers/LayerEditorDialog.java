@@ -73,7 +73,8 @@ public final class LayerEditorDialog {
     undo = Buttons.withId("layers-undo", texts.get("change.undo"), editor::undo);
     redo = Buttons.withId("layers-redo", texts.get("layers.redo"), editor::redo);
     reset = Buttons.withId("layers-reset", texts.get("layers.reset"), editor::reset);
-    dialog.setTitle(texts.get(encoder ? "layers.title.pretrained" : "layers.title", editor.model().name()));
+    dialog.setTitle(
+        texts.get(encoder ? "layers.title.pretrained" : "layers.title", editor.model().name()));
     build();
     editor.changes().addListener((o, before, now) -> update());
     update();

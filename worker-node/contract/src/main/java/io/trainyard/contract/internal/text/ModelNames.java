@@ -1,9 +1,9 @@
 package io.trainyard.contract.internal.text;
 
-import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.ModelView;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
@@ -36,7 +36,8 @@ public record ModelNames(Sentences sentences) {
   }
 
   public String of(SearchView search) {
-    if (search.predictsBoxes() == null && search.space().containsKey(HyperparameterCatalog.ENCODER.key())) {
+    if (search.predictsBoxes() == null
+        && search.space().containsKey(HyperparameterCatalog.ENCODER.key())) {
       return sentences.get("model.pretrained");
     }
     return search.predictsBoxes() != null
@@ -60,7 +61,8 @@ public record ModelNames(Sentences sentences) {
   /** The size of the model of a run that has succeeded, as it is exported. */
   public String size(RunView run) {
     long encoder = Encoder.bytesInExport(run.hyperparameters());
-    String bytes = sentences.numbers().bytes(Objects.requireNonNull(run.result()).modelBytes() + encoder);
+    String bytes =
+        sentences.numbers().bytes(Objects.requireNonNull(run.result()).modelBytes() + encoder);
     return encoder == 0 ? bytes : sentences.get("model.sizeWithEncoder", bytes);
   }
 

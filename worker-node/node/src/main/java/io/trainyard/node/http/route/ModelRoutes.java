@@ -1,10 +1,10 @@
 package io.trainyard.node.http.route;
 
-import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.Threshold;
+import io.trainyard.contract.run.RunNames;
 import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.QueryParameterCheck;
 import io.trainyard.node.http.RequestExecutors;
@@ -16,7 +16,6 @@ import io.trainyard.node.service.Models;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Routes for trained models and their files.
