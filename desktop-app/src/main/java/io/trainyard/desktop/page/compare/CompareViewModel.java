@@ -199,7 +199,8 @@ public final class CompareViewModel implements AutoCloseable {
 
   private Comparison compare(List<String> ids) {
     RunsClient client = context.client().runs();
-    return new SteeringTexts(context.texts()).translated(Comparison.of(client, ids), client::find);
+    return new SteeringTexts(context.texts())
+        .translated(Comparison.of(client, ids, context.texts().modelNames()::of), client::find);
   }
 
   private List<String> ids() {

@@ -9,6 +9,20 @@ import org.junit.jupiter.api.Test;
 
 class TrainCommandLineTest {
   @Test
+  void aPretrainedModelHasNoModelTypeAndLeavesNothingToTheChoice() {
+    RunView run =
+        SampleRuns.run(
+            "a",
+            RunState.SUCCEEDED,
+            json ->
+                json.put("model", "MLP").withObject("/hyperparameters").put("encoder", "minilm"));
+
+    assertThat(TrainCommandLine.of(run))
+        .startsWith("trainyard train --dataset ")
+        .contains("--encoder minilm", "--folds 1", "--answer ");
+  }
+
+  @Test
   void statesTheValuesThatTheRecipeWouldReplace() {
     RunView run =
         SampleRuns.run(
@@ -61,7 +75,7 @@ class TrainCommandLineTest {
 
     assertThat(TrainCommandLine.of(run))
         .isEqualTo(
-            "trainyard train --dataset flowers --epochs 5 --batch-size 64"
+            "trainyard train mlp --dataset flowers --epochs 5 --batch-size 64"
                 + " --learning-rate 0.00001 --seed 7 --units 64,32 --optimizer sgd --weight-decay 0"
                 + " --schedule constant --warmup-epochs 0 --mirror true");
   }

@@ -12,6 +12,7 @@ import io.trainyard.client.compare.NetworkComparison;
 import io.trainyard.client.compare.Setting;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.run.Ranking;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,7 +37,10 @@ public final class CompareCommand extends ClusterCommand {
           "Give %s to %s different runs, not %s."
               .formatted(Comparison.MIN_RUNS, Comparison.MAX_RUNS, ids.size()));
     }
-    Comparison comparison = Comparison.of(context.client().runs(), ids);
+    Comparison comparison =
+        json
+            ? Comparison.of(context.client().runs(), ids)
+            : Comparison.of(context.client().runs(), ids, ModelNames.PLAIN::of);
     TerminalOutput terminal = context.terminal();
     DatasetNames datasets =
         datasetNames(

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * A comparison of 2 to 10 runs.
@@ -61,6 +62,11 @@ public record Comparison(List<Outcome> outcomes, List<Setting> differing, List<R
 
   /** Reads and compares the runs. Blocking; failures are TrainyardExceptions. */
   public static Comparison of(RunsClient runs, List<String> ids) {
+    return of(runs, ids, Setting.Key.MODEL::of);
+  }
+
+  /** The same, with other names for the models than those of the JSON. */
+  public static Comparison of(RunsClient runs, List<String> ids, Function<RunView, String> models) {
     List<RunView> views = new ArrayList<>();
     List<Outcome> outcomes = new ArrayList<>();
     for (String id : ids) {
@@ -68,7 +74,7 @@ public record Comparison(List<Outcome> outcomes, List<Setting> differing, List<R
       views.add(view);
       outcomes.add(Outcome.of(view, runs.metrics(id, METRIC_POINTS).metrics()));
     }
-    return new Comparison(outcomes, Setting.differing(views), rank(views));
+    return new Comparison(outcomes, Setting.differing(views, models), rank(views));
   }
 
   private static List<Ranking> rank(List<RunView> runs) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -84,12 +85,13 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
     }
   }
 
-  static List<Setting> differing(List<RunView> runs) {
+  static List<Setting> differing(List<RunView> runs, Function<RunView, String> models) {
     return Arrays.stream(Key.values())
         .flatMap(
             key ->
                 switch (key) {
                   case HYPERPARAMETER -> additional(runs);
+                  case MODEL -> Stream.of(new Setting(key, runs.stream().map(models).toList()));
                   case DATASET -> Stream.of(new Setting(key, datasets(runs)));
                   default -> Stream.of(new Setting(key, runs.stream().map(key::of).toList()));
                 })

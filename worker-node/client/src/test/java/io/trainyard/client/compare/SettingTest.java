@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class SettingTest {
   @Test
   void aQueuedRunThatKnowsOnlyTheNameOfItsDatasetDoesNotDiffer() throws Exception {
-    assertThat(Setting.differing(List.of(run("f5b50ee7"), run(null)))).isEmpty();
+    assertThat(Setting.differing(List.of(run("f5b50ee7"), run(null)), Setting.Key.MODEL::of))
+        .isEmpty();
   }
 
   @Test
@@ -23,12 +24,12 @@ class SettingTest {
     ObjectNode json = (ObjectNode) Json.tree(Json.bytes(named));
     RunView byId = Json.read(Json.bytes(json.put("dataset", "f5b50ee7")), RunView.class);
 
-    assertThat(Setting.differing(List.of(named, byId))).isEmpty();
+    assertThat(Setting.differing(List.of(named, byId), Setting.Key.MODEL::of)).isEmpty();
   }
 
   @Test
   void datasetsOfTheSameNameDiffer() throws Exception {
-    assertThat(Setting.differing(List.of(run("f5b50ee7"), run("0a1b2c3d"))))
+    assertThat(Setting.differing(List.of(run("f5b50ee7"), run("0a1b2c3d")), Setting.Key.MODEL::of))
         .containsExactly(
             new Setting(Setting.Key.DATASET, List.of("mnist (f5b50ee7)", "mnist (0a1b2c3d)")));
   }

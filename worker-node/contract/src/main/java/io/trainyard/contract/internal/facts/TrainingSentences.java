@@ -1,5 +1,6 @@
 package io.trainyard.contract.internal.facts;
 
+import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.EncodingProgress;
