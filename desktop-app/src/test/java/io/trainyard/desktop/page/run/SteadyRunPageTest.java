@@ -54,7 +54,7 @@ class SteadyRunPageTest {
 
             for (RunState state : List.of(RunState.RUNNING, RunState.PAUSED, end)) {
               run.set(in(state));
-              cluster.setRuns(run.get());
+              cluster.setRuns(in(state));
               window.tasks().doAll();
               assertThat(places(root, bar)).as("%s", state).isEqualTo(first);
               assertThat(tab(root, "#run-log").isSelected()).isTrue();

@@ -46,7 +46,7 @@ class LayerEditorViewModelTest {
 
     editor.type("dense 7");
     window.tasks().doAll();
-    assertThat(editor.expectedTime()).hasValue(Duration.ofSeconds(900));
+    assertThat(editor.expectedTime()).hasValue(Duration.ofMinutes(15));
 
     editor.undo();
     window.tasks().doAll();
