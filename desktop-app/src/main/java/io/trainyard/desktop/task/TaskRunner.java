@@ -88,6 +88,8 @@ public final class TaskRunner implements AutoCloseable {
     try {
       T result = task.work().run(progress(running));
       return () -> task.onSuccess().accept(result);
+    } catch (DeclinedException e) {
+      return () -> {};
     } catch (Exception e) {
       LOG.atDebug().setCause(e).addKeyValue("task", task.title()).log("A task failed");
       return () -> task.onFailure().accept(e);

@@ -11,8 +11,8 @@ import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.page.SampleRuns;
+import io.trainyard.desktop.shared.curves.RunTelemetry;
 import io.trainyard.desktop.shared.runs.RemainingTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -115,7 +115,7 @@ class RunTextsTest {
 
     assertThat(new RunTexts(new Translations(Language.ENGLISH)).state(run)).isEqualTo("Encoding");
     assertThat(RunTexts.progress(run)).isEqualTo(0.25);
-    assertThat(RemainingTime.of(run, new PointSeries(1000))).contains(Duration.ofSeconds(9));
+    assertThat(RemainingTime.of(run, new RunTelemetry())).contains(Duration.ofSeconds(9));
   }
 
   @Test

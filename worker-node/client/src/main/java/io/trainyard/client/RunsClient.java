@@ -77,6 +77,12 @@ public final class RunsClient {
     return calls.json(call.json(request).asRepeatable(), NetworkPreview.class);
   }
 
+  /** Like {@link #preview}, for the run that {@link #vary} would create. */
+  public NetworkPreview previewClone(String runId, CloneRequest changes) {
+    return calls.json(
+        Call.of(Route.CLONE_PREVIEW, runId).json(changes).asRepeatable(), NetworkPreview.class);
+  }
+
   public RunList list(RunQuery query) {
     Call call =
         Call.of(Route.RUNS)

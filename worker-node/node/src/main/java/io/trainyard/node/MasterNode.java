@@ -126,7 +126,8 @@ final class MasterNode {
     ModelService models = stores.models(assessments);
     stores.startMaintenance(datasets, models);
     RunSettings settings =
-        new RunSettings(resources(new CurrentResources(core.workers(), encoders)));
+        new RunSettings(
+            resources(new CurrentResources(core.workers(), encoders, shared.journal()::registry)));
     RunService runs =
         new RunService(
             shared.journal(),

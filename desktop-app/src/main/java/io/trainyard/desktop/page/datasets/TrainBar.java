@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
@@ -13,7 +14,7 @@ import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel.ControlError;
 import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.shared.choice.QuickTraining;
-import io.trainyard.desktop.shared.dataset.DatasetApi;
+import io.trainyard.desktop.shared.command.RunStarter;
 import io.trainyard.desktop.shared.dataset.DatasetEntry;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.Selection;
@@ -224,7 +225,10 @@ final class TrainBar extends VBox {
   }
 
   private void train() {
-    whenSaved(DatasetView::id, dataset -> submit(api -> api.train(dataset)));
+    Optional<QuickTraining> offer = quickTraining();
+    whenSaved(
+        DatasetView::id,
+        dataset -> submit(runs -> runs.submit(null, TaskRequest.ofDataset(dataset), offer)));
   }
 
   private Optional<QuickTraining> quickTraining() {
@@ -237,16 +241,16 @@ final class TrainBar extends VBox {
             offer ->
                 whenSaved(
                     DatasetView::id,
-                    dataset -> submit(api -> api.train(offer.model(), offer.request(dataset)))));
+                    dataset -> submit(runs -> runs.submit(offer.model(), offer.request(dataset)))));
   }
 
-  private void submit(Function<DatasetApi, String> training) {
+  private void submit(Function<RunStarter, String> training) {
 
     submitting.set(true);
     context
         .run(
             texts.get("training.starting"),
-            progress -> training.apply(new DatasetApi(context.connection())),
+            progress -> training.apply(new RunStarter(context)),
             runId -> {
               // The run may download what the plan has announced.
               askedFor = null;

@@ -60,6 +60,7 @@ final class RunCard extends VBox {
     this.score = new KeyFigureLabel(new ScoreTexts(texts, run.scoreMetric()).get("word"));
     this.speed = new KeyFigureLabel(texts.get("home.speed"));
     this.feed = context.live().follow(run.runId(), metrics);
+    RemainingTime.load(context, run.runId(), metrics);
     build();
     show(run);
   }
@@ -126,7 +127,7 @@ final class RunCard extends VBox {
     if (RunTexts.isFinishing(run)) {
       return texts.get(RunTexts.growsTrees(run) ? "run.figure.trees" : "home.finishing");
     }
-    return RemainingTime.of(run, metrics.trainingLoss())
+    return RemainingTime.of(run, metrics)
         .map(left -> texts.get("home.left", texts.formats().duration(left)))
         .orElseGet(
             () -> texts.get(run.state() == RunState.RUNNING ? "home.estimating" : "home.starting"));

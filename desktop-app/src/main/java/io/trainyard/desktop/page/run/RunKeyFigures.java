@@ -217,7 +217,7 @@ record RunKeyFigures(
       String key = RunTexts.growsTrees(run) ? "run.figure.trees" : "run.figure.finishing";
       return figure("remaining", LocalFormats.NONE, texts.get(key));
     }
-    Duration left = RemainingTime.of(run, telemetry.trainingLoss()).orElse(null);
+    Duration left = RemainingTime.of(run, telemetry).orElse(null);
     return figure(
         "remaining",
         left == null ? LocalFormats.NONE : formats().duration(left),

@@ -7,6 +7,7 @@ import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.live.LiveFeeds.Feed;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
+import io.trainyard.desktop.shared.runs.RemainingTime;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.RunTexts;
@@ -152,6 +153,9 @@ public final class RunViewModel implements AutoCloseable {
     telemetry.get().updateAttempts(next.attempts());
     title.set(RunTexts.name(next));
     flags.set(chartFlags.of(next, checkpoints));
+    if (run.get() == null && !next.state().isTerminal()) {
+      RemainingTime.load(context, next.runId(), telemetry.get());
+    }
     run.set(next);
   }
 

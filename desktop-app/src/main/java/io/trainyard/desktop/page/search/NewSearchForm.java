@@ -4,7 +4,6 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
-import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.FormField;
@@ -15,10 +14,12 @@ import io.trainyard.desktop.control.hyperparameter.SettingCheck.Fault;
 import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.shared.choice.ModelOptions;
 import io.trainyard.desktop.shared.choice.NewestDataset;
+import io.trainyard.desktop.shared.command.LongRunQuestion;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -254,20 +255,34 @@ final class NewSearchForm extends ScrollPane {
   private void updateStart() {
     boolean up = context.isConnected();
     start.setDisable(!form.isValid() || sending || !up);
-    ClusterSnapshot snapshot = context.snapshot();
-    outlook.setText(
-        form.spec()
-            .map(spec -> new SearchOutlook(texts, spec, snapshot, form.expectedTraining()).text())
-            .orElse(""));
+    outlook.setText(outlook().map(SearchOutlook::text).orElse(""));
+  }
+
+  private Optional<SearchOutlook> outlook() {
+    return form.spec()
+        .map(spec -> new SearchOutlook(texts, spec, context.snapshot(), form.expectedTraining()));
+  }
+
+  /** Blocks while the user decides between a long search and one with a time limit. */
+  private SearchRequest confirmed(SearchRequest all, Duration time) {
+    int minutes = (int) LongRunQuestion.LONG.toMinutes();
+    var limited =
+        new LongRunQuestion.Shorter(
+            texts.get("search.quick", minutes), texts.get("search.quick.text"));
+    return new LongRunQuestion(context).takesShorter(time, Optional.of(limited))
+        ? new SearchRequest(all.model(), all.space(), all.runs(), minutes, all.method(), all.run())
+        : all;
   }
 
   private void start() {
     SearchRequest request = form.request();
+    Duration time = outlook().flatMap(SearchOutlook::time).orElse(Duration.ZERO);
     sending = true;
     updateStart();
     context
         .start(
-            BackgroundTask.of(texts.get("search.start"), progress -> api.submit(request))
+            BackgroundTask.of(
+                    texts.get("search.start"), progress -> api.submit(confirmed(request, time)))
                 .onSuccess(this::started)
                 .onFailure(this::failed))
         .onEnd(

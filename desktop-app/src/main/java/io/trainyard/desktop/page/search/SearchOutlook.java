@@ -2,13 +2,9 @@ package io.trainyard.desktop.page.search;
 
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.WorkerView;
-import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.run.RunState;
-import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
-import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.Comparator;
@@ -16,9 +12,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Says how long a search will take, from the latest run of its kind on its dataset.
+ * Says how long a search will take.
  *
- * @param expected what the master expects of one training, in case there is no such run
+ * @param expected what the master expects of one training
  */
 record SearchOutlook(
     Translations texts, SearchSpec search, ClusterSnapshot snapshot, Optional<Duration> expected) {
@@ -36,8 +32,7 @@ record SearchOutlook(
   /** Returns the time if every trial trains to its end, but no more than the limit. */
   Optional<Duration> time() {
     Optional<Duration> limit = Optional.ofNullable(search.minutes()).map(Duration::ofMinutes);
-    Optional<Duration> all =
-        trial().or(() -> expected).map(duration -> duration.multipliedBy(rounds()));
+    Optional<Duration> all = expected.map(duration -> duration.multipliedBy(rounds()));
     return Stream.concat(all.stream(), limit.stream()).min(Comparator.naturalOrder());
   }
 
@@ -55,19 +50,5 @@ record SearchOutlook(
     return cluster == null
         ? 1
         : Math.max(1, cluster.workers().stream().filter(WorkerView::isUp).count());
-  }
-
-  private Optional<Duration> trial() {
-    return snapshot.runs().stream()
-        .filter(this::isAlike)
-        .flatMap(run -> RunTexts.duration(run, snapshot.at()).stream())
-        .findFirst();
-  }
-
-  private boolean isAlike(RunView run) {
-    return run.state() == RunState.SUCCEEDED
-        && run.model() == search.run().model()
-        && snapshot.datasets().of(run).equals(search.run().dataset())
-        && Encoder.of(run.hyperparameters()).equals(Encoder.of(search.run().hyperparameters()));
   }
 }

@@ -13,6 +13,7 @@ import io.trainyard.desktop.control.hyperparameter.SettingCheck.Fault;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.shared.choice.QuickTraining;
+import io.trainyard.desktop.shared.command.RunStarter;
 import io.trainyard.desktop.shared.dataset.DataChooser;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.BlockingWork;
@@ -137,14 +138,10 @@ public final class NewTrainingPage extends Page {
   private void refresh() {
     check.update(!dataset.awaitsDefaults());
     networks.update(!dataset.awaitsDefaults());
-    boolean refused = check.refusal().isPresent();
     cards.forEach(this::showCard);
     TrainingOutlook outlook =
         new TrainingOutlook(
             texts, form, context.snapshot(), dataset.chosen().orElse(null), networks);
-    // The selected model has its own settings, and perhaps the speed of an earlier run.
-    Optional.ofNullable(cards.get(form.model().get()))
-        .ifPresent(card -> card.showTime(outlook.estimatedTime().filter(time -> !refused)));
     dataset.showFacts();
     basics.showHints(outlook, suggestedName(form.model().get(), List.of()));
     more.refresh(form.model().get());
@@ -159,7 +156,7 @@ public final class NewTrainingPage extends Page {
     card.setSelected(selected);
     card.setRecommended(
         form.isRecommendedAsShown(model) && !(selected && check.refusal().isPresent()));
-    card.showTime(networks.timeOf(model).or(() -> form.options().timeOf(model)));
+    card.showTime(networks.timeOf(model));
     card.showNetwork(form.additional(), networks, dataset.isMnist());
     card.setDetector(form.options().detects());
     card.setUnsuitable(form.unsuitableReason(model));
@@ -204,19 +201,17 @@ public final class NewTrainingPage extends Page {
     TaskRequest request =
         open ? form.requests().openRequest(suggested) : form.requests().request(suggested);
     RunView parent = form.parent().orElse(null);
+    Optional<QuickTraining> quick = form.quick();
     startRun(
-        progress -> open ? starter.submit(request) : starter.submit(model.type(), request, parent));
+        progress ->
+            parent == null
+                ? new RunStarter(context).submit(open ? null : model.type(), request, quick)
+                : starter.submitClone(model.type(), request, parent));
   }
 
   private void startQuick(QuickTraining quick) {
     TaskRequest typed = form.requests().request(suggestedName(form.model().get(), List.of()));
-    TaskRequest request =
-        quick
-            .request(typed.datasetOrDefault())
-            .withSeed(typed.seed())
-            .withName(typed.name())
-            .withTags(form.tagList());
-    startRun(progress -> starter.submit(quick.model(), request, null));
+    startRun(progress -> new RunStarter(context).submit(quick.model(), quick.inPlaceOf(typed)));
   }
 
   private void startRun(BlockingWork<String> submission) {

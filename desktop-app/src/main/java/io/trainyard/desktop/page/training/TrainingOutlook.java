@@ -5,17 +5,12 @@ import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.contract.run.RunResult;
-import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.run.TabularRecipe;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,62 +91,7 @@ record TrainingOutlook(
         : texts.get("training.will.wait", view.queued());
   }
 
-  private long items() {
-    if (dataset == null) {
-      return 0;
-    }
-    // With folds, all networks but one train on each item.
-    return form.folds() > 1
-        ? (form.folds() - 1) * (dataset.trainingItems() + dataset.validationItems())
-        : dataset.trainingItems();
-  }
-
-  /** From the speed of the last such run on this dataset, or else from the master's estimate. */
   Optional<Duration> estimatedTime() {
-    if (form.epochsError().isPresent()) {
-      return Optional.empty();
-    }
-    if (items() == 0 || networks.ownLayers(form.model().get()).isPresent()) {
-      return networks.timeOf(form.model().get());
-    }
-    long epochs = Long.parseLong(form.epochs().get().strip());
-    return speed(run -> dataset != null && dataset.id().equals(run.datasetId()))
-        .map(speed -> Duration.ofSeconds(Math.round(items() * epochs / speed)))
-        .or(() -> networks.timeOf(form.model().get()))
-        .or(
-            () ->
-                fineTunes()
-                    ? encoder().flatMap(form.options()::timeOfFineTuning)
-                    : form.options()
-                        .timeOf(form.model().get())
-                        .map(usual -> scaled(usual, epochs)));
-  }
-
-  /** With an encoder, nearly all the time goes into encoding, which happens once. */
-  private Duration scaled(Duration usual, long epochs) {
-    int usualEpochs = form.options().defaultsOf(form.model().get()).epochs();
-    return encoder().isPresent() ? usual : usual.multipliedBy(epochs).dividedBy(usualEpochs);
-  }
-
-  private boolean hasTheSameLayers(RunView run) {
-    return run.hyperparameters()
-        .get(HyperparameterCatalog.LAYERS, run.model())
-        .equals(form.additional().value(HyperparameterCatalog.LAYERS, form.model().get()));
-  }
-
-  /** The speed of the newest run with this model type and encoder that fits the condition. */
-  private Optional<Double> speed(Predicate<RunView> condition) {
-    return snapshot.runs().stream()
-        .filter(run -> run.model() == form.model().get().type())
-        .filter(run -> Encoder.of(run.hyperparameters()).equals(encoder()))
-        .filter(run -> TabularRecipe.isUsedBy(run.hyperparameters()) == form.usesTabularRecipe())
-        .filter(run -> run.hyperparameters().fineTunes() == fineTunes())
-        .filter(this::hasTheSameLayers)
-        .filter(condition)
-        .map(RunView::result)
-        .filter(Objects::nonNull)
-        .map(RunResult::imagesPerSecond)
-        .filter(speed -> speed > 0)
-        .findFirst();
+    return networks.timeOf(form.model().get()).filter(time -> form.epochsError().isEmpty());
   }
 }

@@ -8,12 +8,14 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.shared.choice.ModelOption;
+import io.trainyard.desktop.shared.command.LongRunQuestion;
+import io.trainyard.desktop.shared.command.RunStarter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Submits trainings. Its calls block, so use it in background tasks. */
 record TrainingStarter(PageContext context) {
@@ -21,29 +23,22 @@ record TrainingStarter(PageContext context) {
       Set.of(ErrorCode.UNSUPPORTED_SHAPE, ErrorCode.INVALID_HYPERPARAMETER);
 
   /**
-   * Submits the training, as a clone if it has a parent run. If that run or its dataset was deleted
-   * in the meantime, submits a normal training on the dataset that has this name now. Returns the
-   * id of the run.
+   * Submits a clone. If its parent or the dataset was deleted in the meantime, submits a normal
+   * training on the dataset that has this name now. Returns the id of the run.
    */
-  String submit(ModelType model, TaskRequest request, @Nullable RunView parent) {
-    if (parent != null) {
-      try {
-        String parentDataset = context.snapshot().datasets().of(parent);
-        return runs()
-            .vary(parent.runId(), CloneRequestBuilder.of(parent, parentDataset, model, request))
-            .runId();
-      } catch (TrainyardException e) {
-        if (e.code() != ErrorCode.RUN_NOT_FOUND && e.code() != ErrorCode.DATASET_NOT_FOUND) {
-          throw e;
-        }
+  String submitClone(ModelType model, TaskRequest request, RunView parent) {
+    RunStarter starter = new RunStarter(context);
+    try {
+      String parentDataset = context.snapshot().datasets().of(parent);
+      return starter
+          .vary(parent.runId(), CloneRequestBuilder.of(parent, parentDataset, model, request))
+          .runId();
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.RUN_NOT_FOUND && e.code() != ErrorCode.DATASET_NOT_FOUND) {
+        throw e;
       }
+      return starter.submit(model, request);
     }
-    return runs().submit(model, request).runId();
-  }
-
-  /** Submits a training whose model the master chooses. Returns the id of the run. */
-  String submit(TaskRequest request) {
-    return runs().submit(request).runId();
   }
 
   /**
@@ -68,6 +63,11 @@ record TrainingStarter(PageContext context) {
                     refusal -> {
                       throw refusal;
                     }));
+    Duration all =
+        requests.entrySet().stream()
+            .map(run -> new RunStarter(context).timeOf(run.getKey().type(), run.getValue()))
+            .reduce(Duration.ZERO, Duration::plus);
+    new LongRunQuestion(context).takesShorter(all, Optional.empty());
     List<String> ids = new ArrayList<>();
     requests.forEach((model, request) -> ids.add(runs().submit(model.type(), request).runId()));
     return ids;

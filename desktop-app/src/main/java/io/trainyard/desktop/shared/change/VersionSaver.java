@@ -9,6 +9,7 @@ import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.UserNotifications;
+import io.trainyard.desktop.shared.command.RunStarter;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.task.TaskProgressReporter;
@@ -135,7 +136,7 @@ final class VersionSaver {
     busyDuring(
         context.run(
             texts.get("change.trainAgain"),
-            progress -> context.client().runs().vary(runId, request),
+            progress -> new RunStarter(context).vary(runId, request),
             context::openNewRun));
   }
 

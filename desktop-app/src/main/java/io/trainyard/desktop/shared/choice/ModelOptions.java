@@ -152,12 +152,6 @@ public record ModelOptions(
             .map(Duration::ofSeconds);
   }
 
-  public Optional<Duration> timeOfFineTuning(Encoder encoder) {
-    return Optional.ofNullable(expected)
-        .map(times -> times.fineTuningSeconds().get(encoder.key()))
-        .map(Duration::ofSeconds);
-  }
-
   private Optional<ModelDefaultsView> fromScratch(ModelOption option) {
     return models.stream()
         .filter(known -> ModelOption.of(known.model()).equals(option))

@@ -24,8 +24,19 @@ public record QuickTraining(Recommendation best, QuickRun quick) {
 
   /** Returns the text of its button, with the expected time. */
   public String title(Translations texts) {
-    return texts.get(
-        "training.quick", texts.formats().expected(Duration.ofSeconds(quick.seconds())));
+    return texts.get("training.quick", texts.formats().expected(time()));
+  }
+
+  public Duration time() {
+    return Duration.ofSeconds(quick.seconds());
+  }
+
+  /** Keeps the dataset, seed, name and tags of the request for the long run. */
+  public TaskRequest inPlaceOf(TaskRequest full) {
+    return request(full.datasetOrDefault())
+        .withSeed(full.seed())
+        .withName(full.name())
+        .withTags(full.tags());
   }
 
   public ModelType model() {

@@ -30,12 +30,14 @@ public final class RunCommandExecutor {
   private final PageContext context;
   private final Translations texts;
   private final RunDialogs dialogs;
+  private final RunStarter starter;
   private final RunImportExport files;
   private final Set<List<Object>> pending = new HashSet<>();
 
   public RunCommandExecutor(PageContext context) {
     this.context = context;
     this.texts = context.texts();
+    this.starter = new RunStarter(context);
     this.dialogs = new RunDialogs(texts);
     this.files = new RunImportExport(context, texts);
   }
@@ -72,7 +74,7 @@ public final class RunCommandExecutor {
       case CLONE -> context.navigation().cloneWithEdits(first);
       case PAUSE -> callForEach(command, runs, RunsClient::pause);
       case RESUME -> callForEach(command, runs, RunsClient::resume);
-      case RETRY -> callForEach(command, runs, RunsClient::retry);
+      case RETRY -> callForEach(command, runs, (client, id) -> starter.retry(id));
       case CANCEL ->
           dialogs.confirm(
               over,
@@ -100,7 +102,7 @@ public final class RunCommandExecutor {
   }
 
   public void proceed(List<RunView> runs, ContinueRequest request) {
-    callForEach(RunCommand.CONTINUE, runs, (client, id) -> client.proceed(id, request));
+    callForEach(RunCommand.CONTINUE, runs, (client, id) -> starter.proceed(id, request));
   }
 
   /** Steers a run as a finding proposes, or starts the run that it proposes and opens that. */
@@ -128,9 +130,9 @@ public final class RunCommandExecutor {
     RunsClient runs = context.client().runs();
     return remedy
         .continueRequest()
-        .map(more -> runs.proceed(runId, more))
-        .or(() -> remedy.cloneRequest().map(changes -> runs.vary(runId, changes)))
-        .orElseGet(() -> runs.find(runs.submit(remedy.trainRequest().orElseThrow()).runId()));
+        .map(more -> starter.proceed(runId, more))
+        .or(() -> remedy.cloneRequest().map(changes -> starter.vary(runId, changes)))
+        .orElseGet(() -> runs.find(starter.submit(null, remedy.trainRequest().orElseThrow())));
   }
 
   private void offerToCancel(RunView replaced, @Nullable Window over) {

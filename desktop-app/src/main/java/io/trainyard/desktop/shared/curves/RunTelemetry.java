@@ -10,6 +10,7 @@ import io.trainyard.desktop.chart.PointSeries.Point;
 import io.trainyard.desktop.live.FeedListener;
 import io.trainyard.desktop.live.LogBuffer;
 import io.trainyard.desktop.live.SegmentMeans;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ public final class RunTelemetry implements FeedListener {
   private final LiveNetwork network = new LiveNetwork();
   private final LogBuffer logs = new LogBuffer();
   private volatile Metric.@Nullable Iteration newest;
+  private Duration expected = Duration.ZERO;
 
   @Override
   public void metrics(List<Metric> points) {
@@ -156,5 +158,14 @@ public final class RunTelemetry implements FeedListener {
   /** The latest iteration; null before the first. */
   public Metric.@Nullable Iteration newest() {
     return newest;
+  }
+
+  /** How long the master expects the whole run to take; zero while that is unknown. */
+  public Duration expected() {
+    return expected;
+  }
+
+  public void expect(Duration time) {
+    expected = time;
   }
 }

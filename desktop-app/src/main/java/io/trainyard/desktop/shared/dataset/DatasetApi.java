@@ -12,8 +12,6 @@ import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.UploadChange;
 import io.trainyard.contract.dataset.UploadList;
 import io.trainyard.contract.run.DatasetDefaultsView;
-import io.trainyard.contract.run.ModelType;
-import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.kind.all.KindViews;
 import java.util.List;
@@ -79,15 +77,6 @@ public class DatasetApi {
 
   public void remove(String dataset) {
     client().remove(dataset);
-  }
-
-  /** Submits a run whose model the master chooses, and returns its id. */
-  public String train(String dataset) {
-    return connection.client().runs().submit(TaskRequest.ofDataset(dataset)).runId();
-  }
-
-  public String train(ModelType model, TaskRequest request) {
-    return connection.client().runs().submit(model, request).runId();
   }
 
   private DatasetsClient client() {

@@ -103,7 +103,7 @@ class DatasetsPageTest {
             });
 
     assertThat(shown.get(0))
-        .contains("Your model: titanic-mlp-1", "is tested on", "downloaded once (88")
+        .contains("Your model: titanic-pretrained-1", "is tested on", "downloaded once (88")
         .doesNotContain("dinov2", "MLP", "encoder", "fold");
     assertThat(shown.get(1)).contains("encoder dinov2-small");
   }

@@ -14,8 +14,10 @@ import io.trainyard.desktop.chart.ChartFlag;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.RunKeyFigures.KeyFigure;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
+import io.trainyard.desktop.shared.runs.RemainingTime;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,19 @@ import org.junit.jupiter.api.Test;
 class RunKeyFiguresTest {
   private final Translations translations = new Translations(Language.ENGLISH);
   private final RunTelemetry telemetry = new RunTelemetry();
+
+  @Test
+  void theRemainingTimeBeginsWithTheEstimateOfTheMaster() {
+    telemetry.expect(Duration.ofHours(8));
+    telemetry.metrics(
+        ExampleRun.metrics().metrics().stream().filter(m -> m.iteration() <= 20).toList());
+    RunProgress progress =
+        new RunProgress("a", 1, RunProgress.Phase.TRAINING, 1, 6, 20, 2_580, null, null);
+    RunView run = SampleRuns.run("a", RunState.RUNNING, json -> json.putPOJO("progress", progress));
+
+    assertThat(RemainingTime.of(run, telemetry).orElseThrow())
+        .isBetween(Duration.ofMinutes(460), Duration.ofHours(8));
+  }
 
   @Test
   void showsProgressAndRemainingTimeOfARunningRun() {

@@ -6,13 +6,10 @@ import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.WorkerView;
-import io.trainyard.contract.run.RunState;
-import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchSpec;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
-import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
@@ -25,19 +22,10 @@ import org.junit.jupiter.api.Test;
 
 class SearchOutlookTest {
   private final Translations texts = new Translations(Language.ENGLISH);
-  private Optional<Duration> expected = Optional.empty();
-  private final RunView threeMinutes =
-      SampleRuns.run(
-          "a",
-          RunState.SUCCEEDED,
-          run ->
-              run.put("model", "CNN")
-                  .put("dataset", "mnist")
-                  .put("startedAt", "2026-01-01T10:00:00Z")
-                  .put("endedAt", "2026-01-01T10:03:00Z"));
+  private Optional<Duration> expected = Optional.of(Duration.ofMinutes(3));
 
   @Test
-  void theWorkersShareTrialsThatEachTakeAsLongAsTheLastSuchRun() {
+  void theWorkersShareTrialsThatEachTakeAsLongAsTheMasterExpects() {
     assertThat(forecast("cnn", SearchMethod.RANDOM, null))
         .isEqualTo("9 trials on 2 workers: about 15 minutes.");
     assertThat(forecast("cnn", SearchMethod.ASHA, null)).contains("up to about 15 minutes");
@@ -49,16 +37,10 @@ class SearchOutlookTest {
   }
 
   @Test
-  void aRunOfAnotherModelTypeSaysNothing() {
+  void withoutAnExpectationItCountsTheTrainings() {
+    expected = Optional.empty();
+
     assertThat(forecast("mlp", SearchMethod.RANDOM, null)).contains("up to 5 trainings in a row");
-  }
-
-  @Test
-  void theExpectationOfTheMasterCountsOnlyUntilThereIsARun() {
-    expected = Optional.of(Duration.ofMinutes(1));
-
-    assertThat(forecast("mlp", SearchMethod.RANDOM, null)).endsWith("about 5 minutes.");
-    assertThat(forecast("cnn", SearchMethod.RANDOM, null)).endsWith("about 15 minutes.");
   }
 
   private String forecast(String model, SearchMethod method, @Nullable Integer minutes) {
@@ -74,7 +56,7 @@ class SearchOutlookTest {
             new ClusterSnapshot(
                 view,
                 null,
-                List.of(threeMinutes),
+                List.of(),
                 List.of(),
                 DatasetNames.NONE,
                 Instant.EPOCH,

@@ -57,6 +57,7 @@ public enum Route {
   RUN_RETRY("POST", "/api/v1/runs/{run}/retry", MEMBER, MASTER),
   RUN_CONTINUE("POST", "/api/v1/runs/{run}/continue", MEMBER, MASTER),
   RUN_CLONE("POST", "/api/v1/runs/{run}/clone", MEMBER, MASTER),
+  CLONE_PREVIEW("POST", "/api/v1/runs/{run}/clone/preview", VIEWER, MASTER),
   RUN_METRICS("GET", "/api/v1/runs/{run}/metrics", VIEWER, MASTER),
   RUN_NETWORK("GET", "/api/v1/runs/{run}/network", VIEWER, MASTER),
   RUN_CHANGES("GET", "/api/v1/runs/{run}/changes", VIEWER, MASTER),

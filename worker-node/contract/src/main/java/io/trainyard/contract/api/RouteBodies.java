@@ -87,7 +87,7 @@ public final class RouteBodies {
       case RUN_STEER -> Optional.of(SteerRequest.class);
       case RUN_PRIORITY -> Optional.of(PriorityRequest.class);
       case RUN_CONTINUE -> Optional.of(ContinueRequest.class);
-      case RUN_CLONE -> Optional.of(CloneRequest.class);
+      case RUN_CLONE, CLONE_PREVIEW -> Optional.of(CloneRequest.class);
       case SEARCH_SUBMIT -> Optional.of(SearchRequest.class);
       case DATASET_VERSION_ADD -> Optional.of(VersionRequest.class);
       case UPLOAD_PUBLISH -> Optional.of(PublishRequest.class);
@@ -128,7 +128,7 @@ public final class RouteBodies {
       case RUN_TIMELINE -> Optional.of(RunTimeline.class);
       case WORKERS -> Optional.of(WorkerList.class);
       case KAFKA_CLIENT -> Optional.of(KafkaClientSettings.class);
-      case NETWORK_PREVIEW -> Optional.of(NetworkPreview.class);
+      case NETWORK_PREVIEW, CLONE_PREVIEW -> Optional.of(NetworkPreview.class);
       case RUNS -> Optional.of(RunList.class);
       case RUN,
           RUN_ANNOTATE,

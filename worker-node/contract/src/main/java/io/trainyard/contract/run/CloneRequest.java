@@ -70,6 +70,21 @@ public record CloneRequest(
     return new CloneRequest(null, dataset, null, null, null, null, null, name, null, null);
   }
 
+  public CloneRequest withEpochs(int other) {
+    return new CloneRequest(
+        model,
+        dataset,
+        other,
+        batchSize,
+        learningRate,
+        seed,
+        workers,
+        name,
+        tags,
+        priority,
+        additional);
+  }
+
   /** The requested model type, or that of the existing run. Throws UNKNOWN_MODEL_TYPE. */
   public ModelType modelOr(ModelType parents) {
     if (model == null) {

@@ -1,13 +1,18 @@
 package io.trainyard.node.choice;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.node.run.Run;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the cluster has for a new run at the moment. Blocking; safe for use by any thread. */
 public interface ClusterResources {
   int workers();
 
   ClusterThreads threads();
+
+  /** Returns the runs that have succeeded on a dataset, the newest first. */
+  Stream<Run> succeededOn(String datasetId);
 
   boolean isStored(Encoder encoder);
 

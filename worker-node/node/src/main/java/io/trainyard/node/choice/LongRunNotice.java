@@ -14,6 +14,7 @@ import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -53,7 +54,7 @@ record LongRunNotice(TrainingData data, ClusterResources cluster) {
   static boolean isQuick(TrainingData data, RunSpec run) {
     Hyperparameters own = run.hyperparameters();
     Hyperparameters usual = data.usualFor(run);
-    TrainingTime time = new TrainingTime(data, new ClusterThreads(1, 1, 1));
+    TrainingTime time = new TrainingTime(data, new ClusterThreads(1, 1, 1), List.of());
     return learnsFromPixels(data, own)
         && own.epochs() < usual.epochs()
         && own.epochs() >= QUICK_SHARE / 2 * usual.epochs()
@@ -101,7 +102,7 @@ record LongRunNotice(TrainingData data, ClusterResources cluster) {
   }
 
   private long seconds(ModelType model, Hyperparameters settings) {
-    return new TrainingTime(data, cluster.threads()).seconds(model, settings);
+    return TrainingTime.on(data, cluster).seconds(model, settings);
   }
 
   private static int minutes(long seconds) {

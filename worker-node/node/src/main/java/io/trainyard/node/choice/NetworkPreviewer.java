@@ -18,7 +18,7 @@ public record NetworkPreviewer(TrainingData data, ClusterResources cluster) {
     } catch (TrainyardException refusal) {
       return refused(spec, refusal.problem());
     }
-    return describe(spec, new TrainingTime(data, cluster.threads()).of(spec), null);
+    return describe(spec, TrainingTime.on(data, cluster).of(spec), null);
   }
 
   private NetworkPreview refused(RunSpec spec, Problem problem) {

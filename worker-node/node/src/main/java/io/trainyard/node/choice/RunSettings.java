@@ -33,7 +33,7 @@ public record RunSettings(ClusterResources cluster) {
         data.view().id(),
         models,
         best,
-        new TrainingTime(data, cluster.threads()).of(best, models),
+        TrainingTime.on(data, cluster).of(best, models),
         SettingApplicability.of(data));
   }
 

@@ -15,13 +15,34 @@ import io.trainyard.engine.kind.WholeTablePredictor;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.network.LayerMemory;
 import io.trainyard.engine.network.NetworkLayer;
+import io.trainyard.node.run.Run;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Estimates how long runs take, from the operations that their networks need. */
-record TrainingTime(TrainingData data, ClusterThreads threads) {
+/**
+ * The one estimate of how long a run takes: from the speed of an earlier run with the same network,
+ * or else from the operations that the network needs.
+ *
+ * @param earlier the runs that have succeeded on the dataset, the newest first
+ */
+record TrainingTime(TrainingData data, ClusterThreads threads, List<Run> earlier) {
+  /** The additional hyperparameters that change how many items a run learns in a second. */
+  private static final List<String> OF_SPEED =
+      List.of(
+          "layers",
+          "units",
+          "filters",
+          "encoder",
+          "fineTune",
+          "recipe",
+          "folds",
+          "optimizer",
+          "gradient");
+
   /** The operations that one thread computes in a second. */
   private static final double OPERATIONS = 50e9;
 
@@ -52,6 +73,11 @@ record TrainingTime(TrainingData data, ClusterThreads threads) {
 
   /** A step of fine-tuning takes as long as this many forward passes. */
   private static final double PASSES_OF_A_STEP = 2;
+
+  static TrainingTime on(TrainingData data, ClusterResources cluster) {
+    return new TrainingTime(
+        data, cluster.threads(), cluster.succeededOn(data.view().id()).toList());
+  }
 
   ExpectedTimes of(Recommendation best, List<ModelDefaultsView> models) {
     Map<ModelType, Long> fromScratch = new EnumMap<>(ModelType.class);
@@ -99,15 +125,44 @@ record TrainingTime(TrainingData data, ClusterThreads threads) {
 
   long seconds(ModelType model, Hyperparameters settings) {
     double encoding =
-        data.embedding(model, settings).map(step -> step.gigaflopsPerItem() * 1e9).orElse(0.0)
+        data.embedding(model, settings)
+                .filter(step -> !isEncoded(settings))
+                .map(step -> step.gigaflopsPerItem() * 1e9)
+                .orElse(0.0)
             * data.view().items();
-    double learning = items(settings) * settings.epochs() * operationsPerItem(model, settings);
-    double shared = encoding / threads.all() + learning / speedUp(settings.folds());
+    double secondsPerItem =
+        measuredSpeed(model, settings)
+            .map(speed -> 1 / speed)
+            .orElseGet(
+                () -> operationsPerItem(model, settings) / speedUp(settings.folds()) / OPERATIONS);
     return OTHER_SECONDS
         + Math.round(
-            shared / OPERATIONS
+            encoding / threads.all() / OPERATIONS
+                + items(settings) * settings.epochs() * secondsPerItem
                 + treeSeconds(settings)
                 + pretrainedSeconds(settings) / threads.ofOneComputer());
+  }
+
+  /** The embeddings of an earlier run are stored. */
+  private boolean isEncoded(Hyperparameters settings) {
+    return Encoder.of(settings).isPresent()
+        && earlier.stream()
+            .anyMatch(run -> Encoder.of(run.spec().hyperparameters()).equals(Encoder.of(settings)));
+  }
+
+  /** A trial shares its computer with other trials, so it says little about a single run. */
+  private Optional<Double> measuredSpeed(ModelType model, Hyperparameters settings) {
+    return earlier.stream()
+        .filter(run -> run.spec().model() == model && run.submission().trial() == null)
+        .filter(run -> ofSpeed(run.spec().hyperparameters()).equals(ofSpeed(settings)))
+        .map(run -> Objects.requireNonNull(run.result()).imagesPerSecond())
+        .filter(speed -> speed > 0)
+        .findFirst();
+  }
+
+  private static List<?> ofSpeed(Hyperparameters settings) {
+    return List.of(
+        settings.batchSize(), OF_SPEED.stream().map(settings.additional()::get).toList());
   }
 
   private double pretrainedSeconds(Hyperparameters settings) {

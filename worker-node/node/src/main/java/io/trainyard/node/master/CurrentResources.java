@@ -4,11 +4,16 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.node.choice.ClusterResources;
 import io.trainyard.node.choice.ClusterThreads;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Encoders;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** The workers and weights that this master knows. */
-public record CurrentResources(WorkerRegistry registry, Encoders encoders)
+/** The workers, weights and runs that this master knows. */
+public record CurrentResources(
+    WorkerRegistry registry, Encoders encoders, Supplier<RunRegistry> runs)
     implements ClusterResources {
   @Override
   public int workers() {
@@ -18,6 +23,13 @@ public record CurrentResources(WorkerRegistry registry, Encoders encoders)
   @Override
   public ClusterThreads threads() {
     return ClusterThreads.of(registry.up());
+  }
+
+  @Override
+  public Stream<Run> succeededOn(String datasetId) {
+    return runs.get()
+        .newestFirst()
+        .filter(run -> datasetId.equals(run.datasetId()) && run.result() != null);
   }
 
   @Override

@@ -3,7 +3,9 @@ package io.trainyard.node.master;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.node.choice.ClusterResources;
 import io.trainyard.node.choice.ClusterThreads;
+import io.trainyard.node.run.Run;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The resources of a computer whose worker starts only when there is work. They are those of a
@@ -22,6 +24,11 @@ public record OnDemandResources(ClusterResources current, int limit) implements 
   @Override
   public ClusterThreads threads() {
     return current.workers() == 0 ? new ClusterThreads(limit, limit, limit) : current.threads();
+  }
+
+  @Override
+  public Stream<Run> succeededOn(String datasetId) {
+    return current.succeededOn(datasetId);
   }
 
   @Override

@@ -217,6 +217,11 @@ public record RunService(
   }
 
   @Override
+  public NetworkPreview previewClone(String runId, CloneRequest changes) {
+    return submissions.previewClone(runId, changes);
+  }
+
+  @Override
   public RunView cloneRun(String runId, CloneRequest changes, @Nullable String idempotencyKey) {
     return view(submissions.cloneRun(runId, changes, idempotencyKey), journal.registry());
   }

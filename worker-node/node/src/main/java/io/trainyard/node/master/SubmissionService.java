@@ -145,6 +145,12 @@ public final class SubmissionService {
     return derive(parent, changes, idempotencyKey, run -> derivedRuns.cloneRun(run, changes));
   }
 
+  NetworkPreview previewClone(String parentId, CloneRequest changes) {
+    RunSpec spec = derivedRuns.cloneRun(requireRun(parentId), changes).spec();
+    return new NetworkPreviewer(datasets.requireOrExpect(spec.dataset()), settings.cluster())
+        .of(spec);
+  }
+
   /** Reads the parent only if the key has no run yet, because the parent may have changed since. */
   private Run derive(
       Lineage parent, Object body, @Nullable String key, Function<Run, NewRun> newRun) {

@@ -81,6 +81,8 @@ public interface Runs {
   /** Submits a new run with the settings of this one, apart from the changes. */
   RunView cloneRun(String runId, CloneRequest changes, @Nullable String idempotencyKey);
 
+  NetworkPreview previewClone(String runId, CloneRequest changes);
+
   /** Removes an ended run with its history and its model. */
   void remove(String runId);
 

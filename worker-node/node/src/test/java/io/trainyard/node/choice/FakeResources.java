@@ -1,13 +1,18 @@
 package io.trainyard.node.choice;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.node.run.Run;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A cluster with two free workers and a network, until a test changes it. For one thread. */
 public final class FakeResources implements ClusterResources {
   public final Set<Encoder> stored = EnumSet.noneOf(Encoder.class);
+  public final List<Run> succeeded = new ArrayList<>();
   public boolean offline;
   int workers = 2;
   ClusterThreads threads = new ClusterThreads(2, 2, 2);
@@ -24,6 +29,11 @@ public final class FakeResources implements ClusterResources {
   @Override
   public ClusterThreads threads() {
     return threads;
+  }
+
+  @Override
+  public Stream<Run> succeededOn(String datasetId) {
+    return succeeded.stream();
   }
 
   @Override

@@ -128,6 +128,14 @@ record FakeRuns(FakeBackend backend) implements Runs {
   }
 
   @Override
+  public NetworkPreview previewClone(String runId, CloneRequest changes) {
+    return backend.answer(
+        "preview clone " + runId + " " + Json.text(changes),
+        Route.CLONE_PREVIEW,
+        NetworkPreview.class);
+  }
+
+  @Override
   public RunView cloneRun(String runId, CloneRequest changes, @Nullable String key) {
     changes.over(TaskRequest.DEFAULTS).toSpec(changes.modelOr(ModelType.CNN));
     return with("clone " + runId + " " + key, changes, Route.RUN_CLONE);

@@ -8,6 +8,7 @@ import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.internal.layers.LayerFault;
 import io.trainyard.contract.internal.layers.LayerPreset;
 import io.trainyard.contract.model.LayerView;
+import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.TaskRequest;
@@ -28,6 +29,19 @@ class NetworkPreviewTest {
 
   private static TaskRequest with(String layers) {
     return TaskRequest.DEFAULTS.withAdditional(Map.of("layers", layers));
+  }
+
+  @Test
+  void aCloneHasTheTimeOfTheSameSettings() {
+    TaskRequest request = with("lenet-5").withEpochs(500);
+    String run = submissions.submit(ModelType.CNN, request, null).runId();
+    long seconds = submissions.preview(ModelType.CNN, request).expectedSeconds();
+
+    assertThat(submissions.previewClone(run, CloneRequest.SAME).expectedSeconds())
+        .isEqualTo(seconds);
+    assertThat(submissions.previewClone(run, CloneRequest.SAME.withEpochs(50)).expectedSeconds())
+        .isBetween(seconds / 11, seconds / 3);
+    assertThat(journal.appended).hasSize(1);
   }
 
   @Test

@@ -28,7 +28,13 @@ public record RunControlRoutes(Runs runs) {
         .onExecutor(Route.RUN_ANNOTATE, executor, this::annotate)
         .onExecutor(Route.RUN_RETRY, executor, this::retry)
         .onExecutor(Route.RUN_CONTINUE, executor, this::continueRun)
-        .onExecutor(Route.RUN_CLONE, executor, this::cloneRun);
+        .onExecutor(Route.RUN_CLONE, executor, this::cloneRun)
+        .onExecutor(
+            Route.CLONE_PREVIEW,
+            executor,
+            request ->
+                runs.previewClone(
+                    run(request), request.json(CloneRequest.class, CloneRequest.SAME)));
   }
 
   private RouteResponse steer(RouteRequest request) {

@@ -162,6 +162,17 @@ routes:
       - DATASET_NOT_FOUND
       - IDEMPOTENCY_CONFLICT
 
+  CLONE_PREVIEW:
+    summary: Preview a clone
+    description: >-
+      Takes the body of a clone, and submits nothing. The response is that of
+      `POST /api/v1/networks/{task_type}/preview`, with the expected time of the clone.
+    request:
+      bodyRequired: false
+    response:
+      status: 200
+    errors: [RUN_NOT_FOUND, UNKNOWN_MODEL_TYPE, INVALID_HYPERPARAMETER, DATASET_NOT_FOUND]
+
   RUN_CLONE:
     summary: Clone a run
     description: >-
