@@ -8,7 +8,9 @@ import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,7 @@ public record QuickTraining(Recommendation best, QuickRun quick) {
     return request(full.datasetOrDefault())
         .withSeed(full.seed())
         .withName(full.name())
-        .withTags(full.tags());
+        .withTags(Objects.requireNonNullElse(full.tags(), List.of()));
   }
 
   public ModelType model() {

@@ -2,14 +2,64 @@ package io.trainyard.node.choice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.journal.JournalEvent.Submitted;
+import io.trainyard.contract.journal.JournalEvent.Succeeded;
 import io.trainyard.contract.run.ExpectedTimes;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.node.run.RunScenario;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class TrainingTimeTest {
   private static ExpectedTimes of(TrainingData data) {
     return Objects.requireNonNull(new RunSettings(new FakeResources()).defaults(data).expected());
+  }
+
+  @Test
+  void anEarlierRunGivesTheSpeedOfItsNetworkOnly() {
+    TrainingData drawings = ExampleData.drawings(70_000);
+    Hyperparameters usual = Hyperparameters.defaultsOf(ModelType.MLP);
+    Hyperparameters other = usual.with(HyperparameterCatalog.UNITS, List.of(16));
+    TrainingTime fresh = TrainingTime.on(drawings, new FakeResources());
+
+    TrainingTime informed = TrainingTime.on(drawings, after(usual));
+
+    // The earlier run has learned 1,000 items in a second.
+    assertThat(informed.seconds(ModelType.MLP, usual.withEpochs(1_000)))
+        .isEqualTo(10 + drawings.view().trainingItems());
+    assertThat(informed.seconds(ModelType.MLP, other))
+        .isEqualTo(fresh.seconds(ModelType.MLP, other));
+  }
+
+  @Test
+  void storedEmbeddingsTakeNoTime() {
+    TrainingData photos = ExampleData.pictures(2000, 224, 3);
+    Hyperparameters dino = photos.defaults(Encoder.DINOV2_SMALL).withEpochs(1);
+
+    assertThat(TrainingTime.on(photos, after(dino)).seconds(ModelType.MLP, dino)).isLessThan(20);
+    assertThat(
+            TrainingTime.on(photos, after(photos.defaults(Encoder.RESNET18)))
+                .seconds(ModelType.MLP, dino))
+        .isGreaterThan(120);
+  }
+
+  private static FakeResources after(Hyperparameters settings) {
+    RunScenario scenario = new RunScenario();
+    var owner = scenario.worker("worker-1");
+    RunSpec spec = new RunSpec(ModelType.MLP, "own", settings, null, List.of());
+    scenario
+        .then(Submitted.of("a", spec, "hash"))
+        .opened("a", 1)
+        .claimed("a", owner)
+        .then(new Succeeded("a", 1, owner, RunScenario.result()));
+    FakeResources cluster = new FakeResources();
+    cluster.succeeded.add(scenario.run("a"));
+    return cluster;
   }
 
   @Test
