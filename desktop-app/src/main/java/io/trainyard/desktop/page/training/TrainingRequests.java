@@ -13,19 +13,33 @@ record TrainingRequests(NewTrainingViewModel form) {
   /** Returns the request to submit. A name that the user has typed replaces the suggested one. */
   TaskRequest request(String suggestedName) {
     String typed = form.name().get().strip();
-    ModelOption model = form.model().get();
-    Double rate = LocalFormats.parse(form.learningRate().get());
+    return request(form.model().get(), typed.isEmpty() ? suggestedName : typed, form.tagList());
+  }
+
+  /** A request for a model of a race: the same input, but its own default learning rate. */
+  TaskRequest raceRequest(ModelOption model, String name, String raceTag) {
+    List<String> tags = new ArrayList<>(form.tagList());
+    tags.add(raceTag);
+    return request(model, name, tags);
+  }
+
+  private TaskRequest request(ModelOption model, String name, List<String> tags) {
+    ModelOption selected = form.model().get();
+    Hyperparameters usual = form.defaultsOf(model);
+    Double rate = model.equals(selected) ? LocalFormats.parse(form.learningRate().get()) : null;
     Map<String, Object> additional = form.additional().request(model);
-    Integer epochs = (int) BasicSettings.whole(form.epochs());
-    Integer batch = (int) BasicSettings.whole(form.batchSize());
+    // Epochs and batches are not shared across the use of an encoder.
+    boolean alike = model.pretrained() == selected.pretrained();
+    Integer epochs = alike ? (int) BasicSettings.whole(form.epochs()) : usual.epochs();
+    Integer batch = alike ? (int) BasicSettings.whole(form.batchSize()) : usual.batchSize();
     if (form.parent().isEmpty() && form.additional().changed(model).isEmpty()) {
       // The master chooses the same, and again for a clone on other data.
-      epochs = CloneRequestBuilder.ifChanged(form.defaultsOf(model).epochs(), epochs);
-      batch = CloneRequestBuilder.ifChanged(form.defaultsOf(model).batchSize(), batch);
+      epochs = CloneRequestBuilder.ifChanged(usual.epochs(), epochs);
+      batch = CloneRequestBuilder.ifChanged(usual.batchSize(), batch);
     }
     if (form.parent().isEmpty()) {
       // The defaults that the form shows may still be those for its previous input.
-      rate = CloneRequestBuilder.ifChanged(form.defaultsOf(model).learningRate(), rate);
+      rate = CloneRequestBuilder.ifChanged(usual.learningRate(), rate);
       DependentDefaults.NUMBERS.forEach(setting -> additional.remove(setting.key()));
       additional.putAll(form.additional().changed(model));
     }
@@ -36,8 +50,8 @@ record TrainingRequests(NewTrainingViewModel form) {
         rate,
         BasicSettings.whole(form.seed()),
         null,
-        typed.isEmpty() ? suggestedName : typed,
-        form.tagList(),
+        name,
+        tags,
         null,
         additional);
   }
@@ -66,28 +80,5 @@ record TrainingRequests(NewTrainingViewModel form) {
         all.tags(),
         null,
         form.additional().changed(form.model().get()));
-  }
-
-  /**
-   * A request for another model: same input, but its default learning rate, and the units and
-   * filters that its card shows. Epochs and batches are not shared across the use of an encoder.
-   */
-  TaskRequest raceRequest(ModelOption other, String suggestedName, String raceTag) {
-    List<String> allTags = new ArrayList<>(form.tagList());
-    allTags.add(raceTag);
-    boolean selected = other.equals(form.model().get());
-    boolean alike = other.pretrained() == form.model().get().pretrained();
-    Hyperparameters usual = form.defaultsOf(other);
-    return new TaskRequest(
-        form.dataset().get().strip(),
-        alike ? (int) BasicSettings.whole(form.epochs()) : usual.epochs(),
-        alike ? (int) BasicSettings.whole(form.batchSize()) : usual.batchSize(),
-        selected ? LocalFormats.parse(form.learningRate().get()) : usual.learningRate(),
-        BasicSettings.whole(form.seed()),
-        null,
-        suggestedName,
-        allTags,
-        null,
-        form.additional().request(other));
   }
 }

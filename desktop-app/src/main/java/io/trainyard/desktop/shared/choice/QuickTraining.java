@@ -1,7 +1,6 @@
 package io.trainyard.desktop.shared.choice;
 
-import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.QuickRun;
 import io.trainyard.contract.run.Recommendation;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The quick run that the master offers beside a recommendation that takes minutes. */
@@ -45,24 +43,13 @@ public record QuickTraining(Recommendation best, QuickRun quick) {
     return best.model();
   }
 
-  /** States each setting in which the runs differ, because the master fills in the others. */
+  /** States only the epochs and a smaller network; the master chooses the rest, also for clones. */
   public TaskRequest request(String dataset) {
-    Hyperparameters settings = quick.hyperparameters();
-    Map<String, Object> values = new TreeMap<>(settings.additional());
-    for (String key : best.hyperparameters().additional().keySet()) {
-      HyperparameterCatalog.find(key)
-          .ifPresent(setting -> values.put(key, settings.get(setting, model())));
-    }
-    return new TaskRequest(
-        dataset,
-        settings.epochs(),
-        settings.batchSize(),
-        settings.learningRate(),
-        null,
-        null,
-        null,
-        null,
-        null,
-        values);
+    Object layers = quick.hyperparameters().additional().get(LayerText.KEY);
+    boolean same =
+        layers == null || layers.equals(best.hyperparameters().additional().get(LayerText.KEY));
+    return TaskRequest.ofDataset(dataset)
+        .withEpochs(quick.hyperparameters().epochs())
+        .withAdditional(same ? Map.of() : Map.of(LayerText.KEY, layers));
   }
 }

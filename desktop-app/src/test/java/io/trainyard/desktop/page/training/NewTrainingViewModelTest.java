@@ -104,7 +104,7 @@ class NewTrainingViewModelTest {
     TaskRequest other = form.requests().raceRequest(ModelOption.of(ModelType.LSTM), "x", "race-1");
 
     assertThat(other.seed()).isEqualTo(7);
-    assertThat(other.learningRate()).isEqualTo(0.002);
+    assertThat(other.learningRate()).as("the master chooses it, and again for a clone").isNull();
     assertThat(other.tags()).containsExactly("race-1");
   }
 

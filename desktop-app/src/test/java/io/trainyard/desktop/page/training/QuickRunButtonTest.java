@@ -74,7 +74,8 @@ class QuickRunButtonTest {
         .get();
 
     assertThat(master.body("/send_task/"))
-        .contains("\"epochs\":2", "convnet-small", "\"mirror\":false");
+        .contains("\"epochs\":2", "convnet-small")
+        .doesNotContain("mirror", "learningRate", "batchSize");
   }
 
   private static Node find(NewTrainingPage page, String selector) {
