@@ -1,9 +1,11 @@
 package io.trainyard.node.choice;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.internal.facts.SettingNote;
+import io.trainyard.contract.internal.layers.LayerPreset;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
@@ -11,11 +13,13 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.score.Remedy;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.train.SteeringSource;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
@@ -34,11 +38,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A setting either changes the trained weights, or gets a warning. */
 class IdleSettingsTest {
-  /** They include each setting that a remedy changes for classes, but for {@code keep}. */
   private static final List<String> CHANGES =
       List.of(
           "epochs=3",
@@ -79,19 +84,73 @@ class IdleSettingsTest {
             HyperparameterCatalog.all().stream().map(HyperparameterDefinition::key).toList());
   }
 
+  static Stream<Arguments> networks() {
+    return Stream.concat(
+        Stream.of(LayerPreset.values())
+            .map(preset -> arguments("pictures", ModelType.CNN, "layers=" + preset.key())),
+        Stream.of(
+            arguments("pictures", ModelType.MLP, "units=8"),
+            arguments("pictures", ModelType.CNN, "units=8;filters=4"),
+            arguments("pictures", ModelType.LSTM, "units=8"),
+            arguments("pictures", ModelType.CNN, "layers=conv 8 relu maxpool 2"),
+            arguments("table", ModelType.MLP, "units=8;recipe=tabular"),
+            arguments("recordings", ModelType.LSTM, "layers=globalmaxpool")));
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "pictures, MLP, units=8",
-    "pictures, CNN, units=8;filters=4",
-    "pictures, LSTM, units=8",
-    "pictures, CNN, layers=lenet-5",
-    "pictures, CNN, layers=resnet-8",
-    "pictures, CNN, layers=convnet-small",
-    "pictures, CNN, layers=convnet-large",
-    "pictures, CNN, layers=conv 8 relu maxpool 2",
-    "table, MLP, units=8;recipe=tabular",
-    "recordings, LSTM, layers=globalmaxpool"
-  })
+  @MethodSource("networks")
+  void theRemediesForOverfittingAct(String dataset, ModelType model, String network)
+      throws IOException {
+    TrainingData data = data(dataset);
+    TaskRequest request = request("epochs=2;batchSize=8;" + network, TaskRequest.class);
+
+    Remedy remedy = diagnosis(request.toSpec(model), data).regularisation(true);
+
+    assertThat(remedy.request()).containsKeys("dropout", "keep");
+    assertEachActs(remedy.request(), request, model, data);
+  }
+
+  @ParameterizedTest
+  @MethodSource("networks")
+  void theRemediesForExtremeSettingsAct(String dataset, ModelType model, String network)
+      throws IOException {
+    TrainingData data = data(dataset);
+    String extreme = "epochs=1;batchSize=4;dropout=0.8;weightDecay=1;warmupEpochs=4;";
+    String augmented = dataset.equals("pictures") ? "rotation=90;shift=0.4;zoom=0.4;" : "";
+    TaskRequest request = request(extreme + augmented + network, TaskRequest.class);
+
+    Map<String, Object> proposed = new HashMap<>();
+    diagnosis(request.toSpec(model), data)
+        .atTheEnd(Diagnosis.Fit.UNDERFITS, List.of("a", "b"))
+        .forEach(finding -> proposed.putAll(finding.remedy().request()));
+
+    assertThat(proposed).containsKeys("dropout", "weightDecay", "warmupEpochs");
+    assertEachActs(proposed, request, model, data);
+  }
+
+  /** The best epoch may be the last one, so {@code keep} need not change the weights. */
+  private static void assertEachActs(
+      Map<String, Object> proposed, TaskRequest parent, ModelType model, TrainingData data)
+      throws IOException {
+    float[] weights = trained(parent.toSpec(model), data);
+    for (String key : proposed.keySet()) {
+      Remedy one = Remedy.cloneWith(Map.of(key, proposed.get(key)));
+      RunSpec clone = one.cloneRequest().orElseThrow().over(parent).toSpec(model);
+
+      DatasetCompatibility.check(clone, data);
+      assertThat(new IdleSettings(clone, List.of(key), data).warnings()).as(key).isEmpty();
+      assertThat(key.equals("keep") || !Arrays.equals(trained(clone, data), weights))
+          .as("%s changes the weights", one.request())
+          .isTrue();
+    }
+  }
+
+  private static Diagnosis diagnosis(RunSpec run, TrainingData data) throws IOException {
+    return new Diagnosis(job(run, data), data.usualFor(run));
+  }
+
+  @ParameterizedTest
+  @MethodSource("networks")
   void eachSettingActsOrGetsAWarning(String dataset, ModelType model, String network)
       throws IOException {
     TrainingData data = data(dataset);
@@ -177,7 +236,7 @@ class IdleSettingsTest {
     return Json.read(Json.bytes(fields), type);
   }
 
-  private static float[] trained(RunSpec run, TrainingData data) throws IOException {
+  private static TrainingJob job(RunSpec run, TrainingData data) throws IOException {
     IndexedItems source = new Noise(data.shape());
     ChunkCodec codec =
         new ChunkCodec(source.itemShape(), source.format(), source.texts(), source.labelCodec());
@@ -188,8 +247,11 @@ class IdleSettingsTest {
         (raw, count) -> chunks.add(codec.unpack(raw)));
     InMemorySplitData items = new InMemorySplitData(chunks);
     Hyperparameters settings = run.hyperparameters();
-    TrainingJob job =
-        TrainingJob.of(data.layout(run.model(), settings), settings, items, items, items);
+    return TrainingJob.of(data.layout(run.model(), settings), settings, items, items, items);
+  }
+
+  private static float[] trained(RunSpec run, TrainingData data) throws IOException {
+    TrainingJob job = job(run, data);
     var finished =
         (TrainingOutcome.Finished)
             new Trainer(System::nanoTime)
