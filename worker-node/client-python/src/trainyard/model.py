@@ -128,9 +128,10 @@ class Model:
         return explanation.layers(self._rest.get(f"{self._route}/filters"))
 
     def train_again(self, dataset: str | None = None, *, progress: bool = True) -> "Model":
-        """Trains on the newest version of the dataset, or on this one, with the given settings.
+        """Trains on the newest version of the dataset, or on this one, with the same settings.
 
-        The cluster chooses the other settings again, and a warning names those that change.
+        For another dataset, the cluster chooses again the settings that you have not given, and a
+        warning names those that change.
         """
         from .run import Run  # which imports this module
 

@@ -4,6 +4,7 @@ import static io.trainyard.contract.run.HyperparameterCatalog.DROPOUT;
 import static io.trainyard.contract.run.HyperparameterCatalog.MIRROR;
 import static io.trainyard.contract.run.HyperparameterCatalog.OPTIMIZER;
 
+import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.internal.label.LabelType;
@@ -46,7 +47,7 @@ public record CloneDefaults(
       Supplier<Optional<TrainingData>> before,
       Supplier<Optional<TrainingData>> after) {
     RunSpec kept = inherited.toSpec(changes.modelOr(parent.model()));
-    boolean otherData = changes.dataset() != null && !isSame(before.get(), after.get());
+    boolean otherData = changes.dataset() != null && !isAlike(before.get(), after.get(), kept);
     boolean otherSteps =
         kept.model() != parent.model()
             || GivenKeys.differing(kept, parent).contains(OPTIMIZER.key());
@@ -69,8 +70,21 @@ public record CloneDefaults(
     return new Choice(clone.hyperparameters(), given, notes);
   }
 
-  private static boolean isSame(Optional<TrainingData> one, Optional<TrainingData> other) {
-    return one.isPresent() && one.map(it -> it.view().id()).equals(other.map(it -> it.view().id()));
+  /**
+   * A version of the same dataset keeps the settings, so that the clone shows what the changed data
+   * does. The exception is a version whose classes no longer allow mirroring.
+   */
+  private static boolean isAlike(
+      Optional<TrainingData> before, Optional<TrainingData> after, RunSpec kept) {
+    if (before.isEmpty() || after.isEmpty()) {
+      return false;
+    }
+    DatasetView old = before.get().view();
+    DatasetView now = after.get().view();
+    boolean versions =
+        old.name().equals(now.name()) && (old.version() != null || now.version() != null);
+    return old.id().equals(now.id())
+        || (versions && !(mirrors(kept) && suitsMirroring(before) && !suitsMirroring(after)));
   }
 
   /** Without the data of the parent, nothing shows which of its settings were defaults. */

@@ -3,7 +3,11 @@ package io.trainyard.node.master;
 import static io.trainyard.contract.run.ModelType.CNN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.VersionChanges;
+import io.trainyard.contract.dataset.VersionInfo;
 import io.trainyard.contract.internal.facts.RunFacts;
 import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.internal.text.Sentences;
@@ -105,6 +109,40 @@ class CloneSettingsTest {
 
     assertThat(settings(clone)).isEqualTo(settings(parent).withEpochs(3));
     assertThat(clone.spec().choice()).isNull();
+  }
+
+  @Test
+  void aLaterVersionKeepsTheSettingsSoThatTheRunsAreComparable() throws IOException {
+    Run parent = submit(CNN, "{'dataset':'badges'}");
+    addVersion("more", 5_000);
+
+    Run clone = cloneOf(parent, "{'dataset':'badges@2'}");
+
+    assertThat(settings(clone)).isEqualTo(settings(parent));
+    assertThat(clone.spec().choice()).isNull();
+  }
+
+  @Test
+  void aLaterVersionWithArrowsIsNotMirrored() throws IOException {
+    Run parent = submit(CNN, "{'dataset':'badges'}");
+    addVersion("arrows", 1_000);
+
+    assertThat(settings(cloneOf(parent, "{'dataset':'badges@2'}")))
+        .isEqualTo(settings(parent).without(HyperparameterCatalog.MIRROR))
+        .isNotEqualTo(settings(parent));
+  }
+
+  private void addVersion(String id, long trainingItems) throws IOException {
+    datasets.idByName.put("badges", "first");
+    DatasetView first = datasets.find("badges");
+    var changes = new VersionChanges(1, 0, 0, 0, 0, Map.of(), null);
+    ObjectNode second = (ObjectNode) Json.tree(Json.bytes(first));
+    second
+        .put("id", id)
+        .put("trainingItems", trainingItems)
+        .put("storedAt", "2999-01-01T00:00:00Z");
+    second.putPOJO("version", new VersionInfo(2, first.id(), changes));
+    datasets.versions = List.of(Json.read(Json.bytes(second), DatasetView.class), first);
   }
 
   @Test
