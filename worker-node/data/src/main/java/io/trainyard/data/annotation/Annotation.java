@@ -5,8 +5,10 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.data.archive.ArchivePath;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.DoubleStream;
 
 /** What one file says about one picture. Its reader adds the boxes. */
@@ -37,7 +39,7 @@ public final class Annotation {
   boolean upright;
 
   /** The classes of shapes without a box, such as points. */
-  final List<String> marks = new ArrayList<>();
+  final Set<String> marks = new LinkedHashSet<>();
 
   /** Why the picture is left out. Otherwise, an object would be learned as background. */
   Optional<DatasetFault> fault = Optional.empty();
@@ -101,11 +103,11 @@ public final class Annotation {
   }
 
   /** Returns for each box the root of its area, as a share of the longer side of its picture. */
-  public DoubleStream objectSizes(int pictureWidth, int pictureHeight) {
-    double whole =
-        fractions ? 1 : hasSize() ? width * height : (double) pictureWidth * pictureHeight;
+  public DoubleStream objectSizes(UprightSize picture) {
+    double whole = frame(picture).area();
     double proportions =
-        (double) Math.min(pictureWidth, pictureHeight) / Math.max(pictureWidth, pictureHeight);
+        (double) Math.min(picture.width(), picture.height())
+            / Math.max(picture.width(), picture.height());
     return boxes.stream()
         .mapToDouble(box -> Math.sqrt(box.bounds().area() / whole * proportions))
         .filter(size -> size > 0);

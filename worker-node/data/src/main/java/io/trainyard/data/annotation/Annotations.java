@@ -114,15 +114,12 @@ final class Annotations {
   private void decideUnit() {
     List<Annotation> own =
         earlier.keySet().stream().map(ofPictures::get).filter(any -> !any.boxes.isEmpty()).toList();
-    long small =
-        own.stream()
-            .filter(
-                any ->
-                    any.boxes.stream()
-                        .flatMapToDouble(DrawnBox::values)
-                        .allMatch(value -> value <= MAX_FRACTION))
-            .count();
+    long small = own.stream().filter(Annotations::hasFractions).count();
     own.forEach(annotation -> annotation.fractions |= Shares.isMost(small, own.size()));
+  }
+
+  private static boolean hasFractions(Annotation one) {
+    return one.boxes.stream().flatMapToDouble(DrawnBox::values).allMatch(n -> n <= MAX_FRACTION);
   }
 
   /**
@@ -187,9 +184,7 @@ final class Annotations {
 
   /** Notes a shape that has no box. It may be a part of an object, or stand for one. */
   void mark(Annotation annotation, String name) {
-    if (annotation.marks.size() < ClassNumbering.MAX_CLASSES
-        && ClassNumbering.isValidName(name)
-        && !annotation.marks.contains(name)) {
+    if (annotation.marks.size() < ClassNumbering.MAX_CLASSES && ClassNumbering.isValidName(name)) {
       annotation.marks.add(name);
     }
   }

@@ -4,23 +4,35 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.data.detection.Shares;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
-import java.util.function.ToLongFunction;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
  * Decides from a sample of pictures how their boxes are read. Many boxes that do not fit are a sign
- * of another layout only if they fit in that one: those of a cropped set fit in none.
+ * of another layout if they fit in that one. But so can those of a cropped set, and therefore the
+ * layout that a file states gives way only to proof.
  */
 public final class BoxReading {
   private static final int MIN_MISFITS = 5;
+  private static final int PROOF_PERCENT = 10;
 
   /** Fewer different boxes can fit by chance when they are moved by half their size. */
   private static final int MIN_DIFFERENT = 20;
 
-  private BoxReading() {}
+  private final List<Measured> sample;
+  private final List<DrawnBox> boxes;
+
+  private BoxReading(List<Measured> sample, List<DrawnBox> boxes) {
+    this.sample = sample;
+    this.boxes = boxes;
+  }
 
   public record Measured(Annotation annotation, UprightSize size) {
     /** A photo on its side may have been annotated either way up. */
@@ -33,16 +45,24 @@ public final class BoxReading {
               || (size.isSideways() && !size.clips(at.mapped(turned, BoundingBox.WHOLE))));
     }
 
-    private long misfits(BoxForm form) {
-      return annotation.boxes.stream().filter(box -> !fits(box.readAs(form))).count();
+    /** Corners that do not fit may be reversed, and a size may push the centre off the picture. */
+    private boolean isImpossible(DrawnBox box) {
+      BoundingBox at = box.bounds().mapped(annotation.frame(size), BoundingBox.WHOLE);
+      return !fits(box)
+          && (box.form() == BoxForm.CORNERS
+              || Math.max(at.xmin() + at.xmax(), at.ymin() + at.ymax()) > 2);
     }
 
     /** Returns whether a table has the picture's size where that of its boxes was expected. */
     private boolean lacksBoxSizes() {
-      return annotation.file.ending().endsWith("sv")
+      return isOfTable()
           && annotation.boxes.stream()
               .map(DrawnBox::numbers)
               .allMatch(box -> box.xmax() == size.width() && box.ymax() == size.height());
+    }
+
+    private boolean isOfTable() {
+      return annotation.file.ending().endsWith("sv");
     }
 
     private boolean mayBePercent() {
@@ -58,13 +78,8 @@ public final class BoxReading {
     List<DrawnBox> boxes = sample.stream().flatMap(one -> one.annotation.boxes.stream()).toList();
     List<BoxForm> forms = boxes.stream().map(DrawnBox::form).distinct().toList();
     BoxForm written = forms.size() == 1 ? forms.get(0) : null;
-    BoxForm better = written == null ? null : betterThan(written, sample, boxes).orElse(null);
-    if (written != null && better != null) {
-      if (sample.stream().allMatch(Measured::lacksBoxSizes)) {
-        throw BoxRefusal.COLUMNS.of(sample.get(0).annotation.file.toString());
-      }
-      notes.add(ImportNote.BOXES_REREAD.sentence(written.words(), better.words()));
-      all.forEach(one -> one.boxes.replaceAll(box -> box.readAs(better)));
+    if (written != null) {
+      new BoxReading(sample, boxes).reread(written, all, notes);
     }
     Stream<Measured> sideways = sample.stream().filter(one -> one.size.isSideways());
     if (sideways.mapToInt(one -> one.annotation.sideOf(one.size)).sum() > 0) {
@@ -76,18 +91,50 @@ public final class BoxReading {
     }
   }
 
-  private static Optional<BoxForm> betterThan(
-      BoxForm written, List<Measured> sample, List<DrawnBox> boxes) {
-    ToLongFunction<BoxForm> misfits =
-        form -> sample.stream().mapToLong(one -> one.misfits(form)).sum();
-    long own = misfits.applyAsLong(written);
-    boolean mayMove =
-        sample.stream().anyMatch(one -> one.annotation.vague)
-            || Set.copyOf(boxes).size() >= MIN_DIFFERENT;
-    return Stream.of(BoxForm.values())
-        .filter(form -> own >= MIN_MISFITS && Shares.reaches(own, boxes.size(), 20))
-        .filter(form -> mayMove || form == BoxForm.CORNERS || written == BoxForm.CORNERS)
-        .filter(form -> !Shares.exceeds(misfits.applyAsLong(form), boxes.size(), 1))
-        .findFirst();
+  private void reread(BoxForm written, List<Annotation> all, List<String> notes) {
+    List<BoxForm> fitting =
+        Stream.of(BoxForm.values())
+            .filter(form -> !Shares.exceeds(misfits(form), boxes.size(), 1))
+            .toList();
+    long own = misfits(written);
+    if (own < MIN_MISFITS || !Shares.reaches(own, boxes.size(), 20) || fitting.isEmpty()) {
+      return;
+    }
+    if (sample.stream().allMatch(Measured::lacksBoxSizes)) {
+      throw BoxRefusal.COLUMNS.of(sample.get(0).annotation.file.toString());
+    }
+    Optional<BoxForm> better = fitting.stream().filter(this::prevails).findFirst();
+    better.ifPresent(form -> all.forEach(one -> one.boxes.replaceAll(box -> box.readAs(form))));
+    ImportNote note = better.isPresent() ? ImportNote.BOXES_REREAD : ImportNote.BOXES_FIT_OTHERWISE;
+    notes.add(note.sentence(written.words(), better.orElse(fitting.get(0)).words()));
+  }
+
+  /** The user can overrule a guess with the names of columns, so these yield to no statistics. */
+  private boolean prevails(BoxForm form) {
+    boolean vague = sample.stream().anyMatch(one -> one.annotation.vague);
+    boolean corners = form == BoxForm.CORNERS;
+    boolean named = !vague && sample.get(0).isOfTable();
+    return (vague && !corners)
+        || Shares.reaches(count(Measured::isImpossible), boxes.size(), PROOF_PERCENT)
+        || (!named && (corners || Set.copyOf(boxes).size() >= MIN_DIFFERENT) && isNoChance(form));
+  }
+
+  /** Boxes that fit by chance still do when they exchange their last two numbers. */
+  private boolean isNoChance(BoxForm form) {
+    List<DrawnBox> others = new ArrayList<>(boxes);
+    Collections.shuffle(others, new Random(0));
+    Iterator<DrawnBox> other = others.iterator();
+    long misfits = count((one, box) -> !one.fits(box.mixedWith(other.next(), form)));
+    return Shares.reaches(misfits, boxes.size(), PROOF_PERCENT);
+  }
+
+  private long misfits(BoxForm form) {
+    return count((one, box) -> !one.fits(box.readAs(form)));
+  }
+
+  private long count(BiPredicate<Measured, DrawnBox> test) {
+    return sample.stream()
+        .mapToLong(one -> one.annotation.boxes.stream().filter(box -> test.test(one, box)).count())
+        .sum();
   }
 }

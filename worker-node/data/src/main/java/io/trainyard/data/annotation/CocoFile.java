@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,24 +21,14 @@ import org.apache.commons.lang3.StringUtils;
 /** Reads one JSON file of COCO, whose three lists may come in any order. */
 final class CocoFile {
   private static final Set<String> FIELDS =
-      Set.of(
-          "id",
-          "name",
-          "file_name",
-          "width",
-          "height",
-          "image_id",
-          "category_id",
-          "bbox",
-          "caption",
-          "iscrowd",
-          "segmentation",
-          "segmentation.",
-          "attributes.",
-          "attributes.rotation");
+      JsonFields.names(
+          "id name file_name width height image_id category_id bbox caption iscrowd"
+              + " segmentation segmentation. attributes. attributes.rotation");
   private static final int MAX_ID_LENGTH = 40;
 
-  private final List<Image> images = new ArrayList<>();
+  /** A script may repeat an image for each of its boxes. */
+  private final Set<Image> images = new LinkedHashSet<>();
+
   private final Map<String, String> categories = new LinkedHashMap<>();
 
   /** By the id of their image, and with the id of their category as their name. */
@@ -77,10 +68,8 @@ final class CocoFile {
       for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
         String list = name;
         if (parser.nextToken() == JsonToken.START_OBJECT && name.equals("info")) {
-          ofLabelStudio =
-              JsonFields.read(parser, Set.of("contributor"), "")
-                  .text("contributor")
-                  .equals("Label Studio");
+          JsonFields info = JsonFields.read(parser, Set.of("contributor"), "");
+          ofLabelStudio = info.text("contributor").equals("Label Studio");
         }
         JsonFields.forEach(parser, FIELDS, entry -> add(list, entry));
       }
@@ -96,9 +85,9 @@ final class CocoFile {
         all.of(image.file, file).ifPresent(own -> fill(own, image, !filled.add(own), all));
       }
       images.forEach(image -> boxes.remove(image.id));
-      boxes
-          .keySet()
-          .forEach(id -> all.notes.add(ImportNote.ANNOTATIONS_WITHOUT_PICTURE, "image_id " + id));
+      for (String id : boxes.keySet()) {
+        all.notes.add(ImportNote.ANNOTATIONS_WITHOUT_PICTURE, "image_id " + id);
+      }
     }
   }
 
@@ -160,10 +149,7 @@ final class CocoFile {
     return StringUtils.right(entry.text(field), MAX_ID_LENGTH).replaceFirst("\\.0$", "");
   }
 
-  /**
-   * Label Studio lists a picture for each of its annotations, the newest first. Scripts may list it
-   * for each of its boxes.
-   */
+  /** Label Studio lists a picture for each of its annotations, the newest first. */
   private void fill(Annotation annotation, Image image, boolean again, Annotations all) {
     if (again && ofLabelStudio) {
       all.notes.add(ImportNote.NEWEST_ANNOTATION_USED, annotation.picture.whole());

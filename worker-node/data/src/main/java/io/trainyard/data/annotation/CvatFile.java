@@ -40,15 +40,11 @@ final class CvatFile implements XmlElements.Visitor {
                   .map(
                       own ->
                           own.sized(number.applyAsDouble("width"), number.applyAsDouble("height")));
-      case "/annotations/image/box" ->
-          add(
-              attributes,
-              DrawnBox.of(
-                      "",
-                      BoxForm.CORNERS,
-                      Stream.of("xtl", "ytl", "xbr", "ybr").mapToDouble(number).toArray())
-                  .turned(number.applyAsDouble("rotation"))
-                  .bounds());
+      case "/annotations/image/box" -> {
+        double[] corners = Stream.of("xtl", "ytl", "xbr", "ybr").mapToDouble(number).toArray();
+        DrawnBox box = DrawnBox.of("", BoxForm.CORNERS, corners);
+        add(attributes, box.turned(number.applyAsDouble("rotation")).bounds());
+      }
       case "/annotations/image/mask" ->
           add(
               attributes,

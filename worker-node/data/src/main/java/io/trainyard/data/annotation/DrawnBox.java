@@ -31,12 +31,8 @@ record DrawnBox(String name, BoundingBox numbers, @Nullable BoxForm form, Kind k
   /** Takes the first four numbers; with fewer, the box is unreadable. */
   static DrawnBox of(String name, BoxForm form, double... n) {
     return n.length < 4
-        ? unreadable(name)
+        ? new DrawnBox(name, new BoundingBox(Double.NaN, 0, 0, 0))
         : new DrawnBox(name, new BoundingBox(n[0], n[1], n[2], n[3]), form, Kind.OBJECT);
-  }
-
-  static DrawnBox unreadable(String name) {
-    return new DrawnBox(name, new BoundingBox(Double.NaN, 0, 0, 0));
   }
 
   boolean isCrowd() {
@@ -57,6 +53,10 @@ record DrawnBox(String name, BoundingBox numbers, @Nullable BoxForm form, Kind k
 
   DrawnBox readAs(BoxForm other) {
     return form == null ? this : new DrawnBox(name, numbers, other, kind);
+  }
+
+  DrawnBox mixedWith(DrawnBox other, BoxForm as) {
+    return of(name, as, numbers.xmin(), numbers.ymin(), other.numbers.xmax(), other.numbers.ymax());
   }
 
   /** Returns the box around this one after it is turned about its centre, as CVAT does. */

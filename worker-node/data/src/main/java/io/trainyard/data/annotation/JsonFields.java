@@ -27,6 +27,10 @@ record JsonFields(Map<String, List<String>> fields) {
   static final int MAX_VALUES = 10_000;
   private static final int MAX_LENGTH = 300;
 
+  static Set<String> names(String separatedByBlanks) {
+    return Set.of(separatedByBlanks.split(" "));
+  }
+
   /** Visits the objects of the array that the parser is at, or skips any other value. */
   static void forEach(JsonParser parser, Set<String> wanted, Consumer<JsonFields> visitor)
       throws IOException {

@@ -3,6 +3,7 @@ package io.trainyard.data.annotation;
 import com.fasterxml.jackson.core.JsonParser;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.detection.BoundingBox;
+import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.data.table.predict.TableRows;
 import java.io.IOException;
 import java.util.HashMap;
@@ -14,27 +15,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reads the cells in which Label Studio lists rectangles and polygons as JSON, in percent. */
 final class LabelStudioRegions {
   private static final Pattern START =
       Pattern.compile("\\[\\s*\\{[^{}]*[\"'](x|points|rle)[\"']\\s*:");
-  private static final List<String> LABELS =
-      List.of(
-          "rectanglelabels",
-          "polygonlabels",
-          "ellipselabels",
-          "brushlabels",
-          "keypointlabels",
-          "labels");
   private static final Set<String> FIELDS =
-      Stream.concat(
-              LABELS.stream(),
-              Stream.of(
-                  "x y width height rotation points original_width original_height radiusX"
-                      .split(" ")))
-          .collect(Collectors.toSet());
+      JsonFields.names(
+          "x y width height radiusX radiusY rotation points original_width original_height"
+              + " labels rectanglelabels polygonlabels ellipselabels brushlabels keypointlabels");
   private static final BoundingBox PERCENT = new BoundingBox(0, 0, 100, 100);
 
   private final Annotations all;
@@ -98,29 +87,41 @@ final class LabelStudioRegions {
 
   private void add(JsonFields region, Annotation annotation) {
     annotation.sized(region.number("original_width"), region.number("original_height"));
-    String name = LABELS.stream().map(region::text).collect(Collectors.joining());
+    String name =
+        region.fields().keySet().stream()
+            .filter(field -> field.endsWith("labels"))
+            .map(region::text)
+            .collect(Collectors.joining());
     if (region.has("points")) {
       all.add(
           annotation,
           new DrawnBox(
               name, DrawnBox.around(region.numbers("points")).mapped(PERCENT, BoundingBox.WHOLE)));
-    } else if (region.has("height") || region.has("radiusX") || region.has("brushlabels")) {
-      // An ellipse or a brush has no height, which leaves its picture out.
-      all.add(annotation, new DrawnBox(name, rectangle(region, annotation)));
+    } else if (region.has("height") || region.has("radiusX")) {
+      all.add(annotation, new DrawnBox(name, around(region, annotation)));
     } else {
       all.mark(annotation, name);
+      all.unreadTable =
+          all.unreadTable.or(() -> Optional.of(BoxRefusal.LAYOUT.of(annotation.file.toString())));
     }
   }
 
-  /** A rectangle turns about its first corner, in pixels. */
-  private static BoundingBox rectangle(JsonFields region, Annotation annotation) {
+  /**
+   * Both turn about x and y, in pixels: the first corner of a rectangle, or an ellipse's centre.
+   */
+  private static BoundingBox around(JsonFields region, Annotation annotation) {
     BoundingBox pixels =
         annotation.hasSize() ? new BoundingBox(0, 0, annotation.width, annotation.height) : PERCENT;
+    double x = region.number("x");
+    double y = region.number("y");
     BoundingBox box =
-        BoxForm.CORNER_AND_SIZE
-            .of(Stream.of("x", "y", "width", "height").mapToDouble(region::number).toArray())
-            .mapped(PERCENT, pixels);
-    return DrawnBox.aroundTurned(box, region.number("rotation"), box.xmin(), box.ymin())
+        region.has("height")
+            ? BoxForm.CORNER_AND_SIZE.of(x, y, region.number("width"), region.number("height"))
+            : BoxForm.CENTRE_AND_SIZE.of(
+                x, y, 2 * region.number("radiusX"), 2 * region.number("radiusY"));
+    BoundingBox pivot = new BoundingBox(x, y, x, y).mapped(PERCENT, pixels);
+    return DrawnBox.aroundTurned(
+            box.mapped(PERCENT, pixels), region.number("rotation"), pivot.xmin(), pivot.ymin())
         .mapped(pixels, BoundingBox.WHOLE);
   }
 }

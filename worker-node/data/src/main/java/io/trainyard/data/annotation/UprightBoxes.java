@@ -6,7 +6,7 @@ import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.data.picture.file.ExifOrientation;
 import io.trainyard.data.picture.file.UnreadablePictureException;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +41,12 @@ final class UprightBoxes {
       notes.add(ImportNote.BOXES_SCALED, name);
     }
     List<DrawnBox> boxes = new ArrayList<>();
-    for (DrawnBox box : distinct(annotation.boxes, name)) {
+    Set<DrawnBox> seen = new HashSet<>();
+    for (DrawnBox box : annotation.boxes) {
+      if (!seen.add(box)) {
+        notes.add(ImportNote.BOXES_REPEATED, name);
+        continue;
+      }
       BoundingBox fractions =
           box.bounds()
               .mapped(box.kind() == DrawnBox.Kind.STRETCHED ? stated : frame, BoundingBox.WHOLE);
@@ -54,16 +59,6 @@ final class UprightBoxes {
       throw new UnreadablePictureException(ImportNote.FAULT_NO_USABLE_BOX);
     }
     return boxes;
-  }
-
-  private Set<DrawnBox> distinct(List<DrawnBox> boxes, String name) {
-    Set<DrawnBox> distinct = new LinkedHashSet<>();
-    for (DrawnBox box : boxes) {
-      if (!distinct.add(box)) {
-        notes.add(ImportNote.BOXES_REPEATED, name);
-      }
-    }
-    return distinct;
   }
 
   /** Some tools ignore how the camera was held. That shows only if the picture is on its side. */

@@ -12,13 +12,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Reads YOLO's text file of each picture, whose numbers are fractions of the picture. */
 final class YoloFiles {
   private static final int MAX_NAME_FILES = 200;
-  private static final Pattern BACKGROUND =
-      Pattern.compile("(?i)(^|/)(background|bg|empty|negative)s?[^a-z/]*(/|\\.\\w+$)");
+  private static final Predicate<String> BACKGROUND =
+      Pattern.compile("(?i)(^|/)(background|bg|empty|negative)s?[^a-z/]*(/|\\.\\w+$)")
+          .asPredicate();
 
   private final Annotations all;
   private final boolean pose;
@@ -35,7 +37,9 @@ final class YoloFiles {
         files.named(YoloNames.FILES).stream().limit(MAX_NAME_FILES).toList(),
         file -> lists.put(file, YoloNames.read(files, file)));
     all.read(files.named(".*\\.txt"), this::read);
-    if (all.faults.isEmpty()) {
+    // Beside a class such as "empty", that word tells what a picture shows.
+    if (all.faults.isEmpty()
+        && all.declared.stream().noneMatch(name -> BACKGROUND.test(name + "/"))) {
       addBackgrounds();
     }
   }
@@ -51,7 +55,7 @@ final class YoloFiles {
   /** Ultralytics needs no file for a background, but a picture may also be yet to be annotated. */
   private void addBackgrounds() {
     for (ArchivePath picture : all.files.pictures.keySet()) {
-      if (BACKGROUND.matcher(picture.whole()).find()) {
+      if (BACKGROUND.test(picture.whole())) {
         all.ofPictures.computeIfAbsent(picture, same -> new Annotation(same, same, same, 0));
       }
     }
@@ -87,18 +91,19 @@ final class YoloFiles {
   private void fill(Annotation annotation, List<YoloRow> rows) {
     YoloNames names = namesFor(annotation.file);
     annotation.fractions = true;
+    rows.forEach(row -> lengths.accept(row.rest.length));
     for (YoloRow row : rows) {
       int number = row.classNumber();
       if (!names.names().containsKey(number)) {
         all.notes.add(ImportNote.CLASS_NAMES_MISSING, annotation.file.whole());
       }
-      lengths.accept(row.rest.length);
       poses += row.mayBePose() ? 1 : 0;
       String name = names.names().getOrDefault(number, Integer.toString(number));
       row.fault()
           .ifPresentOrElse(
               why -> all.fail(annotation, row.line, null, why),
-              () -> all.add(annotation, row.box(name, pose || names.keypoints())));
+              () ->
+                  all.add(annotation, row.box(name, pose || names.keypoints(), lengths.getMax())));
     }
   }
 

@@ -4,13 +4,14 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.data.archive.ArchivePath;
 import java.io.IOException;
 import java.io.StringReader;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.math.NumberUtils;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -30,72 +31,71 @@ record YoloNames(Map<Integer, String> names, boolean keypoints) {
   static final String FILES = "(_?classes|labels)\\.txt|.*\\.(ya?ml|names|labels)";
   static final YoloNames NONE = new YoloNames(Map.of(), false);
 
+  private static final Logger LOG = LoggerFactory.getLogger(YoloNames.class);
   private static final int MAX_LINES = 5000;
   private static final int MAX_YAML_LENGTH = 1 << 20;
-  private static final Pattern NAMES = Pattern.compile("(?m)^\\h*(?=names\\h*:)");
-  private static final Pattern NEXT_KEY = Pattern.compile("\\R\\h*[a-zA-Z_]+\\h*:");
+  private static final Pattern NAMES = Pattern.compile("(?m)^\\h*names\\h*:");
+  private static final Pattern NEXT_KEY = Pattern.compile("\\R\\h*([a-zA-Z_][\\w-]*\\h*:|---)");
+  private static final Pattern ENTRY = Pattern.compile("(?m)^ *(-|['\"]?\\d+['\"]? *:) *+(?=\\S)");
+  private static final Pattern UNQUOTED = Pattern.compile("(?m)^( -| \\S+ *:) ([^'\"].*?)( #.*)?$");
 
   static YoloNames read(AnnotationFiles files, ArchivePath file) throws IOException {
     String text = files.text(file);
     if (file.ending().matches("ya?ml")) {
-      return text.contains("names") ? ofYaml(text) : NONE;
+      return ofYaml(text);
     }
-    List<String> lines = text.lines().map(String::strip).limit(MAX_LINES).toList();
     Map<Integer, String> names = new TreeMap<>();
-    lines.forEach(line -> names.put(names.size(), line));
+    text.lines().limit(MAX_LINES).forEach(line -> names.put(names.size(), line.strip()));
     // A blank line has a number, too.
     names.values().removeIf(String::isEmpty);
     return new YoloNames(names, false);
   }
 
   static YoloNames ofYaml(String text) throws MalformedAnnotationException {
+    String[] parts = NAMES.split(text.replace('\t', ' '), 2);
+    Map<Integer, String> names = new TreeMap<>();
     try {
-      return new YoloNames(
-          namesIn(text.replace('\t', ' ')),
-          text.lines().anyMatch(line -> line.strip().startsWith("kpt_shape")));
+      names = namesIn(text);
+    } catch (YAMLException e) {
+      LOG.debug("only the names are read of YAML that is not valid: {}", e.getMessage());
+    }
+    try {
+      if (parts.length > 1 && (names.isEmpty() || names.containsValue(""))) {
+        names = namesIn(repaired(NEXT_KEY.split(parts[1], 2)[0]));
+      }
     } catch (YAMLException e) {
       throw new MalformedAnnotationException(0, ImportNote.FAULT_SYNTAX.sentence("YAML"), e);
     }
+    names.entrySet().removeIf(entry -> entry.getKey() < 0 || entry.getValue().isEmpty());
+    return new YoloNames(
+        names, text.lines().anyMatch(line -> line.strip().startsWith("kpt_shape")));
   }
 
-  /** A fault under another key, such as a Windows path in double quotes, does not matter. */
-  private static Map<Integer, String> namesIn(String text) {
-    try {
-      return namesIn(compose(text));
-    } catch (YAMLException e) {
-      String[] parts = NAMES.split(text, 2);
-      return namesIn(compose(NEXT_KEY.split(parts[parts.length - 1], 2)[0]));
-    }
+  /** People forget indentation, blanks and quotes. A block scalar needs no quotes. */
+  private static String repaired(String list) {
+    String indented = ENTRY.matcher("names: " + list).replaceAll(" $1 ");
+    return UNQUOTED.matcher(indented).replaceAll("$1 |-\n   $2");
   }
 
   /** Nodes construct no objects and copy no aliases, and they keep names such as "no" and "007". */
-  private static @Nullable Node compose(String text) {
+  private static Map<Integer, String> namesIn(String yaml) {
     LoaderOptions limits = new LoaderOptions();
     limits.setCodePointLimit(MAX_YAML_LENGTH);
-    return new Yaml(new SafeConstructor(limits)).compose(new StringReader(text));
-  }
-
-  private static Map<Integer, String> namesIn(@Nullable Node root) {
-    Map<Integer, String> names = new TreeMap<>();
-    // The key may also be one level down, in the settings of a training.
     Node list =
-        Stream.concat(entries(root), entries(root).flatMap(entry -> entries(entry.getValueNode())))
+        entries(new Yaml(new SafeConstructor(limits)).compose(new StringReader(yaml)))
             .filter(entry -> text(entry.getKeyNode()).equals("names"))
             .map(NodeTuple::getValueNode)
             .findFirst()
             .orElse(null);
+    Map<Integer, String> names = new TreeMap<>();
     if (list instanceof SequenceNode sequence) {
       sequence.getValue().stream()
           .limit(MAX_LINES)
           .forEach(name -> names.put(names.size(), text(name)));
     }
-    entries(list)
-        .limit(MAX_LINES)
-        .forEach(
-            entry ->
-                names.put(
-                    NumberUtils.toInt(text(entry.getKeyNode()), -1), text(entry.getValueNode())));
-    names.entrySet().removeIf(entry -> entry.getKey() < 0 || entry.getValue().isEmpty());
+    for (NodeTuple entry : entries(list).limit(MAX_LINES).toList()) {
+      names.put(NumberUtils.toInt(text(entry.getKeyNode()), -1), text(entry.getValueNode()));
+    }
     return names;
   }
 

@@ -55,18 +55,25 @@ final class YoloRow {
     int more = (rest.length - BOX) % 3;
     int visible = 0;
     int inside = 0;
+    // An even count may be a polygon near the centre, all of whose numbers would lie in the box.
+    boolean noPolygon = rest.length % 2 == 1;
     for (int at = BOX; at + 2 < rest.length; at += 3) {
       boolean unseen = rest[at] + rest[at + 1] == 0;
-      boolean inColumn = 2 * Math.abs(rest[at] - rest[0]) <= rest[2];
-      inside += unseen || (inColumn && 2 * Math.abs(rest[at + 1] - rest[1]) <= rest[3]) ? 1 : 0;
+      inside += unseen || (isWithin(at, 0) && isWithin(at + 1, 1)) ? 1 : 0;
       visible += isWhole(rest[at + 2]) ? 1 : 0;
+      noPolygon |= !isWithin(at + 2, 0) && !isWithin(at + 2, 1);
     }
-    return points > more && more < 2 && (visible == points || Shares.reaches(inside, points, 75));
+    boolean scored = noPolygon && Shares.reaches(inside, points, 75);
+    return points > more && more < 2 && (visible == points || scored);
   }
 
-  /** The points of a polygon may be followed by a confidence, and then by the id of a track. */
-  DrawnBox box(String name, boolean pose) {
-    boolean tracked = isWhole(last()) && (last() > 1 || (last() == 1 && rest.length == BOX + 2));
+  private boolean isWithin(int at, int axis) {
+    return 2 * Math.abs(rest[at] - rest[axis]) <= rest[axis + 2];
+  }
+
+  /** A confidence and the id of a track may follow. Among polygons, a last 1 is the bottom edge. */
+  DrawnBox box(String name, boolean pose, int longestRow) {
+    boolean tracked = isWhole(last()) && (last() > 1 || (last() == 1 && longestRow == BOX + 2));
     int length = rest.length - (tracked ? 1 : 0);
     return pose || length <= BOX + 1
         ? DrawnBox.of(name, BoxForm.CENTRE_AND_SIZE, rest)
@@ -75,15 +82,13 @@ final class YoloRow {
 
   /** Returns why the numbers of an object are no box in fractions. */
   Optional<String> fault() {
-    if (Arrays.stream(rest).filter(number -> number > MAX_FRACTION).count() >= BOX) {
-      String word =
-          BLANKS
-              .splitAsStream(text)
-              .skip(1)
-              .filter(any -> DrawnBox.number(any) > 1)
-              .findFirst()
-              .orElseThrow();
-      return Optional.of(ImportNote.FAULT_YOLO_PIXELS.sentence(Words.printable(word)));
+    // Only the points of a pose may be in pixels, because they are not used.
+    for (int at = 0; at < BOX; at++) {
+      if (rest[at] > MAX_FRACTION
+          && Arrays.stream(rest).filter(n -> n > MAX_FRACTION).count() >= BOX) {
+        String word = BLANKS.split(text, BOX + 2)[at + 1];
+        return Optional.of(ImportNote.FAULT_YOLO_PIXELS.sentence(Words.printable(word)));
+      }
     }
     // A fifth number that is no confidence and no id is an angle, in an unknown unit.
     boolean turned = rest.length == BOX + 1 && !isWhole(last()) && (last() < 0 || last() > 1);

@@ -40,23 +40,21 @@ public final class BoxFiles {
               + "|(rectanglelabels|polygonlabels|shape_type|shape_attributes|geometryType|x_?min)\""
               + "|coordinates\"\\s*:\\s*\\{\\s*\"x\")");
 
+  /** By ending: Pascal VOC and CVAT, Edge Impulse, and YOLO, also with all boxes behind a name. */
   private static final Map<String, Pattern> MARKS =
       Map.of(
-          // Pascal VOC and CVAT
           "xml",
           Pattern.compile("<(ro)?bndbox>| xtl=\"|<polygon( label=|>)"),
+          "labels",
+          Pattern.compile("\"bounding-box-labels\""),
+          "txt",
+          Pattern.compile(YOLO.pattern() + "|\\.\\w{3,4} (\\d+,){4}\\d"),
           "json",
           JSON,
           "jsonl",
           JSON,
           "ndjson",
-          JSON,
-          // Edge Impulse
-          "labels",
-          Pattern.compile("\"bounding-box-labels\""),
-          // YOLO, also with all boxes of a picture behind its name
-          "txt",
-          Pattern.compile(YOLO.pattern() + "|\\.\\w{3,4} (\\d+,){4}\\d"));
+          JSON);
 
   private static final Pattern FORMAT_FOLDER =
       Pattern.compile("(?i)(jpeg|png)images|segmentation(class|object)");

@@ -134,10 +134,7 @@ final class BoxStaging {
         sample.stream()
             .map(one -> new PictureSize(one.size().height(), one.size().width()))
             .toList(),
-        sample.stream()
-            .flatMapToDouble(
-                one -> one.annotation().objectSizes(one.size().width(), one.size().height()))
-            .toArray());
+        sample.stream().flatMapToDouble(one -> one.annotation().objectSizes(one.size())).toArray());
   }
 
   private Decoded decode(Annotated picture) throws IOException, UnreadablePictureException {

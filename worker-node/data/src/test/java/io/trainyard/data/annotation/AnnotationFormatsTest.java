@@ -138,6 +138,9 @@ class AnnotationFormatsTest extends AnnotatedFixture {
         "names:~- \"a\\x2C b\"~- \"it\\u0027s\"",
         "classes: &id001 ['a, b', it's]~names: *id001",
         "path: \"C:\\data\"~names:~\t0: a, b~\t1: it's~val: [",
+        "names:~0: a, b # first~1: \"it's\"~path: .",
+        "names:~  0:a, b~   1:it's~val2: C:\\data: x",
+        "names:['a, b',it's]~---~nc: 2",
         "data:~  names: ['a, b', it's]",
         "x: !!python/object:os.system {}~names: ['a, b', it's]"
       })
@@ -183,6 +186,26 @@ class AnnotationFormatsTest extends AnnotatedFixture {
   void namesInYamlStayTexts() throws IOException {
     assertThat(YoloNames.ofYaml("names: [no, 007, \"\\u732B\", \"K\\xE4fer\"]").names().values())
         .containsExactly("no", "007", "猫", "Käfer");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"on", "1.0", "null", "sign: stop", "@home", "*", "[other]", "5 $"})
+  void aNameInYamlNeedsNoQuotes(String name) throws IOException {
+    for (String list : List.of("names:\n- nut\n- ", "names:\r\n  0: nut\r\n  1: ")) {
+      assertThat(YoloNames.ofYaml(list + name + "\nnc: 2").names().values())
+          .containsExactly("nut", name);
+    }
+  }
+
+  @Test
+  void yamlWithoutNamesMayBeAnything() throws IOException {
+    assertThat(YoloNames.ofYaml("namespace: {{ .name }\nkind: Job").names()).isEmpty();
+  }
+
+  @Test
+  void deepYamlIsAFault() {
+    assertThatThrownBy(() -> YoloNames.ofYaml("names: " + "[".repeat(20_000)))
+        .isInstanceOf(MalformedAnnotationException.class);
   }
 
   @Test

@@ -21,7 +21,9 @@ class BoxReadingTest extends AnnotatedFixture {
       value = {
         "a.json|60,20,90,40|true|nut 60 40 90 80",
         "a.json|70,30,50,30|false|nut 70 60 100 100",
-        "#.txt|0 0.6 0.4 0.9 0.8|true|0 60 40 90 80",
+        "a.json|10,10,80,45|false|nut 10 20 90 100",
+        "x,y,w,h|10,10,80,45|false|nut 10 20 90 100",
+        "#.txt|0 0.5 0.6 0.8 0.9|false|0 10 15 90 100",
         "#.txt|0 0.05 0.5 0.2 0.2|false|0 0 40 15 60",
         "x,y,w,h|80,30,30,20|true|nut 65 40 95 80",
         "xmin,ymin,w,h|80,30,30,20|false|nut 80 60 100 100",
@@ -41,6 +43,52 @@ class BoxReadingTest extends AnnotatedFixture {
     try (ParsedDataset dataset = read()) {
       assertThat(boxes(dataset, 0)).isEqualTo(box);
       assertThat(notes(dataset).contains(ImportNote.BOXES_REREAD)).isEqualTo(reread);
+    }
+  }
+
+  @Test
+  void cornersInYoloAreProvenBySizesThatGrowWithThePlace() throws IOException {
+    pictures("#.jpg");
+    text("#.txt", "0 0.1 0.1 0.3 0.3\n0 0.6 0.5 0.9 0.9");
+
+    try (ParsedDataset dataset = read()) {
+      assertThat(boxes(dataset, 0)).isEqualTo("0 10 10 30 30, 0 60 50 90 90");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CORNER_AND_SIZE, 20", "CENTRE_AND_SIZE, 200"})
+  void portraitsThatWouldFitAsCornersKeepTheirLayout(BoxForm form, int left) {
+    Random random = new Random(1);
+    Stream<DrawnBox> portraits =
+        Stream.generate(
+            () ->
+                DrawnBox.of(
+                    "face",
+                    form,
+                    left + random.nextInt(20),
+                    left + random.nextInt(60),
+                    random.nextInt(280, 340),
+                    random.nextInt(350, 400)));
+
+    assertThat(notesFor(portraits.limit(60).toList()))
+        .containsExactly(
+            ImportNote.BOXES_FIT_OTHERWISE.sentence(form.words(), BoxForm.CORNERS.words()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"x, y, BOXES_REREAD", "xmin, ymin, BOXES_FIT_OTHERWISE"})
+  void theNamesOfColumnsOverruleTheGuessInALargeTable(String x, String y, ImportNote note)
+      throws IOException {
+    StringBuilder rows = new StringBuilder();
+    for (int width = 10; width < 60; width += 2) {
+      rows.append("#.jpg,nut,%d,20,%d,10\n".formatted(100 - width / 2, width));
+    }
+    pictures("#.jpg");
+    text("a.csv", "file,class,%s,%s,w,h\n«%s»".formatted(x, y, rows));
+
+    try (ParsedDataset dataset = read()) {
+      assertThat(notes(dataset)).contains(note);
     }
   }
 

@@ -7,6 +7,7 @@ import io.trainyard.data.picture.PictureArchiveBuilder;
 import io.trainyard.data.staging.ParsedDataset;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,14 @@ class ToolExportsTest extends AnnotatedFixture {
         Arguments.of("a.json", coco(BOX, BOX, "'bbox':[]")),
         Arguments.of("a.json", coco("'bbox':{'x':10,'y':10,'w':30,'h':20}")),
         Arguments.of("#.xml", turned),
+        Arguments.of("#.txt", "0 0.25 0.4 0.3 0.4 20 15 2 30 25 2 22 18 2"),
+        Arguments.of(
+            "a.csv",
+            "image,label\n«#.jpg,\"[{'x':25,'y':40,'radiusX':15,'radiusY':20,'ellipselabels':['nut']}]\"\n»"),
+        Arguments.of(
+            "a.csv",
+            "image,label,mask\n«#.jpg,%s,\"[{'rle':[1],'brushlabels':['road']}]\"\n»"
+                .formatted(REGION.formatted("nut"))),
         Arguments.of(
             "a.xml",
             "<annotations>«<image name='#.jpg'><points label='nut' points='1,1'/><box label='nut' xtl='10' ytl='10' xbr='40' ybr='30'/></image>»</annotations>"),
@@ -100,6 +109,45 @@ class ToolExportsTest extends AnnotatedFixture {
 
     try (ParsedDataset dataset = read()) {
       assertThat(boxes(dataset, 0)).isEqualTo(NUT);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0 0.4 0.4 0.6 0.4 0.6 0.6 0.4 0.6 0.4 0.4, 0 40 40 60 60",
+    "0 0.1 0.5 0.3 0.5 0.2 1~0 0.5 0.1 0.6 0.1 0.6 0.2 0.5 0.2, '0 10 50 30 100, 0 50 10 60 20'"
+  })
+  void polygonsAreNoPosesOrTracks(String rows, String expected) throws IOException {
+    pictures("#.jpg");
+    text("#.txt", rows.replace('~', '\n'));
+
+    try (ParsedDataset dataset = read()) {
+      assertThat(boxes(dataset, 0)).isEqualTo(expected);
+    }
+  }
+
+  @Test
+  void anImageThatCocoListsForEachOfItsBoxesGetsThemOnce() throws IOException {
+    String image = "{'id':#,'file_name':'#.jpg','width':100,'height':50}";
+    String[] boxes =
+        IntStream.range(0, 30).mapToObj("'bbox':[%d,10,30,20]"::formatted).toArray(String[]::new);
+    pictures("#.jpg");
+    text("a.json", coco(boxes).replace(image, (image + ",").repeat(29) + image));
+
+    try (ParsedDataset dataset = read()) {
+      assertThat(boxes(dataset, 0).split(", ")).hasSize(30);
+    }
+  }
+
+  @Test
+  void aPictureThatIsNamedAfterAClassIsNoBackground() throws IOException {
+    pictures("lot_#.jpg");
+    text("lot_#.txt", "0 0.25 0.4 0.3 0.4");
+    files.put("empty_1.jpg", noise());
+    text("classes.txt", "empty");
+
+    try (ParsedDataset dataset = read("predict", "boxes")) {
+      assertThat(dataset.items()).isEqualTo(PICTURES);
     }
   }
 

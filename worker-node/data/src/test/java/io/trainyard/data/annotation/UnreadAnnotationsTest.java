@@ -98,7 +98,7 @@ class UnreadAnnotationsTest extends AnnotatedFixture {
             "<annotations>«<image name='#.jpg'><box label='nut' xtl='1' ytl='1' xbr='9' ybr='9'/></image>»<image name='more.jpg'><cuboid label='nut'/></image></annotations>"),
         Arguments.of(
             "a.csv",
-            "image,label\n«#.jpg,\"[{'x':1,'y':1,'width':9,'height':9}]\"\n»more.jpg,\"[{'rle':[1],'brushlabels':['nut']}]\"\n"));
+            "image,label\n«#.jpg,\"[{'x':1,'y':1,'width':9,'height':9,'rectanglelabels':['nut']}]\"\n»more.jpg,\"[{'rle':[1],'brushlabels':['nut']}]\"\n"));
   }
 
   @ParameterizedTest
