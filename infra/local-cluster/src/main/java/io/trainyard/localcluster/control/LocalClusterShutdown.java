@@ -61,7 +61,7 @@ public final class LocalClusterShutdown {
     requestShutdown();
     if (process.isPresent() && !awaitExit(process.get(), waits)) {
       process.get().destroyForcibly();
-      if (!awaitExit(process.get())) {
+      if (!OrphanProcessCleanup.awaitExits(List.of(process.get()), TIMEOUT)) {
         throw new IOException(
             "The supervisor, process " + process.get().pid() + ", cannot be stopped.");
       }
@@ -86,10 +86,8 @@ public final class LocalClusterShutdown {
       // Its answer to a repeated request is the status, and comes within seconds or never.
       return supervisorClient.down().map(LocalClusterShutdown::waitingFor).orElse(List.of());
     } catch (IOException | LocalClusterException e) {
-      return List.of(
-          "Waiting for the supervisor, which does not answer (at most "
-              + TIMEOUT.toSeconds()
-              + " s) ...");
+      String silent = "Waiting for the supervisor, which does not answer (at most %d s) ...";
+      return List.of(silent.formatted(TIMEOUT.toSeconds()));
     }
   }
 
@@ -99,15 +97,8 @@ public final class LocalClusterShutdown {
     }
     return status.services().stream()
         .filter(service -> service.state() == ServiceStatus.State.STOPPING)
-        .map(
-            service ->
-                "Waiting for %s, which %s ..."
-                    .formatted(
-                        service.name(), Objects.requireNonNullElse(service.why(), "shuts down")))
+        .map(one -> one.name() + ", which " + Objects.requireNonNullElse(one.why(), "shuts down"))
+        .map(what -> "Waiting for " + what + " ...")
         .toList();
-  }
-
-  private static boolean awaitExit(ProcessHandle process) throws InterruptedException {
-    return OrphanProcessCleanup.awaitExits(List.of(process), TIMEOUT);
   }
 }

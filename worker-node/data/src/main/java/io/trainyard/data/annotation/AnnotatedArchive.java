@@ -99,10 +99,7 @@ public final class AnnotatedArchive {
   public boolean outweighsNames() {
     List<Annotation> boxed =
         taken.ofPictures.values().stream().filter(any -> !any.boxes.isEmpty()).toList();
-    long mixed =
-        boxed.stream()
-            .filter(any -> any.boxes.stream().map(DrawnBox::name).distinct().count() > 1)
-            .count();
+    long mixed = boxed.stream().filter(any -> any.classes().size() > 1).count();
     long names =
         boxed.stream()
             .map(any -> any.picture.file().replaceFirst("\\d+\\.\\w+$", ""))
@@ -129,12 +126,10 @@ public final class AnnotatedArchive {
           Annotation annotation = taken.ofPictures.get(path);
           if (annotation == null) {
             taken.notes.add(ImportNote.PICTURES_WITHOUT_ANNOTATION, path.whole());
+          } else if (taken.faultOf(annotation).isPresent()) {
+            faults.add(annotation.fault.orElseThrow());
           } else {
-            taken
-                .faultOf(annotation)
-                .ifPresentOrElse(
-                    faults::add,
-                    () -> pictures.add(new Picture(path, entry, splits.apply(path), annotation)));
+            pictures.add(new Picture(path, entry, splits.apply(path), annotation));
           }
         });
     taken.faults.forEach(faults::add);

@@ -62,11 +62,13 @@ public final class Annotation {
   }
 
   void lose(String className) {
-    fail(
-        DatasetFault.ofFile(
-            file.toString(),
-            ImportNote.FAULT_OBJECT_WITHOUT_BOX.sentence(
-                CountedNotes.shown(className), CountedNotes.shown(picture.file()))));
+    String shown = CountedNotes.shown(picture.file());
+    String why = ImportNote.FAULT_OBJECT_WITHOUT_BOX.sentence(CountedNotes.shown(className), shown);
+    fail(DatasetFault.ofFile(file.toString(), why));
+  }
+
+  List<String> classes() {
+    return boxes.stream().map(DrawnBox::name).distinct().toList();
   }
 
   boolean hasSize() {

@@ -77,9 +77,8 @@ final class Annotations {
       } catch (MalformedAnnotationException e) {
         discard(boxesBefore, e.in(path));
       } catch (JacksonException | CharConversionException | ZipException | EOFException e) {
-        discard(
-            boxesBefore,
-            DatasetFault.ofFile(path.toString(), ImportNote.FAULT_NO_ANNOTATION.sentence(format)));
+        String why = ImportNote.FAULT_NO_ANNOTATION.sentence(format);
+        discard(boxesBefore, DatasetFault.ofFile(path.toString(), why));
       }
     }
   }
@@ -197,10 +196,8 @@ final class Annotations {
     if (annotation.boxes.stream().anyMatch(box -> !box.isCrowd())) {
       annotation.boxes.removeIf(box -> !boxed.contains(box.name()));
     }
-    annotation.marks.stream()
-        .filter(boxed::contains)
-        .filter(name -> annotation.boxes.stream().noneMatch(box -> box.name().equals(name)))
-        .forEach(annotation::lose);
+    annotation.marks.removeAll(annotation.classes());
+    annotation.marks.stream().filter(boxed::contains).forEach(annotation::lose);
     return annotation.fault;
   }
 

@@ -15,9 +15,8 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * Decides from a sample of pictures how their boxes are read. Many boxes that do not fit are a sign
- * of another layout if they fit in that one. But so can those of a cropped set, and therefore the
- * layout that a file states gives way only to proof.
+ * Decides from a sample of pictures how their boxes are read. Those of a cropped set may happen to
+ * fit in another layout, so the layout that a file states gives way only to proof.
  */
 public final class BoxReading {
   private static final int MIN_MISFITS = 5;
@@ -76,10 +75,8 @@ public final class BoxReading {
    */
   public static void correct(List<Annotation> all, List<Measured> sample, List<String> notes) {
     List<DrawnBox> boxes = sample.stream().flatMap(one -> one.annotation.boxes.stream()).toList();
-    List<BoxForm> forms = boxes.stream().map(DrawnBox::form).distinct().toList();
-    BoxForm written = forms.size() == 1 ? forms.get(0) : null;
-    if (written != null) {
-      new BoxReading(sample, boxes).reread(written, all, notes);
+    if (boxes.stream().map(DrawnBox::form).distinct().count() == 1) {
+      new BoxReading(sample, boxes).reread(all, notes);
     }
     Stream<Measured> sideways = sample.stream().filter(one -> one.size.isSideways());
     if (sideways.mapToInt(one -> one.annotation.sideOf(one.size)).sum() > 0) {
@@ -91,13 +88,12 @@ public final class BoxReading {
     }
   }
 
-  private void reread(BoxForm written, List<Annotation> all, List<String> notes) {
-    List<BoxForm> fitting =
-        Stream.of(BoxForm.values())
-            .filter(form -> !Shares.exceeds(misfits(form), boxes.size(), 1))
-            .toList();
-    long own = misfits(written);
-    if (own < MIN_MISFITS || !Shares.reaches(own, boxes.size(), 20) || fitting.isEmpty()) {
+  private void reread(List<Annotation> all, List<String> notes) {
+    BoxForm written = boxes.get(0).form();
+    int few = boxes.size() / 100;
+    double many = Math.max(MIN_MISFITS, boxes.size() / 5.0);
+    List<BoxForm> fitting = Stream.of(BoxForm.values()).filter(by -> misfits(by) <= few).toList();
+    if (written == null || fitting.isEmpty() || misfits(written) < many) {
       return;
     }
     if (sample.stream().allMatch(Measured::lacksBoxSizes)) {

@@ -38,7 +38,6 @@ final class BoxTable {
   private static final int MAX_SURVEYED = 1000;
   private static final Pattern GAP = Pattern.compile("(?i)\\s*(nan?|n/a|null|none|-)?\\s*");
   private static final Pattern PICTURE = Pattern.compile("(?i).*\\.(jpe?g|png|bmp|tiff?|webp)");
-  private static final String BOX_CELL = "bbox|boundingbox";
 
   /** The 64 of {@code np.float64(12.0)} is part of a word. */
   private static final Pattern NUMBER = Pattern.compile("(?<![\\w.])-?[\\d.]+([eE][-+]?\\d+)?");
@@ -120,8 +119,9 @@ final class BoxTable {
         return;
       }
     }
-    int cell = find(BOX_CELL);
+    int cell = find("bbox|boundingbox");
     if (LabelStudioRegions.areIn(rows)) {
+      all.unreadTable = Optional.of(BoxRefusal.LAYOUT.of(file.toString()));
       LabelStudioRegions regions = new LabelStudioRegions(this, all);
       forEach(row -> regions.add(row, () -> pictureOf(row)));
     } else if (cell >= 0) {
@@ -166,8 +166,7 @@ final class BoxTable {
 
   /** Beside w, bbox_width or the like, a plain width is the picture's, unless it follows y. */
   private int sideOfBox(String side) {
-    return IntStream.range(0, columns.size())
-        .filter(at -> columns.get(at).matches("(b|obj|object|rect)?" + side))
+    return columnsLike("(b|obj|object|rect)?" + side)
         .filter(at -> !rows.columns().get(at).matches("(?i)width|height"))
         .findFirst()
         .orElse(columns.indexOf(side));
@@ -242,13 +241,13 @@ final class BoxTable {
 
   private int findExcept(int taken, String... expressions) {
     return Stream.of(expressions)
-        .map(Pattern::compile)
-        .flatMap(
-            wanted ->
-                IntStream.range(0, columns.size())
-                    .filter(at -> at != taken && wanted.matcher(columns.get(at)).matches())
-                    .boxed())
+        .flatMapToInt(this::columnsLike)
+        .filter(at -> at != taken)
         .findFirst()
         .orElse(-1);
+  }
+
+  private IntStream columnsLike(String expression) {
+    return IntStream.range(0, columns.size()).filter(at -> columns.get(at).matches(expression));
   }
 }

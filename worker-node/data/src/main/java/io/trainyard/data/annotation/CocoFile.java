@@ -111,9 +111,8 @@ final class CocoFile {
         onlyCrowds &= crowd;
         DrawnBox box =
             boxOf(entry, shape).with(id(entry, "category_id"), crowd ? Kind.CROWD : Kind.OBJECT);
-        boxes
-            .computeIfAbsent(id(entry, "image_id"), image -> new ArrayList<>())
-            .add(new Entry(box, shape));
+        String image = id(entry, "image_id");
+        boxes.computeIfAbsent(image, none -> new ArrayList<>()).add(new Entry(box, shape));
       }
       default -> {
         return;

@@ -3,7 +3,6 @@ package io.trainyard.data.annotation;
 import com.fasterxml.jackson.core.JsonParser;
 import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.detection.BoundingBox;
-import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.data.table.predict.TableRows;
 import java.io.IOException;
 import java.util.HashMap;
@@ -52,12 +51,10 @@ final class LabelStudioRegions {
 
   /** A picture has a row for each annotation, and one without an id if it has none. */
   void add(List<String> row, Supplier<Optional<Annotation>> picture) throws IOException {
-    boolean open =
-        id >= 0 && row.get(id).isBlank() && row.stream().noneMatch(LabelStudioRegions::isList);
-    Annotation annotation =
-        open || BoxTable.cell(row, cancelled).matches("(?i)true|1")
-            ? null
-            : picture.get().orElse(null);
+    List<String> lists = row.stream().filter(LabelStudioRegions::isList).toList();
+    boolean open = id >= 0 && row.get(id).isBlank() && lists.isEmpty();
+    boolean skipped = open || BoxTable.cell(row, cancelled).matches("(?i)true|1");
+    Annotation annotation = skipped ? null : picture.get().orElse(null);
     if (annotation == null || !isNewest(annotation, BoxTable.cell(row, time))) {
       return;
     }
@@ -65,7 +62,7 @@ final class LabelStudioRegions {
     annotation.marks.clear();
     annotation.fault = Optional.empty();
     annotation.fractions = true;
-    for (String cell : row.stream().filter(LabelStudioRegions::isList).toList()) {
+    for (String cell : lists) {
       try (JsonParser parser = JsonFields.JSON.createParser(cell)) {
         parser.nextToken();
         JsonFields.forEach(parser, FIELDS, region -> add(region, annotation));
@@ -93,16 +90,12 @@ final class LabelStudioRegions {
             .map(region::text)
             .collect(Collectors.joining());
     if (region.has("points")) {
-      all.add(
-          annotation,
-          new DrawnBox(
-              name, DrawnBox.around(region.numbers("points")).mapped(PERCENT, BoundingBox.WHOLE)));
+      BoundingBox outline = DrawnBox.around(region.numbers("points"));
+      all.add(annotation, new DrawnBox(name, outline.mapped(PERCENT, BoundingBox.WHOLE)));
     } else if (region.has("height") || region.has("radiusX")) {
       all.add(annotation, new DrawnBox(name, around(region, annotation)));
     } else {
       all.mark(annotation, name);
-      all.unreadTable =
-          all.unreadTable.or(() -> Optional.of(BoxRefusal.LAYOUT.of(annotation.file.toString())));
     }
   }
 

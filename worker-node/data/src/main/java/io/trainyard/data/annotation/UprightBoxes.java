@@ -34,10 +34,11 @@ final class UprightBoxes {
       return List.of();
     }
     boolean asStored = isDrawnAsStored(annotation, picture, name);
-    BoundingBox stated = annotation.frame(asStored ? picture.swapped() : picture);
+    UprightSize drawnOn = asStored ? picture.swapped() : picture;
+    BoundingBox stated = annotation.frame(drawnOn);
     boolean swap = !asStored && picture.isSideways() && annotation.hasSwappedSize(picture);
     BoundingBox frame = swap ? new BoundingBox(0, 0, stated.ymax(), stated.xmax()) : stated;
-    if (!annotation.fractions && !frame.equals((asStored ? picture.swapped() : picture).pixels())) {
+    if (!annotation.fractions && !frame.equals(drawnOn.pixels())) {
       notes.add(ImportNote.BOXES_SCALED, name);
     }
     List<DrawnBox> boxes = new ArrayList<>();
@@ -47,9 +48,8 @@ final class UprightBoxes {
         notes.add(ImportNote.BOXES_REPEATED, name);
         continue;
       }
-      BoundingBox fractions =
-          box.bounds()
-              .mapped(box.kind() == DrawnBox.Kind.STRETCHED ? stated : frame, BoundingBox.WHOLE);
+      BoundingBox whole = box.kind() == DrawnBox.Kind.STRETCHED ? stated : frame;
+      BoundingBox fractions = box.bounds().mapped(whole, BoundingBox.WHOLE);
       BoundingBox upright =
           asStored ? ExifOrientation.upright(fractions, picture.orientation()) : fractions;
       inside(box, upright, picture, name).ifPresent(boxes::add);

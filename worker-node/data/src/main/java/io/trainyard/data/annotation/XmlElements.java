@@ -37,10 +37,8 @@ final class XmlElements {
     try {
       visit(factory.createXMLStreamReader(new StringReader(files.text(file))), "/" + root, visitor);
     } catch (XMLStreamException e) {
-      throw new MalformedAnnotationException(
-          e.getLocation() == null ? 0 : e.getLocation().getLineNumber(),
-          ImportNote.FAULT_SYNTAX.sentence("XML"),
-          e);
+      int line = e.getLocation() == null ? 0 : e.getLocation().getLineNumber();
+      throw new MalformedAnnotationException(line, ImportNote.FAULT_SYNTAX.sentence("XML"), e);
     }
   }
 

@@ -77,9 +77,8 @@ final class YoloFiles {
       return; // A list or a README.
     }
     if (invalid != null) {
-      MalformedAnnotationException why =
-          new MalformedAnnotationException(
-              invalid.line, ImportNote.FAULT_YOLO_ROW.sentence(), null);
+      String cause = ImportNote.FAULT_YOLO_ROW.sentence();
+      var why = new MalformedAnnotationException(invalid.line, cause, null);
       if (rows.stream().anyMatch(YoloRow::hasFourNumbers)) {
         all.suspect(all.refusal(why.in(file)));
       }

@@ -42,11 +42,10 @@ record PictureConverter(ItemShape shape, PicturePreparation trained, Invert inve
 
   private boolean isTypicalGrey(PredictionItem made) {
     PictureStyle style = trained.style();
-    ItemLook look = ItemLook.of(made.item(), shape);
     return style != null
         && shape.pictureChannels() == 1
-        && look.has(style)
-        && look.isTypicalOf(style);
+        && hasStyle(made)
+        && ItemLook.of(made.item(), shape).isTypicalOf(style);
   }
 
   private static PredictionItem inverted(PredictionItem whole) {

@@ -40,6 +40,10 @@ class UnreadAnnotationsTest extends AnnotatedFixture {
             "a.csv line 8 has 7 cells"),
         Arguments.of(
             "a.csv", "file,bbox\n«#.jpg,[1 2 3]\n»", "a.csv line 2, column bbox has 3 numbers"),
+        Arguments.of(
+            "a.csv",
+            "image,label\n«#.jpg,\"[{'rle':[1],'brushlabels':['nut']}]\"\n»",
+            "a.csv has boxes or outlines of objects in a layout"),
         Arguments.of("a.json", "{\"0.jpg\":{\"regions\":[{\"shape_attributes\":{}}]}}", LAYOUT),
         Arguments.of("a.json", "[{\"image_id\":0,\"bbox\":[1,2,3,4],\"score\":0.9}]", LAYOUT),
         Arguments.of(
