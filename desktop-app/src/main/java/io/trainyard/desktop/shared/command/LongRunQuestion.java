@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import javafx.scene.control.Alert;
 import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonBar.ButtonData;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.DialogPane;
@@ -54,9 +55,16 @@ public record LongRunQuestion(PageContext context) {
     offer.ifPresent(
         quick -> question.getButtonTypes().add(new ButtonType(quick.title(), ButtonData.LEFT)));
     question.getDialogPane().setId("long-run");
-    // Enter has just started the training, and a second one must not confirm it.
     DialogPane pane = question.getDialogPane();
-    ((Button) pane.lookupButton(pane.getButtonTypes().get(0))).setDefaultButton(false);
+    // Enter has just started the training, and a second one must not confirm it.
+    for (ButtonType answer : pane.getButtonTypes()) {
+      Button button = (Button) pane.lookupButton(answer);
+      button.setDefaultButton(answer.getButtonData().isCancelButton());
+      ButtonBar.setButtonUniformSize(button, false);
+      if (button.isDefaultButton()) {
+        question.setOnShown(event -> button.requestFocus());
+      }
+    }
     Window.getWindows().stream()
         .filter(Stage.class::isInstance)
         .findFirst()

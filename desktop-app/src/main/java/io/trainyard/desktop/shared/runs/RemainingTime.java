@@ -48,7 +48,8 @@ public final class RemainingTime {
     long left = Math.max(0, progress.totalIterations() - progress.iteration());
     double share = (double) left / Math.max(1, progress.totalIterations());
     double measured = left * millis / (last.iteration() - first.iteration());
-    double expected = share * telemetry.expected().toMillis();
+    double steered = (double) progress.epochs() / run.hyperparameters().epochs();
+    double expected = share * steered * telemetry.expected().toMillis();
     double trust = expected == 0 ? 1 : Math.min(1, Math.max(1 - share, millis / MINUTE.toMillis()));
     return Optional.of(Duration.ofMillis(Math.round(trust * measured + (1 - trust) * expected)));
   }

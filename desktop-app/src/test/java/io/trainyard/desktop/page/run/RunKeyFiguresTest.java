@@ -34,7 +34,16 @@ class RunKeyFiguresTest {
     telemetry.metrics(
         ExampleRun.metrics().metrics().stream().filter(m -> m.iteration() <= 20).toList());
     RunProgress progress =
-        new RunProgress("a", 1, RunProgress.Phase.TRAINING, 1, 6, 20, 2_580, null, null);
+        new RunProgress(
+            "a",
+            1,
+            RunProgress.Phase.TRAINING,
+            1,
+            SampleRuns.run("a", RunState.RUNNING).hyperparameters().epochs(),
+            20,
+            2_580,
+            null,
+            null);
     RunView run = SampleRuns.run("a", RunState.RUNNING, json -> json.putPOJO("progress", progress));
 
     assertThat(RemainingTime.of(run, telemetry).orElseThrow())
