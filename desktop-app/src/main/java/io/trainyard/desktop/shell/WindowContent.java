@@ -56,10 +56,7 @@ final class WindowContent implements Navigation, AutoCloseable {
   private final ClusterNotAnsweringPanel waiting;
   private final StackPane content = new StackPane();
   private final VBox banner = new VBox();
-
-  /** The page with its title and actions. */
   private final VBox pageArea = new VBox();
-
   private final StackPane root = new StackPane();
   private final QuickSearch search;
   private final ConnectionLostBanner lostBanner;

@@ -14,7 +14,7 @@ import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel;
 import io.trainyard.desktop.page.datasets.preview.UploadPreviewViewModel.ControlError;
 import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.shared.choice.QuickTraining;
-import io.trainyard.desktop.shared.command.RunStarter;
+import io.trainyard.desktop.shared.choice.RunStarter;
 import io.trainyard.desktop.shared.dataset.DatasetEntry;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.Selection;

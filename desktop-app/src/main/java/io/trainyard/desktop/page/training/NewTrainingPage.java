@@ -13,7 +13,7 @@ import io.trainyard.desktop.control.hyperparameter.SettingCheck.Fault;
 import io.trainyard.desktop.page.Page;
 import io.trainyard.desktop.shared.choice.ModelOption;
 import io.trainyard.desktop.shared.choice.QuickTraining;
-import io.trainyard.desktop.shared.command.RunStarter;
+import io.trainyard.desktop.shared.choice.RunStarter;
 import io.trainyard.desktop.shared.dataset.DataChooser;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.BlockingWork;

@@ -9,7 +9,7 @@ import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.UserNotifications;
-import io.trainyard.desktop.shared.command.RunStarter;
+import io.trainyard.desktop.shared.choice.RunStarter;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.task.TaskProgressReporter;

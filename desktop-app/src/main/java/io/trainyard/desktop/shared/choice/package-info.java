@@ -1,4 +1,4 @@
-/** The dataset that the forms propose, and the models that they offer for it. */
+/** The dataset and the models that the forms propose, and the question before a long run. */
 @NullMarked
 package io.trainyard.desktop.shared.choice;
 

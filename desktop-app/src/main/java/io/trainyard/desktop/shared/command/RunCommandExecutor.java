@@ -10,6 +10,7 @@ import io.trainyard.contract.score.Remedy;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.UserNotifications.Action;
 import io.trainyard.desktop.context.UserNotifications.Kind;
+import io.trainyard.desktop.shared.choice.RunStarter;
 import io.trainyard.desktop.shared.runs.RunEntry;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.BlockingWork;

@@ -1,4 +1,4 @@
-package io.trainyard.desktop.shared.command;
+package io.trainyard.desktop.shared.choice;
 
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.ConfirmationDialogs;

@@ -1,4 +1,4 @@
-package io.trainyard.desktop.shared.command;
+package io.trainyard.desktop.shared.choice;
 
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.error.TrainyardException;
@@ -9,8 +9,7 @@ import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.context.PageContext;
-import io.trainyard.desktop.shared.choice.QuickTraining;
-import io.trainyard.desktop.shared.command.LongRunQuestion.Shorter;
+import io.trainyard.desktop.shared.choice.LongRunQuestion.Shorter;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.trainyard.desktop.shared.command;
+package io.trainyard.desktop.shared.choice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
