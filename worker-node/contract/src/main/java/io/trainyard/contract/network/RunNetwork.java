@@ -25,7 +25,7 @@ public record RunNetwork(
     inputShape = List.copyOf(inputShape);
     layers = List.copyOf(layers);
     samples = List.copyOf(samples);
-    findings = Finding.withDistinctRemedies(findings);
+    findings = List.copyOf(findings);
   }
 
   /** Returns the sample whose figures the findings quote. */

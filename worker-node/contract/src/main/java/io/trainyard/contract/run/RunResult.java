@@ -66,7 +66,7 @@ public record RunResult(
 
   public RunResult {
     computers = computers == null ? List.of() : List.copyOf(computers);
-    findings = findings == null ? List.of() : Finding.withDistinctRemedies(findings);
+    findings = findings == null ? List.of() : List.copyOf(findings);
     confusion = confusion.stream().map(List::copyOf).toList();
     workers = workers == null ? null : List.copyOf(workers);
   }

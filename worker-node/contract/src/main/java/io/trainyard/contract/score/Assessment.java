@@ -56,7 +56,7 @@ public record Assessment(
   public Assessment {
     Objects.requireNonNull(mistakes);
     Objects.requireNonNull(doubtfulLabels);
-    findings = Finding.withDistinctRemedies(findings);
+    findings = List.copyOf(findings);
     classes = List.copyOf(classes);
     points = List.copyOf(points);
     importance = List.copyOf(importance);

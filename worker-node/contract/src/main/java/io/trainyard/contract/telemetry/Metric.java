@@ -79,7 +79,7 @@ public sealed interface Metric {
       implements Metric {
 
     public Iteration {
-      findings = findings == null ? null : Finding.withDistinctRemedies(findings);
+      findings = findings == null ? null : List.copyOf(findings);
     }
 
     public @Nullable Score trainingScore() {

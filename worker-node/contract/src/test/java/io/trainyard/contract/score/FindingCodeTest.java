@@ -10,13 +10,15 @@ import org.junit.jupiter.api.Test;
 
 class FindingCodeTest {
   @Test
-  void aStoredRunOffersEachRemedyOnce() {
+  void onlyTheFirstFindingOffersARemedyButStoredFindingsStayWhole() {
     Remedy lower = Remedy.cloneWith(Map.of("learningRate", 0.001));
     Remedy longer = Remedy.moreEpochs(5);
     List<Finding> stored =
         Stream.of(lower, longer, lower).map(it -> new Finding("ANY", List.of(), "", it)).toList();
 
     assertThat(new RunNetwork("run", List.of(), List.of(), List.of(), stored).findings())
+        .isEqualTo(stored);
+    assertThat(Finding.withDistinctRemedies(stored))
         .extracting(Finding::remedy)
         .containsExactly(lower, longer, Remedy.none());
   }

@@ -38,16 +38,14 @@ record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis) {
    * threshold. Returns empty if neither have any.
    */
   Optional<Assessor.Result> assess() throws IOException {
-    Optional<List<HeldOutPrediction>> test =
-        Stream.of(Split.TEST, Split.VALIDATION)
-            .map(
-                split -> training.heldOut().stream().filter(item -> item.split() == split).toList())
-            .filter(
-                items ->
-                    items.stream()
-                        .anyMatch(item -> !PictureBoxes.ofLabel(item.label()).boxes().isEmpty()))
-            .findFirst();
-    return test.isEmpty() ? Optional.empty() : Optional.of(assess(test.get()));
+    for (Split split : List.of(Split.TEST, Split.VALIDATION)) {
+      List<HeldOutPrediction> items =
+          training.heldOut().stream().filter(item -> item.split() == split).toList();
+      if (items.stream().anyMatch(item -> !PictureBoxes.ofLabel(item.label()).boxes().isEmpty())) {
+        return Optional.of(assess(items));
+      }
+    }
+    return Optional.empty();
   }
 
   private Assessor.Result assess(List<HeldOutPrediction> test) throws IOException {
@@ -79,7 +77,7 @@ record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis) {
     Diagnosis.Fit fit = useless ? Diagnosis.Fit.GUESSES : Diagnosis.Fit.OVERFITS;
     List<Finding> causes = good ? List.of() : diagnosis.atTheEnd(fit, List.of());
     if (!causes.isEmpty()) {
-      return causes.stream().map(diagnosis::withoutRepetition);
+      return diagnosis.withoutRepetition(causes).stream();
     }
     Optional<Finding> tooShort =
         good ? Optional.empty() : tooShort().map(diagnosis::unlessQuickRun);

@@ -35,7 +35,7 @@ final class Findings {
   /** From this relative error on, a pretrained encoder is advised. */
   private static final double WEAK_RELATIVE_ERROR = 1.5 * GOOD_RELATIVE_ERROR;
 
-  /** From this relative error on, more data can be advised. */
+  /** From this relative error on, more data can be advised, or a setting be blamed. */
   private static final double POOR_RELATIVE_ERROR = 2.5 * GOOD_RELATIVE_ERROR;
 
   private static final double UNTRAINED_RELATIVE_ERROR = 0.5;
@@ -125,11 +125,11 @@ final class Findings {
     if (learned && !atChance) {
       addAdviceOnData(found);
     }
-    return found.stream().map(diagnosis::withoutRepetition).limit(Finding.MAX_PER_RUN).toList();
+    return diagnosis.withoutRepetition(found).stream().limit(Finding.MAX_PER_RUN).toList();
   }
 
   private Diagnosis.Fit fit(boolean atChance) {
-    if (trainingError.value() < GOOD_RELATIVE_ERROR * heldOut.baselineError()
+    if (trainingError.value() < POOR_RELATIVE_ERROR * heldOut.baselineError()
         || generalisationGap() >= (atChance ? HUGE_GAP : HARMFUL_GAP)) {
       return Diagnosis.Fit.OVERFITS;
     }

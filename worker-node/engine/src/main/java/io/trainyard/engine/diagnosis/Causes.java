@@ -57,11 +57,12 @@ record Causes(
     // Only one finding cites a sample, so that one table shows all figures that they quote.
     Optional<Finding> dead = deadUnits();
     Optional<Figure> step = layers.largestStep();
-    if (dead.isPresent() && isRateHigh()) {
+    Optional<Finding> high = rateTooHigh(step.filter(any -> dead.isEmpty()));
+    if (high.isPresent() && dead.isPresent()) {
       // A lower rate does not revive dead units, so only a new run helps then.
-      return List.of(rateTooHigh(Optional.empty()).withoutSteering(), dead.get());
-    } else if (isRateHigh() && step.map(it -> it.value() >= LARGE_STEP).orElse(true)) {
-      return List.of(rateTooHigh(step));
+      return List.of(high.get().withoutSteering(), dead.get());
+    } else if (high.isPresent() && step.map(it -> it.value() >= LARGE_STEP).orElse(true)) {
+      return List.of(high.get());
     }
     Optional<Finding> ofLayers = dead.or(this::vanishingGradients);
     return Stream.concat(
@@ -69,18 +70,14 @@ record Causes(
         .toList();
   }
 
-  boolean isRateHigh() {
-    return rate >= UNUSUAL_RATE * usual.learningRate();
-  }
-
   /** A step that the table of layers shows as usual is no evidence, and is not quoted. */
-  Finding rateTooHigh(Optional<Figure> step) {
+  Optional<Finding> rateTooHigh(Optional<Figure> step) {
     double usualStep =
         LayerStatistics.highestUsualUpdate(job.hyperparameters(), job.layout().model());
-    return ofRate(
-        FindingCode.LEARNING_RATE_TOO_HIGH,
-        step.filter(it -> it.value() > usualStep),
-        ratio -> 100 * ratio);
+    Optional<Figure> quoted = step.filter(it -> it.value() > usualStep);
+    return rate >= UNUSUAL_RATE * usual.learningRate()
+        ? Optional.of(ofRate(FindingCode.LEARNING_RATE_TOO_HIGH, quoted, ratio -> 100 * ratio))
+        : Optional.empty();
   }
 
   private Optional<Finding> rateTooLow(Optional<Figure> step) {
@@ -89,14 +86,11 @@ record Causes(
     boolean low =
         2 * length * rate <= usual.learningRate()
             && UNUSUAL_RATE * rate * Math.max(0.5, Math.min(1, length)) <= usual.learningRate();
-    if (!low || scale.unlearned(loss) < PARTLY_LEARNED) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        ofRate(
-            FindingCode.LEARNING_RATE_TOO_LOW,
-            step.filter(it -> it.value() > 0 && it.value() < LayerStatistics.LOWEST_USUAL_UPDATE),
-            ratio -> 1 / ratio));
+    Optional<Figure> quoted =
+        step.filter(it -> it.value() > 0 && it.value() < LayerStatistics.LOWEST_USUAL_UPDATE);
+    return low && scale.unlearned(loss) >= PARTLY_LEARNED
+        ? Optional.of(ofRate(FindingCode.LEARNING_RATE_TOO_LOW, quoted, ratio -> 1 / ratio))
+        : Optional.empty();
   }
 
   private Finding ofRate(FindingCode code, Optional<Figure> step, DoubleUnaryOperator size) {

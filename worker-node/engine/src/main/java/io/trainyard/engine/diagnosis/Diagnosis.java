@@ -22,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Listens to a training and says why its network does not learn well. A resumed training starts
@@ -92,8 +91,7 @@ public final class Diagnosis implements TrainingListener {
     TrainingProgress start = job.startProgress();
     this.job = job;
     this.usual =
-        usual.withLearningRate(
-            failed.safeRate(usual.learningRate(), Hyperparameters.HIGHEST_LEARNING_RATE));
+        usual.withLearningRate(failed.usualRate(usual.learningRate(), job.hyperparameters()));
     this.failed = failed;
     this.extremes = new ExtremeSettings(job, usual);
     this.quickRun = quickRun;
@@ -164,14 +162,14 @@ public final class Diagnosis implements TrainingListener {
     }
     List<Finding> causes = causes().list();
     warnedOf = causes.isEmpty() ? warnedOf : causes;
-    Stream<Finding> found =
-        causes.isEmpty() ? lastingGap().or(this::endsTooEarly).stream() : causes.stream();
-    return Optional.of(found.map(this::withoutRepetition).toList());
+    List<Finding> found =
+        causes.isEmpty() ? lastingGap().or(this::endsTooEarly).stream().toList() : causes;
+    return Optional.of(withoutRepetition(found));
   }
 
   /** How well the model of a finished run answers, unless it is good. */
   public enum Fit {
-    /** It is far better on its training items, which it has learned. */
+    /** It has learned most of its training items, or is far better on them than on others. */
     OVERFITS,
     UNDERFITS,
     GUESSES
@@ -180,20 +178,20 @@ public final class Diagnosis implements TrainingListener {
   /** Returns the settings that have kept the network of a finished run from learning. */
   public List<Finding> atTheEnd(Fit fit, List<String> classes) throws IOException {
     List<Finding> found = new ArrayList<>(causes().list());
-    if (found.isEmpty() && fit != Fit.OVERFITS) {
-      found.addAll(warnedOf);
-    }
-    if (found.isEmpty() && fit == Fit.GUESSES && causes().isRateHigh()) {
-      found.add(causes().rateTooHigh(layers.largestStep()));
+    // If the network has learned since a warning, its figures no longer hold.
+    if (found.isEmpty() && fit == Fit.GUESSES) {
+      Optional<Finding> highRate = causes().rateTooHigh(layers.largestStep());
+      found.addAll(warnedOf.isEmpty() ? highRate.stream().toList() : warnedOf);
     }
     extremes.mirroring(classes, fit != Fit.OVERFITS).ifPresent(found::add);
     found.addAll(fit == Fit.OVERFITS ? List.of() : extremes.list());
     return found.stream().map(Finding::withoutSteering).toList();
   }
 
-  /** Changes a remedy that would repeat a failed ancestor of the run. */
-  public Finding withoutRepetition(Finding finding) {
-    return failed.avoidedIn(finding, job.hyperparameters());
+  /** Changes the remedies that would repeat a failed ancestor of the run, or an earlier remedy. */
+  public List<Finding> withoutRepetition(List<Finding> findings) {
+    return Finding.withDistinctRemedies(
+        findings.stream().map(it -> failed.avoidedIn(it, job.hyperparameters())).toList());
   }
 
   private Causes causes() {

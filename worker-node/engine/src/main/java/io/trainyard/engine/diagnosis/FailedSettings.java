@@ -30,8 +30,14 @@ public record FailedSettings(List<Failure> failures) {
   public double safeRate(double wanted, double tooHigh) {
     double high = rates(FindingCode.LEARNING_RATE_TOO_HIGH).reduce(tooHigh, Math::min);
     double low = rates(FindingCode.LEARNING_RATE_TOO_LOW).filter(it -> it < high).max().orElse(0);
-    double safe = Math.min(wanted, BigDecimal.valueOf(high).movePointLeft(1).doubleValue());
-    return safe > low ? safe : Causes.rounded(Math.sqrt(low * high));
+    double tenth = BigDecimal.valueOf(high).movePointLeft(1).doubleValue();
+    return tenth > low ? Math.min(wanted, tenth) : Causes.rounded(Math.sqrt(low * high));
+  }
+
+  /** A run may have other layers than its ancestors, so the default never counts as too high. */
+  double usualRate(double byDefault, Hyperparameters own) {
+    double safe = safeRate(byDefault, Hyperparameters.HIGHEST_LEARNING_RATE);
+    return own.learningRate() <= byDefault ? Math.max(safe, own.learningRate()) : safe;
   }
 
   private DoubleStream rates(FindingCode cause) {

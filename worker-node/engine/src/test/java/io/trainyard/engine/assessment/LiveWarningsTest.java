@@ -75,7 +75,18 @@ class LiveWarningsTest {
     assertThat(diagnosis.whileTraining()).contains(List.of());
     assertThat(warnings).extracting(Finding::citedIteration).containsExactly(300L);
     assertThat(diagnosis.atTheEnd(Diagnosis.Fit.GUESSES, List.of())).isEqualTo(warnings);
-    assertThat(diagnosis.atTheEnd(Diagnosis.Fit.OVERFITS, List.of())).isEmpty();
+    assertThat(diagnosis.atTheEnd(Diagnosis.Fit.UNDERFITS, List.of())).isEmpty();
+  }
+
+  @Test
+  void aHighRateAndTheUnitsThatItHasKilledOfferTheirRemedyOnce() throws IOException {
+    Diagnosis diagnosis = new Diagnosis(training.learning(30, 0.5).job(), AssessedTraining.USUAL);
+    diagnosis.iterationReported(
+        point(3, 1.1, new LayerStatistics("relu1", null, null, 0.0, 0.0, 1.0, null)));
+
+    assertThat(diagnosis.whileTraining().orElseThrow())
+        .extracting(it -> it.code() + " " + it.remedy().action())
+        .containsExactly("LEARNING_RATE_TOO_HIGH clone", "DEAD_UNITS none");
   }
 
   /** The table of layers shows ratios from 0.0001 to 0.01 as usual. */

@@ -122,6 +122,29 @@ class SettingsAsCausesTest {
         .isEqualTo(Map.of("learningRate", 0.0003));
   }
 
+  @ParameterizedTest
+  @CsvSource({"LEARNING_RATE_TOO_HIGH", "LEARNING_RATE_TOO_LOW"})
+  void theRateOfAnAncestorWithOtherLayersDoesNotExcuseRandomLabels(String cause)
+      throws IOException {
+    Failure other = new Failure(AssessedTraining.USUAL, cause, Remedy.none());
+    SampleTraining random = SampleTraining.table(4, 2, SampleTraining.clusters(2, 0));
+
+    assertThat(codes(random.learning(10, 0.003).assessAfter(other)))
+        .startsWith("NO_BETTER_THAN_GUESSING");
+  }
+
+  /** The classes overlap, so that no model gets more than 92 % right. */
+  @Test
+  void strongDropoutIsNotBlamedForTheNoiseInTheLabels() throws IOException {
+    SampleTraining noisy =
+        SampleTraining.table(4, 2, SampleTraining.clusters(2, 2)).learning(15, 0.003);
+
+    Assessment result = noisy.with(Map.of("units", List.of(256), "dropout", 0.8)).assess();
+
+    assertThat(Objects.requireNonNull(result.estimate()).value()).isBetween(0.85, 0.95);
+    assertThat(codes(result)).doesNotContain("EXTREME_SETTING");
+  }
+
   @Test
   void aRemedyThatWouldRepeatAnAncestorAlsoMendsItsFault() throws IOException {
     Hyperparameters parent = table.job().hyperparameters();

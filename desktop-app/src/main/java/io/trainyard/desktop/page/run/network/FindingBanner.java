@@ -55,7 +55,8 @@ public final class FindingBanner extends HBox {
         .get()
         .filter(shown -> shown.run().result() == null || tab.isSelected())
         .ifPresentOrElse(
-            shown -> show(shown.run(), shown.findings()),
+            // Runs of earlier versions can have two findings with the same remedy.
+            shown -> show(shown.run(), Finding.withDistinctRemedies(shown.findings())),
             () -> {
               drawn = List.of();
               lines.getChildren().clear();
