@@ -98,7 +98,7 @@ public final class ReasonTexts {
         .flatMap(known -> known.codedReasons().stream())
         .filter(SettingNote::isNote)
         .flatMap(note -> SettingNote.text(note, texts.sentences()).stream())
-        .collect(Collectors.joining(" "));
+        .collect(Collectors.joining("\n"));
   }
 
   private static String sentences(

@@ -13,6 +13,7 @@ import io.trainyard.desktop.shared.dataset.DatasetApi;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.Selection;
 import io.trainyard.desktop.text.ReasonTexts;
+import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -209,9 +210,10 @@ final class DatasetChoice extends HBox {
     choice.setText(
         defaultsFailed
             ? texts.get("training.defaultsUnknown")
-            : form.parent().isPresent()
-                ? texts.get("training.choosesAgain")
-                : form.choice().map(why -> ReasonTexts.of(texts, why)).orElse(""));
+            : form.parent()
+                .map(run -> texts.get("training.choosesAgain", RunTexts.name(run)))
+                .or(() -> form.choice().map(why -> ReasonTexts.of(texts, why)))
+                .orElse(""));
     facts.setText(
         chosen()
             .map(this::factsOf)

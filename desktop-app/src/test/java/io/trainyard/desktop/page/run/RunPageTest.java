@@ -174,7 +174,8 @@ class RunPageTest {
 
   @Test
   void showsThatASettingHasNoEffect() throws Exception {
-    var choice = ModelChoice.of(List.of(SettingNote.IDLE_KEEP.reason()));
+    var choice =
+        ModelChoice.of(List.of(SettingNote.IDLE_KEEP.reason(), SettingNote.IDLE_ADAMW.reason()));
     master.on(
         "/api/v1/runs/idle",
         SampleRuns.run("idle", RunState.QUEUED, run -> run.putPOJO("choice", choice)));
@@ -182,7 +183,8 @@ class RunPageTest {
     WaitForAsyncUtils.asyncFx(() -> page.showRun("idle")).get();
 
     Label notes = onWindow(() -> (Label) page.node().lookup("#setting-notes"));
-    await().atMost(LIMIT).until(() -> onWindow(notes::getText).equals(choice.reason()));
+    String lines = choice.reason().replace(" Warning", "\nWarning");
+    await().atMost(LIMIT).until(() -> onWindow(notes::getText).equals(lines));
   }
 
   private Button retry() {

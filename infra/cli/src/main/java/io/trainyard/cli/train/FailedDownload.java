@@ -25,18 +25,14 @@ final class FailedDownload {
     if (error == null
         || !error.code().equals(RunError.WEIGHTS_UNAVAILABLE)
         || choice == null
-        || hasOnlyNotes(choice)
+        // Notes come last, so a choice that begins with one has not chosen the encoder.
+        || choice.codedReasons().stream().limit(1).anyMatch(SettingNote::isNote)
         || isEncoderGiven(choice)) {
       return false;
     }
     Recommendation next = client.datasets().defaults(ended.dataset()).recommended();
     return next != null
         && !Encoder.of(next.hyperparameters()).equals(Encoder.of(ended.hyperparameters()));
-  }
-
-  /** Notes come last, so a choice that begins with one has not chosen the encoder. */
-  private static boolean hasOnlyNotes(ModelChoice choice) {
-    return choice.codedReasons().stream().limit(1).anyMatch(SettingNote::isNote);
   }
 
   private static boolean isEncoderGiven(ModelChoice choice) {
