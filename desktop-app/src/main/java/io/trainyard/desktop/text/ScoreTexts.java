@@ -20,6 +20,13 @@ public record ScoreTexts(Translations texts, ScoreMetric metric) {
     return Double.isFinite(value) ? texts.formats().score(metric.of(value)) : LocalFormats.NONE;
   }
 
+  /** A trial has an mAP50 or an F1 score in its field for the accuracy. */
+  public @Nullable Score ofTrial(@Nullable Score score) {
+    return score != null && score.metric() == ScoreMetric.ACCURACY
+        ? metric.of(score.value())
+        : score;
+  }
+
   /** A score of another metric is named, because its heading does not fit it. */
   public String value(@Nullable Score score) {
     if (score == null) {

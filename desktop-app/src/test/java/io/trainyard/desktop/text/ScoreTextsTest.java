@@ -10,6 +10,13 @@ class ScoreTextsTest {
   private final Translations english = new Translations(Language.ENGLISH);
 
   @Test
+  void theScoreOfATrialOfADetectorIsNotCalledAnAccuracy() {
+    ScoreTexts boxes = new ScoreTexts(new Translations(Language.ENGLISH), ScoreMetric.MAP50);
+
+    assertThat(boxes.value(boxes.ofTrial(ScoreMetric.ACCURACY.of(0.5)))).isEqualTo("50.00 %");
+  }
+
+  @Test
   void everyMetricHasAllWords() {
     for (ScoreMetric metric : ScoreMetric.values()) {
       assertThat(List.of("name", "word", "validation", "figure", "test", "testOf", "empty"))

@@ -87,7 +87,8 @@ final class TrialChartItems {
     }
     values.add(score(trial));
     readings.add(
-        new Reading(scores.get("validation"), scores.value(trial.validationScore()), null));
+        new Reading(
+            scores.get("validation"), scores.value(scores.ofTrial(trial.validationScore())), null));
     readings.add(
         new Reading(
             searchTexts.texts().get("search.column.epochs"),

@@ -81,7 +81,7 @@ final class TrialsTable extends TableView<Row<TrialView>> {
 
   private void createColumns() {
     TableColumn<Row<TrialView>, TrialView> score =
-        RowColumns.score(scores, 172, TrialView::validationScore);
+        RowColumns.score(scores, 172, trial -> scores.ofTrial(trial.validationScore()));
     // Among equally good trials, those with more epochs are surer, and the search prefers them.
     score.setComparator(
         score
