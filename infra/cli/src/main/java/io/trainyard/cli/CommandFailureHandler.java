@@ -69,6 +69,10 @@ public final class CommandFailureHandler
 
   private String sentence(Exception failure) {
     String sentence = Words.safe(String.valueOf(failure.getMessage()));
+    if (failure instanceof TrainyardException known
+        && known.code() == ErrorCode.MASTER_UNAVAILABLE) {
+      return cluster.refusal().map(Words::safe).orElse(sentence);
+    }
     boolean refused =
         failure instanceof TrainyardException known && known.code() == ErrorCode.UNAUTHORIZED;
     if (!refused) {

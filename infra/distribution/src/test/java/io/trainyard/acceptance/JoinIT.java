@@ -79,7 +79,8 @@ class JoinIT {
 
     succeed(sharing, "people", "remove", "--computer", "desk");
 
-    assertThat(joining.trainyard("runs").exitCode()).isNotZero();
+    assertThat(computersOf(sharing)).doesNotContain("desk");
+    assertThat(joining.trainyard("runs").err()).contains("is not a member of the cluster");
     JsonNode people = succeed(sharing, "people", "--json").json();
     assertThat(people.get("computers")).isEmpty();
     assertThat(people.at("/people/0/name").asText()).isEqualTo("alice");

@@ -102,6 +102,11 @@ public final class ChosenCluster implements ClusterAccess {
   }
 
   @Override
+  public Optional<String> refusal() {
+    return access().refusal();
+  }
+
+  @Override
   public Optional<String> workerFailure() {
     return access().workerFailure();
   }

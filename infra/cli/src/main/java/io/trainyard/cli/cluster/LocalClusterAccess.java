@@ -21,6 +21,8 @@ import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.localcluster.mode.HomeMode;
 import io.trainyard.localcluster.port.RequestedPorts;
+import io.trainyard.localcluster.sharing.GatewayRefusal;
+import io.trainyard.localcluster.sharing.JoinedCluster;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.io.IOException;
 import java.net.URI;
@@ -158,6 +160,23 @@ public final class LocalClusterAccess implements ClusterAccess {
   public boolean runsEmbedded() {
     return Files.exists(console.home().clusterFile())
         && clusterFile().topology().equals(Topology.embedded().name());
+  }
+
+  @Override
+  public Optional<String> refusal() {
+    Path file = console.home().joinedClusterFile();
+    try {
+      if (Files.exists(file)) {
+        JoinedCluster joined = JoinedCluster.read(file);
+        var unused = joined.gateway().ping(joined.membership().secret());
+      }
+      return Optional.empty();
+    } catch (GatewayRefusal e) {
+      return Optional.ofNullable(e.getMessage());
+    } catch (IOException | LocalClusterException e) {
+      // The caller reports that the cluster does not answer.
+      return Optional.empty();
+    }
   }
 
   @Override

@@ -32,4 +32,9 @@ public interface ClusterAccess {
 
   /** The file with the authorization header, for {@code curl -H @file}. */
   Path headerFile();
+
+  /** Returns why a joined cluster refuses this computer, which looks like a silent master. */
+  default Optional<String> refusal() {
+    return Optional.empty();
+  }
 }

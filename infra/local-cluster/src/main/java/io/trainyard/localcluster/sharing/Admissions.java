@@ -90,6 +90,11 @@ record Admissions(GatewayMaster master, ClusterMembers members, ComputerConnecti
     for (Computer computer : computers) {
       connections.closeAll(computer.name());
       LOG.atInfo().addKeyValue("computer", computer.name()).log("a computer has left");
+      try {
+        master.forgetWorkersOf(computer.name());
+      } catch (IOException | TrainyardException e) {
+        LOG.atWarn().setCause(e).log("the master will list the computer as cut off for an hour");
+      }
     }
   }
 }

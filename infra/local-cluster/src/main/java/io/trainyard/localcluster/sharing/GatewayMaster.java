@@ -1,6 +1,9 @@
 package io.trainyard.localcluster.sharing;
 
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.cluster.WorkerExit;
+import io.trainyard.contract.cluster.WorkerList;
+import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -73,6 +76,17 @@ record GatewayMaster(GatewayConfig config) {
     } catch (TrainyardException e) {
       if (e.code() != ErrorCode.TOKEN_NOT_FOUND) {
         throw new IOException("the master has not revoked a token", e);
+      }
+    }
+  }
+
+  /** Without this, the master would report the computer as cut off, and wait for its return. */
+  void forgetWorkersOf(String computer) throws IOException {
+    String exit = Json.text(new WorkerExit(WorkerExit.NEWEST_PROCESS, true));
+    for (WorkerView worker :
+        Json.read(call("GET " + Route.WORKERS.path(), ""), WorkerList.class).workers()) {
+      if (worker.computer() != null && worker.computer().name().equals(computer)) {
+        var unused = call("POST " + Route.WORKER_EXITED.with(worker.workerId()), exit);
       }
     }
   }

@@ -2,6 +2,7 @@ package io.trainyard.localcluster.sharing;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.cluster.WorkerList;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.team.Person;
@@ -66,6 +67,10 @@ final class FakeMaster implements AutoCloseable {
 
   private void answerHost(HttpExchange exchange) throws IOException {
     String[] path = exchange.getRequestURI().getPath().split("/", -1);
+    if (path[3].equals("workers")) {
+      StubServer.json(exchange, 200, new WorkerList(List.of()));
+      return;
+    }
     switch (exchange.getRequestMethod()) {
       case "GET" ->
           StubServer.json(

@@ -35,8 +35,9 @@ public record WorkerService(Journal journal, MasterCore core) implements Workers
           ErrorCode.WORKER_NOT_FOUND,
           "Worker " + Words.printable(workerId) + " has never started.");
     }
-    core.onWorkerExit(workerId, exit.pid());
-    if (Boolean.TRUE.equals(exit.forGood()) && process.pid() == exit.pid()) {
+    long pid = exit.pid() == WorkerExit.NEWEST_PROCESS ? process.pid() : exit.pid();
+    core.onWorkerExit(workerId, pid);
+    if (Boolean.TRUE.equals(exit.forGood()) && process.pid() == pid) {
       core.workers().forget(workerId, process.incarnation());
     }
   }

@@ -132,7 +132,8 @@ routes:
     summary: Report the end of a worker
     description: >-
       Reports that a worker process has ended, so that its runs continue elsewhere at once.
-      Supervisors of worker processes use this route.
+      Supervisors of worker processes use this route, and the gateway for a removed computer. The
+      `pid` 0 stands for the newest process of the worker.
     response:
       status: 204
     errors: [WORKER_NOT_FOUND]
