@@ -91,7 +91,8 @@ final class YoloRow {
       }
     }
     // A fifth number that is no confidence and no id is an angle, in an unknown unit.
-    boolean turned = rest.length == BOX + 1 && !isWhole(last()) && (last() < 0 || last() > 1);
+    boolean confidence = (last() >= 0 && last() <= 1) || (last() > 2 * Math.PI && last() <= 100);
+    boolean turned = rest.length == BOX + 1 && !isWhole(last()) && !confidence;
     return turned ? Optional.of(ImportNote.FAULT_YOLO_ROW.sentence()) : Optional.empty();
   }
 }

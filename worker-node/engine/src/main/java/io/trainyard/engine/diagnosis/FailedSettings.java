@@ -1,5 +1,6 @@
 package io.trainyard.engine.diagnosis;
 
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Finding;
@@ -67,7 +68,7 @@ public record FailedSettings(List<Failure> failures) {
 
   /** Leaves out the seed, and settings that are switched off, which a run may or may not list. */
   private static Map<String, Object> changed(Hyperparameters base, Map<String, Object> request) {
-    Map<String, Object> all = new HashMap<>(base.additional());
+    Map<String, Object> all = new HashMap<>(LayerSettings.unmarked(base.additional()));
     all.put(HyperparameterCatalog.EPOCHS.key(), base.epochs());
     all.put(HyperparameterCatalog.BATCH_SIZE.key(), base.batchSize());
     all.put(HyperparameterCatalog.LEARNING_RATE.key(), base.learningRate());
