@@ -48,7 +48,7 @@ final class TrainedWeights {
     network.restoreParameters(FloatArray.of(weights));
     int start = Arrays.hashCode(weights);
     for (int step = 0; step < STEPS; step++) {
-      double loss = network.learn(batch(network, shape, random));
+      double loss = network.trainStep(batch(network, shape, random));
       if (!Double.isFinite(loss) || !network.isFast()) {
         throw new IllegalStateException(model + " has diverged, or is not on the fast path");
       }
