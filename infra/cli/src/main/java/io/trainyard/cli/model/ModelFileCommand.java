@@ -5,8 +5,8 @@ import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.command.NewFileCheck;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.model.ModelView;
-import io.trainyard.contract.run.RunNames;
 import java.nio.file.Path;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -30,7 +30,7 @@ abstract class ModelFileCommand extends ClusterCommand {
 
   /** The file to write; without {@code --output}, its name has this ending. */
   Path destination(ModelView view, String ending) {
-    String name = "%s-%.12s".formatted(RunNames.kind(view), view.id());
+    String name = "%s-%.12s".formatted(view.model().name().toLowerCase(Locale.ROOT), view.id());
     Path file = output == null ? Path.of(name + ending) : output;
     NewFileCheck.check(file, force);
     return file;

@@ -1,5 +1,6 @@
 package io.trainyard.cli.model;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +11,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -69,6 +71,19 @@ class ModelExportCommandTest {
     assertThat(cluster.run("model", "export", "last", "-o", folder + "/texts.onnx")).isZero();
 
     assertThat(cluster.out()).contains("export to a .zip file to get the tokenizer");
+  }
+
+  @Test
+  void theDefaultFileOfAPretrainedModelKeepsTheNameThatScriptsKnow() throws IOException {
+    ObjectNode model = (ObjectNode) Json.tree(Golden.answer(Route.MODEL).orElseThrow());
+    ((ObjectNode) model.put("model", "MLP").get("hyperparameters")).put("encoder", "minilm");
+    models.set(0, Json.read(Json.bytes(model), ModelView.class));
+
+    assertThat(cluster.run("model", "export", "last", "--json")).isZero();
+
+    Path file = Path.of(Json.tree(cluster.out().getBytes(UTF_8)).required("file").asText());
+    Files.delete(file);
+    assertThat(file).hasFileName("mlp-%.12s-onnx.zip".formatted(models.get(0).id()));
   }
 
   @Test

@@ -4,7 +4,6 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.model.ModelList;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.Threshold;
-import io.trainyard.contract.run.RunNames;
 import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.QueryParameterCheck;
 import io.trainyard.node.http.RequestExecutors;
@@ -16,6 +15,7 @@ import io.trainyard.node.service.Models;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Routes for trained models and their files.
@@ -144,6 +144,6 @@ public record ModelRoutes(
   private static String name(ModelView model) {
     String id = model.id().replaceAll("[^A-Za-z0-9]", "");
     String shown = id.substring(0, Math.min(ID_LENGTH_IN_FILE_NAME, id.length()));
-    return RunNames.kind(model) + "-" + shown;
+    return model.model().name().toLowerCase(Locale.ROOT) + "-" + shown;
   }
 }
