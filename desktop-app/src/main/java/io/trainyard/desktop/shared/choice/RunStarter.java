@@ -1,6 +1,7 @@
 package io.trainyard.desktop.shared.choice;
 
 import io.trainyard.client.RunsClient;
+import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
@@ -17,15 +18,12 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts every run of the window. Before a long one, it asks and offers a quick run. Its calls
  * block, so use it in background tasks.
  */
 public record RunStarter(PageContext context) {
-  private static final Logger LOG = LoggerFactory.getLogger(RunStarter.class);
   private static final Duration QUICK = Duration.ofMinutes(5);
 
   /** Returns the id of the run. Without a model type, the master chooses one. */
@@ -112,12 +110,14 @@ public record RunStarter(PageContext context) {
     return Duration.ofSeconds(preview.map(NetworkPreview::expectedSeconds).orElse(0L));
   }
 
-  /** An older master has no previews, and the submission reports what else is wrong. */
+  /** An older master lacks the route, and the submission reports what else the master refuses. */
   private static Optional<NetworkPreview> preview(Supplier<NetworkPreview> call) {
     try {
       return Optional.of(call.get());
     } catch (TrainyardException e) {
-      LOG.debug("The master gives no expected time", e);
+      if (e.code().type() != ErrorType.USER) {
+        throw e; // The run may take hours, so it must not start without the question.
+      }
       return Optional.empty();
     }
   }

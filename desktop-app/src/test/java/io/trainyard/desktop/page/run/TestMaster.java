@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /** An HTTP server with responses set by the test. */
 public final class TestMaster implements AutoCloseable {
+  private static final Problem NO_ROUTE =
+      Problem.of(ErrorCode.NOT_FOUND, "There is no such route.");
+
   private final HttpServer server;
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final Map<String, String> bodies = new ConcurrentHashMap<>();
@@ -35,6 +39,17 @@ public final class TestMaster implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+    // Like an older master, it has no previews unless a test gives it some.
+    server.createContext(
+        "/",
+        exchange -> {
+          if (exchange.getRequestURI().getPath().endsWith("/preview")) {
+            reply(exchange, NO_ROUTE);
+          } else {
+            exchange.sendResponseHeaders(404, -1);
+            exchange.close();
+          }
+        });
     server.start();
   }
 
@@ -53,23 +68,31 @@ public final class TestMaster implements AutoCloseable {
 
   /** The same for a response that depends on the query. */
   public TestMaster onQuery(String path, Function<String, Object> source) {
+    if (path.equals("/")) {
+      server.removeContext(path);
+    }
     server.createContext(
         path,
         exchange -> {
           Object body = source.apply(String.valueOf(exchange.getRequestURI().getQuery()));
-          int status = body instanceof Problem problem ? problem.status() : 200;
-          String type = body instanceof Problem ? Problem.MEDIA_TYPE : "application/json";
           requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath());
           queries.put(path, String.valueOf(exchange.getRequestURI().getQuery()));
           bodies.put(
               path, new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-          byte[] bytes = body instanceof byte[] file ? file : Json.bytes(body);
-          exchange.getResponseHeaders().set("Content-Type", type);
-          exchange.sendResponseHeaders(status, bytes.length);
-          exchange.getResponseBody().write(bytes);
-          exchange.close();
+          boolean previewsClone = exchange.getRequestURI().getPath().endsWith("/clone/preview");
+          reply(exchange, previewsClone && !path.endsWith("/preview") ? NO_ROUTE : body);
         });
     return this;
+  }
+
+  private static void reply(HttpExchange exchange, Object body) throws IOException {
+    int status = body instanceof Problem problem ? problem.status() : 200;
+    String type = body instanceof Problem ? Problem.MEDIA_TYPE : "application/json";
+    byte[] bytes = body instanceof byte[] file ? file : Json.bytes(body);
+    exchange.getResponseHeaders().set("Content-Type", type);
+    exchange.sendResponseHeaders(status, bytes.length);
+    exchange.getResponseBody().write(bytes);
+    exchange.close();
   }
 
   /** Accepts event streams; the test writes to each. */

@@ -14,6 +14,7 @@ import io.trainyard.contract.search.SearchState;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
+import io.trainyard.desktop.page.DialogAnswers;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.page.run.FakeConnection;
@@ -31,6 +32,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.DialogPane;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
+import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.VBox;
@@ -41,6 +43,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SearchPageTest {
   @TempDir Path folder;
@@ -224,6 +228,28 @@ class SearchPageTest {
         });
 
     assertThat(api.submitted).extracting(SearchRequest::dataset).containsExactly("own");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Start, 120", "Search for 10, 10"})
+  void asksBeforeALongSearchAndKeepsTheFormAfterCancel(String reply, int minutes) throws Exception {
+    WindowThread.get(
+        () -> {
+          words();
+          TextField limit = (TextField) page.node().lookup("#search-minutes").lookup(".text-field");
+          limit.setText("120");
+          fire("#start-search");
+          assertThat(DialogAnswers.answer("Cancel", window.tasks()::doAll))
+              .contains("This takes about 2 hours");
+          assertThat(api.submitted).isEmpty();
+          assertThat(limit.getText()).isEqualTo("120");
+
+          fire("#start-search");
+          return DialogAnswers.answer(reply, window.tasks()::doAll);
+        });
+
+    assertThat(api.submitted).extracting(SearchRequest::minutes).containsExactly(minutes);
+    assertThat(window.failures()).isEmpty();
   }
 
   private List<String> openSearch(int row) {

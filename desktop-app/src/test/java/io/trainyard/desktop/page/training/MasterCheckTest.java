@@ -10,7 +10,11 @@ import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.SubmitAnswer;
+import io.trainyard.desktop.page.DialogAnswers;
 import io.trainyard.desktop.page.FakeWindow;
+import io.trainyard.desktop.page.SampleNetworks;
 import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
@@ -112,6 +116,50 @@ class MasterCheckTest {
           assertThat(problem(page)).contains("94 rows");
           assertThat(master.requests()).noneMatch(request -> request.contains("send_task"));
         });
+  }
+
+  @Test
+  void aRaceOfThreeShortRunsAsksAndKeepsTheFormUntilItStarts() throws Exception {
+    master
+        .on(SampleNetworks.PATH, SampleNetworks.plain())
+        .on("/send_task/", new SubmitAnswer("b", "accepted", RunState.QUEUED, "", ""));
+    onPage(
+        page -> {
+          assertThat(race(page, "Cancel")).contains("This takes about 15 minutes");
+
+          assertNothingHasStarted(page);
+          assertThat(problem(page)).isEmpty();
+
+          race(page, "Start");
+
+          assertThat(master.requests()).filteredOn(it -> it.contains("send_task")).hasSize(3);
+        });
+  }
+
+  @Test
+  void aRaceWhoseEstimateFailsStartsNoRun() throws Exception {
+    master
+        .on(SampleNetworks.PATH, Problem.of(ErrorCode.INTERNAL, "The estimate has failed."))
+        .on("/send_task/", new SubmitAnswer("b", "accepted", RunState.QUEUED, "", ""));
+    onPage(
+        page -> {
+          race(page, "Start");
+
+          assertNothingHasStarted(page);
+          assertThat(problem(page)).isNotEmpty();
+        });
+  }
+
+  private List<String> race(Node page, String reply) {
+    ((TextField) page.lookup("#name")).setText("mine");
+    ((Button) page.lookup("#race")).fire();
+    return DialogAnswers.answer(reply, window.tasks()::doAll);
+  }
+
+  private void assertNothingHasStarted(Node page) {
+    assertThat(master.requests()).noneMatch(request -> request.contains("send_task"));
+    assertThat(((TextField) page.lookup("#name")).getText()).isEqualTo("mine");
+    assertThat(page.lookup("#race").isDisabled()).isFalse();
   }
 
   private void onPage(Consumer<Node> test) throws Exception {

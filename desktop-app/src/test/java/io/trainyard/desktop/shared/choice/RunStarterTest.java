@@ -2,6 +2,8 @@ package io.trainyard.desktop.shared.choice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.Hyperparameters;
@@ -38,7 +40,7 @@ class RunStarterTest {
   private final FakeWindow window = new FakeWindow();
 
   /** A hundred epochs take eight hours, and one takes five minutes. */
-  private final Deque<NetworkPreview> previews =
+  private final Deque<Object> previews =
       new ArrayDeque<>(List.of(preview(100, 28_800), preview(1, 298)));
 
   @BeforeEach
@@ -97,6 +99,26 @@ class RunStarterTest {
     previews.addFirst(preview(100, 29_000));
 
     assertThat(start("submit", "Cancel")).isNotEmpty().noneMatch(text -> text.contains("uick"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"submit", "clone", "continue", "retry"})
+  void aMasterWithoutTheRouteStartsTheRunWithoutAQuestion(String way) throws Exception {
+    previews.addFirst(Problem.of(ErrorCode.NOT_FOUND, "There is no such route."));
+
+    assertThat(start(way, "Cancel")).isEmpty();
+    assertThat(window.opened()).containsExactly("b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"submit", "clone", "continue", "retry"})
+  void aFailedEstimateStartsNothing(String way) throws Exception {
+    previews.addFirst(Problem.of(ErrorCode.INTERNAL, "The estimate has failed."));
+
+    start(way, "Start");
+
+    assertThat(master.requests()).allMatch(request -> request.endsWith("/preview"));
+    assertThat(window.failures()).hasSize(1);
   }
 
   private List<String> start(String way, String answer) throws Exception {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class LayerList extends VBox {
   private static final double ROW_HEIGHT = 27;
   private static final double NAME_WIDTH = 190;
-  private static final double NUMBER_WIDTH = 76;
+  private static final double NUMBER_WIDTH = 86;
 
   /** The padding of a cell and the scroll bar. */
   static final double ROW_MARGINS = 26;
