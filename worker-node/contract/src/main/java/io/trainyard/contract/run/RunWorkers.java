@@ -1,6 +1,8 @@
 package io.trainyard.contract.run;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The workers that train a run together.
@@ -9,8 +11,11 @@ import java.util.List;
  *     run's own worker trains on their shards
  * @param exchangeShare the fraction of time that the run's own worker spends on exchanging networks
  *     with the others, 0 to 1
+ * @param limit what limits the run now; null if nothing does, and before 0.7.0
  */
-public record RunWorkers(int count, double exchangeShare, List<WorkerSpeed> speeds) {
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record RunWorkers(
+    int count, double exchangeShare, List<WorkerSpeed> speeds, @Nullable Bottleneck limit) {
   /** Workers of older versions train a network with more parameters alone. */
   public static final long MAX_PARAMETERS = 3_000_000;
 
@@ -19,5 +24,14 @@ public record RunWorkers(int count, double exchangeShare, List<WorkerSpeed> spee
 
   public RunWorkers {
     speeds = List.copyOf(speeds);
+  }
+
+  /** Workers that nothing limits. */
+  public RunWorkers(int count, double exchangeShare, List<WorkerSpeed> speeds) {
+    this(count, exchangeShare, speeds, null);
+  }
+
+  public RunWorkers withLimit(@Nullable Bottleneck bottleneck) {
+    return new RunWorkers(count, exchangeShare, speeds, bottleneck);
   }
 }

@@ -9,6 +9,10 @@ public enum HelperReleaseReason {
   SLOW_LINK,
   /** The planner would not use the helper even with an instant link, or its rounds lose time. */
   NO_GAIN,
+  /** The run's batches or its data cannot be divided further without losing time or accuracy. */
+  ENOUGH_COMPUTERS,
+  /** The run ends before the helper could contribute. */
+  SHORT_RUN,
   /** Its result did not arrive in time, or the owner could not read it because Redis failed. */
   LATE,
   /** A piece of its result is missing. */
@@ -25,6 +29,9 @@ public enum HelperReleaseReason {
    * its shard.
    */
   public boolean isFailure() {
-    return this != SLOW_LINK && this != NO_GAIN;
+    return switch (this) {
+      case SLOW_LINK, NO_GAIN, ENOUGH_COMPUTERS, SHORT_RUN -> false;
+      case LATE, INCOMPLETE, NOT_FINITE, HIGH_LOSS, LARGE_CHANGE -> true;
+    };
   }
 }

@@ -54,6 +54,11 @@ public final class WorkLedger {
     var unused = entry(worker);
   }
 
+  /** Returns the name of a worker's computer, which is listed from then on. */
+  public String computerOf(String worker) {
+    return entry(worker).computer;
+  }
+
   public void addWork(String worker, double nanos) {
     Entry entry = entry(worker);
     entry.workNanos += nanos;
