@@ -16,9 +16,11 @@ import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.localcluster.join.Inviter;
 import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.sharing.Invitation;
+import io.trainyard.localcluster.sharing.InvitationLimits;
 import java.util.List;
 import java.util.function.BiConsumer;
 import javafx.scene.Node;
+import javafx.scene.control.Alert;
 
 /**
  * What the user can do with this computer's part in a cluster. For the JavaFX thread.
@@ -56,12 +58,26 @@ record ComputerActions(
   /** Shares nothing before the user has read what a guest can do. */
   void add() {
     String title = texts().get("computers.add.title");
-    String text = lending("computers.add.trust");
+    String text = lending("computers.add.one");
     String yes = texts().get("computers.add.yes");
     if (!canTakeCores()) {
       context.inform(title, text);
-    } else if (ConfirmationDialogs.ask(over, texts(), title, text, yes)) {
-      invite(title, true, progress -> inviter().invite(), "computers.invitation.host");
+      return;
+    }
+    InvitationForm form = new InvitationForm(texts(), text);
+    Alert question = ConfirmationDialogs.question(texts(), title, "", yes);
+    question.getDialogPane().setContent(form);
+    if (ConfirmationDialogs.isConfirmed(over, question)) {
+      InvitationLimits limits = form.limits();
+      invite(title, true, progress -> inviter().invite(limits), "computers.invitation.host");
+    }
+  }
+
+  void revoke(String invitationId, Runnable then) {
+    String title = texts().get("computers.revoke.title");
+    String text = texts().get("computers.revoke.sure");
+    if (ConfirmationDialogs.ask(over, texts(), title, text, title)) {
+      context.perform(title, () -> inviter().revoke(invitationId), then);
     }
   }
 
@@ -153,7 +169,7 @@ record ComputerActions(
     }
   }
 
-  private Inviter inviter() {
+  Inviter inviter() {
     return local().inviter(inContainers());
   }
 

@@ -11,13 +11,16 @@ import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.text.Translations;
+import io.trainyard.localcluster.join.Inviter;
 import io.trainyard.localcluster.sharing.Invitation;
+import io.trainyard.localcluster.sharing.OpenInvitation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.binding.Bindings;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -35,12 +38,16 @@ final class ComputersCard extends TitledCard {
   private final FlowPane tiles = new FlowPane(12, 12);
   private final Map<String, ComputerTile> byName = new HashMap<>();
   private final InvitationBox invitation;
+  private final VBox openRows = new VBox(6);
   private final Label hint = LabelFactory.optional("muted");
   private final Button add;
   private final Button invite;
   private final Button join;
   private final Button leave;
   private final Button stopSharing;
+  private List<OpenInvitation> open = List.of();
+  private int polls;
+  private boolean listsInvitations;
 
   private record Listed(List<ComputerView> computers, Optional<String> guestName) {}
 
@@ -69,7 +76,8 @@ final class ComputersCard extends TitledCard {
     invite.getStyleClass().add("primary");
     withAction(LabelFactory.line(8, stopSharing, leave, join, add, invite));
     tiles.managedProperty().bind(Bindings.isNotEmpty(tiles.getChildren()));
-    getChildren().addAll(invitation, tiles, hint);
+    Nodes.showWhile(openRows, Bindings.isNotEmpty(openRows.getChildren()));
+    getChildren().addAll(invitation, openRows, tiles, hint);
     setMinHeight(USE_PREF_SIZE);
     showButtons();
   }
@@ -89,6 +97,8 @@ final class ComputersCard extends TitledCard {
             : "");
     if (!context.isConnected()) {
       show(new Listed(List.of(), Optional.empty()));
+      open = List.of();
+      openRows.getChildren().clear();
     }
   }
 
@@ -104,15 +114,48 @@ final class ComputersCard extends TitledCard {
                   progress -> new Listed(context.clusterApi().computers(), local.guestName()))
               .onSuccess(this::show)
               .orLog("The master lists no computers"));
+      // In containers, each question starts Docker's program.
+      if (polls++ % 5 == 0 || !actions.sharesContainers()) {
+        pollInvitations();
+      }
     }
+  }
+
+  /** One at a time, because the answer waits for a gateway that is starting. */
+  private void pollInvitations() {
+    if (actions.hosts() && !listsInvitations) {
+      listsInvitations = true;
+      Inviter inviter = actions.inviter();
+      var list = BackgroundTask.unlisted("invitations", progress -> inviter.invitations());
+      context
+          .start(list.onSuccess(this::showOpen).orLog("The gateway lists no invitations"))
+          .onEnd(() -> listsInvitations = false);
+    }
+  }
+
+  /** The text of an invitation stays until that is used up, revoked or expired. */
+  private void showOpen(List<OpenInvitation> now) {
+    if (open.stream().anyMatch(invitation::shows) && now.stream().noneMatch(invitation::shows)) {
+      invitation.hide();
+    }
+    if (!now.equals(open)) {
+      open = now;
+      openRows.getChildren().setAll(now.stream().map(this::row).toList());
+    }
+  }
+
+  private Node row(OpenInvitation one) {
+    String title = texts.get("computers.open", one.person() == null ? one.id() : one.person());
+    String until = texts.formats().dayAndTime(one.until());
+    String state = texts.get("computers.open.state", one.placesLeft(), one.places(), until);
+    Runnable revoke = () -> actions.revoke(one.id(), this::pollInvitations);
+    Button button = Buttons.small(texts.get("computers.revoke"), revoke);
+    return LabelFactory.line(12, LabelFactory.strong(title), LabelFactory.muted(state), button);
   }
 
   /** Tiles stay in place, so that they keep the focus and an open menu. */
   private void show(Listed listed) {
     List<String> names = listed.computers().stream().map(ComputerView::name).toList();
-    if (!byName.isEmpty() && !byName.keySet().containsAll(names)) {
-      invitation.hide();
-    }
     byName.keySet().retainAll(names);
     for (ComputerView computer : listed.computers()) {
       boolean own =
@@ -166,6 +209,10 @@ final class ComputersCard extends TitledCard {
       String meaning = texts.get(meaningKey);
       network.setText(meaning + " " + texts.get("computers.invitation.network", port) + several);
       Nodes.setShown(this, true);
+    }
+
+    boolean shows(OpenInvitation open) {
+      return isVisible() && Invitation.parse(text.getText()).id().equals(open.id());
     }
 
     void hide() {

@@ -3,6 +3,7 @@ package io.trainyard.cli.cluster;
 import io.trainyard.cli.command.UsageException;
 import io.trainyard.cli.compose.ComposeCluster;
 import io.trainyard.cli.terminal.Console;
+import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.localcluster.LocalClusterException;
 import io.trainyard.localcluster.Topology;
 import io.trainyard.localcluster.control.LocalClusterStatus;
@@ -14,12 +15,12 @@ import io.trainyard.localcluster.install.SystemRequirements;
 import io.trainyard.localcluster.join.Inviter;
 import io.trainyard.localcluster.launch.ThreadLimit;
 import io.trainyard.localcluster.port.RequestedPorts;
-import io.trainyard.localcluster.sharing.Invitation;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code trainyard up}: starts the cluster unless it runs. */
@@ -42,8 +43,7 @@ public final class UpCommand extends ProcessCommand {
   @Option(names = "--port", paramLabel = "NAME=PORT")
   private List<String> ports = List.of();
 
-  @Option(names = "--share")
-  private boolean share;
+  @Mixin private ShareOptions share = new ShareOptions();
 
   @Option(names = "--services-only", hidden = true)
   private boolean servicesOnly;
@@ -60,16 +60,17 @@ public final class UpCommand extends ProcessCommand {
 
   @Override
   public Integer call() throws Exception {
+    Console progress = share.json ? TerminalOutput.of(console).errorConsole() : console;
     if (compose || cluster.isCompose()) {
       rejectLocalClusterOptions();
-
-      Optional<String> problem = new ComposeCluster(console).up(workers);
+      share.confirm(progress);
+      Optional<String> problem = new ComposeCluster(progress).up(workers);
       if (problem.isPresent() && !onlyWarn) {
         throw new LocalClusterException(problem.get());
       }
-      problem.ifPresent(console::print);
-      if (share) {
-        print(new Inviter(console.home(), new ComposeCluster(console).sharing()).invite());
+      problem.ifPresent(progress::print);
+      if (share.wanted) {
+        share.invite(new Inviter(console.home(), new ComposeCluster(progress).sharing()), console);
       }
       return 0;
     }
@@ -79,41 +80,32 @@ public final class UpCommand extends ProcessCommand {
         SupervisorOptions.of(home, topology(), ports())
             .withThreads(threads == null ? null : new ThreadLimit(threads))
             .withExtraWorkers(workers == null);
-    if (Files.exists(home.joinedClusterFile()) && (full || servicesOnly || share || isEmbedded())) {
+    if (Files.exists(home.joinedClusterFile())
+        && (full || servicesOnly || share.wanted || isEmbedded())) {
       throw new UsageException(
           "This computer has joined the cluster of another one, so it starts only workers. For a"
               + " cluster of its own, type `trainyard leave` first.");
     }
+    share.confirm(progress);
     Optional<LocalClusterStatus> running =
         supervisor.status().filter(now -> now.phase().isAlive() && wanted.accepts(now));
     running.ifPresent(this::rejectOtherTopology);
-    LocalClusterStatus ready = new LocalClusterStartup(console).awaitReady(wanted);
+    LocalClusterStatus ready = new LocalClusterStartup(progress).awaitReady(wanted);
     boolean found = running.isPresent() || !ready.wasStartedByThisProcess();
     if (found) {
       // Another command may have started it a moment ago.
       rejectOtherTopology(ready);
     }
-    new UnlistedDataNotice(console).print(ready);
-    new LocalClusterStatusPrinter(console).print(ready, found);
-    OneWorkerNotice.of(workers, cluster).ifPresent(console::print);
-    if (share) {
-      print(new Inviter(home).invite());
+    new UnlistedDataNotice(progress).print(ready);
+    new LocalClusterStatusPrinter(progress).print(ready, found);
+    OneWorkerNotice.of(workers, cluster).ifPresent(progress::print);
+    if (share.wanted) {
+      share.invite(new Inviter(home), console);
     }
-    if (!found && !detach) {
+    if (!found && !detach && !share.json) {
       new RunningClusterPrinter(console, supervisor).printUntilClusterEnds(ready);
     }
     return 0;
-  }
-
-  private void print(Invitation invitation) {
-    console.print("To add the workers of another computer, type there within 24 hours:");
-    console.print("  " + invitation.text());
-    if (invitation.gateway().hosts().size() > 1) {
-      console.print(
-          "It uses the address that answers. For Trainyard 0.5.0 or older, keep only one address.");
-    }
-    console.print(
-        "That computer gets all rights. `trainyard invite NAME` invites a person with a role.");
   }
 
   private void rejectLocalClusterOptions() {
@@ -128,12 +120,12 @@ public final class UpCommand extends ProcessCommand {
     if (workers != null && workers < 1 && !servicesOnly) {
       throw new LocalClusterException("--workers must be at least 1.");
     }
-    if (SystemRequirements.isWindows() && (full || servicesOnly || share)) {
+    if (SystemRequirements.isWindows() && (full || servicesOnly || share.wanted)) {
       // The start refuses this topology, and says which computers can run it.
       return Topology.standard();
     }
     if (isEmbedded() || (cluster.kind() == null && hasOnlyEmbeddedMode())) {
-      if (full || servicesOnly || share) {
+      if (full || servicesOnly || share.wanted) {
         throw new UsageException(
             "--full, --share and --services-only need a cluster, but you have chosen the embedded"
                 + " mode. Type `trainyard --cluster box up` with them.");

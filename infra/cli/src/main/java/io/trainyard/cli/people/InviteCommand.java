@@ -44,6 +44,9 @@ public final class InviteCommand extends ClusterCommand {
   public Integer call() throws IOException {
     String name = options.name();
     PersonRequest request = options.request();
+    if (lends) {
+      context.terminal().notice(PersonText.LENDING);
+    }
     PeopleClient people = context.ensureUp(json).people();
     RemoteCluster remote = cluster.remote().orElse(null);
     Invitation invitation;

@@ -14,6 +14,7 @@ import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.PersonRequest;
 import io.trainyard.contract.team.PersonToken;
 import io.trainyard.localcluster.sharing.JoinedComputer;
+import io.trainyard.localcluster.sharing.OpenInvitation;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +31,12 @@ import picocli.CommandLine.Parameters;
 public final class PeopleCommand extends ClusterCommand {
   private final ChosenCluster cluster;
 
-  /** Only the sharing computer knows the computers. */
-  private record Answer(String you, List<Person> people, List<JoinedComputer> computers) {}
+  /** Only the sharing computer knows the computers and their invitations. */
+  private record Answer(
+      String you,
+      List<Person> people,
+      List<JoinedComputer> computers,
+      List<OpenInvitation> invitations) {}
 
   public PeopleCommand(CommandContext context, ChosenCluster cluster) {
     super(context);
@@ -55,15 +60,25 @@ public final class PeopleCommand extends ClusterCommand {
   int remove(
       @Parameters(paramLabel = "NAME", descriptionKey = "name") String name,
       @Option(names = "--computer") boolean computer,
+      @Option(names = "--invitation") boolean invitation,
       @Option(names = "--json") boolean asJson)
       throws IOException {
     json |= asJson;
-    if (computer) {
+    if (invitation) {
+      cluster.inviter().revoke(name);
+      return answer(
+          Map.of("removed", name),
+          "No further computer can join with the invitation "
+              + name
+              + ". Those that have joined stay:",
+          "`trainyard people remove --computer NAME` removes one, and `trainyard unshare` all.");
+    } else if (computer) {
       cluster.inviter().removeComputer(name);
     } else {
       context.client().people().remove(name);
     }
-    String rest = computer ? "Other workers continue its runs." : "Their runs and datasets stay.";
+    String stays = "Other workers continue its runs. An open invitation would admit it again.";
+    String rest = computer ? stays : "Their runs and datasets stay.";
     return answer(Map.of("removed", name), name + " has no access any more. " + rest);
   }
 
@@ -79,11 +94,20 @@ public final class PeopleCommand extends ClusterCommand {
   public Integer call() throws IOException {
     PeopleClient people = context.client().people();
     List<JoinedComputer> computers = cluster.isHosted() ? cluster.inviter().computers() : List.of();
-    Answer answer = new Answer(people.me().name(), people.listWithStorage().people(), computers);
-    if (answer.people().isEmpty() && answer.computers().isEmpty()) {
+    List<OpenInvitation> open = cluster.isHosted() ? cluster.inviter().invitations() : List.of();
+    var answer = new Answer(people.me().name(), people.listWithStorage().people(), computers, open);
+    if (answer.people().isEmpty() && computers.isEmpty() && open.isEmpty()) {
       return answer(answer, "Nobody is invited. `trainyard invite NAME` invites a person.");
     }
-    return answer(answer, table(answer), "");
+    context.terminal().printList(json, answer, table(answer), "");
+    return json ? 0 : answer(answer, open.stream().map(this::state).toList());
+  }
+
+  private String state(OpenInvitation open) {
+    String whose = open.id() + (open.person() == null ? "" : " for " + open.person());
+    String places = open.placesLeft() + " of " + QuantityFormat.count(open.places(), "place");
+    return "Invitation %s: %s left, until %tF %<tR."
+        .formatted(whose, places, open.until().atZone(context.clock().getZone()));
   }
 
   private static Table table(Answer answer) {

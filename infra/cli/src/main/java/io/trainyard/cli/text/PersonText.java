@@ -6,6 +6,11 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 public final class PersonText {
+  public static final String LENDING =
+      "A computer that lends its cores can read, change and delete everything in this cluster, so"
+          + " show its invitation only to people you trust. `trainyard invite NAME` without --lend"
+          + " gives a person only the rights of a role.";
+
   private PersonText() {}
 
   public static String you(Person person) {

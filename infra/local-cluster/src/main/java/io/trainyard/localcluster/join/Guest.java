@@ -24,12 +24,21 @@ import io.trainyard.localcluster.sharing.JoinedHome;
 import io.trainyard.localcluster.sharing.ProgramProtocol;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Makes this computer a member of another one's cluster, or ends that. Starts nothing. Blocking.
  */
 public record Guest(TrainyardHome own) {
+  private static final Map<String, Obstacle> REFUSALS =
+      Map.of(
+          ClusterMembers.WRONG_TOKEN, Obstacle.EXPIRED,
+          ClusterMembers.FULL, Obstacle.FULL,
+          ClusterMembers.EXPIRED, Obstacle.TOO_LATE,
+          ClusterMembers.REVOKED, Obstacle.REVOKED,
+          ProgramProtocol.OTHER_VERSION, Obstacle.OTHER_VERSION);
+
   /** How the other computer responded when this one left. */
   public enum Farewell {
     HEARD,
@@ -104,12 +113,12 @@ public record Guest(TrainyardHome own) {
                   gateway.hosts()));
     } catch (GatewayRefusal e) {
       String sentence = String.valueOf(e.getMessage());
-      if (sentence.startsWith(ClusterMembers.WRONG_TOKEN)) {
-        throw new JoinException(Obstacle.EXPIRED, sentence, e);
+      for (Map.Entry<String, Obstacle> known : REFUSALS.entrySet()) {
+        if (sentence.startsWith(known.getKey())) {
+          throw new JoinException(known.getValue(), sentence, e);
+        }
       }
-      throw sentence.startsWith(ProgramProtocol.OTHER_VERSION)
-          ? new JoinException(Obstacle.OTHER_VERSION, sentence, e)
-          : e;
+      throw e;
     }
   }
 

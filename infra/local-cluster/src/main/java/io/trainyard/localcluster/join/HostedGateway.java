@@ -7,6 +7,7 @@ import io.trainyard.localcluster.sharing.ComputerAddresses;
 import io.trainyard.localcluster.sharing.GatewayAddress;
 import io.trainyard.localcluster.sharing.GatewayClient;
 import io.trainyard.localcluster.sharing.Invitation;
+import io.trainyard.localcluster.sharing.InvitationLimits;
 import io.trainyard.localcluster.sharing.JoinToken;
 import io.trainyard.localcluster.sharing.JoinedComputer;
 import java.io.IOException;
@@ -27,15 +28,17 @@ public record HostedGateway(GatewayClient client, int port, String fingerprint, 
         new GatewayClient("127.0.0.1", port, fingerprint), port, fingerprint, proof);
   }
 
-  /** Invites one computer that lends its cores and gets the rights of the host. */
-  public Invitation invite() throws IOException {
-    return new Invitation(address(), new JoinToken(client.invite(proof, null), fingerprint));
+  /** Invites computers that lend their cores and get the rights of the host. */
+  public Invitation invite(InvitationLimits limits) throws IOException {
+    return new Invitation(
+        address(), new JoinToken(client.invite(proof, null, limits), fingerprint));
   }
 
   /** Adds or changes a person, and invites them. */
   public Invitation invite(String person, PersonRequest request, boolean lends) throws IOException {
     GatewayAddress address = address();
-    String secret = client.invite(proof, new GatewayClient.Invitee(person, request, lends));
+    var invitee = new GatewayClient.Invitee(person, request, lends);
+    String secret = client.invite(proof, invitee, InvitationLimits.DEFAULT);
     return new Invitation(address, new JoinToken(secret, fingerprint), client.publicKeyPin());
   }
 

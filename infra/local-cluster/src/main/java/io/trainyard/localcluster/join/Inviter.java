@@ -12,7 +12,9 @@ import io.trainyard.localcluster.data.LocalClusterFolder;
 import io.trainyard.localcluster.home.ClusterFile;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.sharing.Invitation;
+import io.trainyard.localcluster.sharing.InvitationLimits;
 import io.trainyard.localcluster.sharing.JoinedComputer;
+import io.trainyard.localcluster.sharing.OpenInvitation;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,9 +35,9 @@ public record Inviter(TrainyardHome home, @Nullable ComposeSharing containers) {
     this(home, null);
   }
 
-  /** Invites one computer that lends its cores and gets the rights of the host. */
-  public Invitation invite() throws IOException {
-    return open(true).invite();
+  /** Invites computers that lend their cores and get the rights of the host. */
+  public Invitation invite(InvitationLimits limits) throws IOException {
+    return open(true).invite(limits);
   }
 
   /** Adds or changes a person, and invites them. Only a cluster takes a computer that lends. */
@@ -49,17 +51,33 @@ public record Inviter(TrainyardHome home, @Nullable ComposeSharing containers) {
     return isShared() ? gateway().computers() : List.of();
   }
 
+  /** Returns the invitations for lending computers; none unless Trainyard runs and is shared. */
+  public List<OpenInvitation> invitations() throws IOException {
+    HostedGateway gateway = isShared() ? gateway() : null;
+    return gateway == null ? List.of() : gateway.client().invitations(gateway.proof());
+  }
+
+  /** Lets no further computer join with an invitation. Those that have joined stay. */
+  public void revoke(String invitationId) throws IOException {
+    HostedGateway gateway = sharedGateway();
+    gateway.client().revoke(gateway.proof(), invitationId);
+  }
+
   /** Disconnects a lending computer at once, and revokes its token. */
   public void removeComputer(String name) throws IOException {
+    sharedGateway().removeComputer(name);
+  }
+
+  private HostedGateway sharedGateway() throws IOException {
     if (!isShared()) {
       throw new LocalClusterException("No shared cluster runs on this computer.");
     }
-    gateway().removeComputer(name);
+    return gateway();
   }
 
   private boolean isShared() throws IOException {
     return containers != null
-        ? containers.running().isPresent()
+        ? containers.folder().isShared() && containers.running().isPresent()
         : Files.exists(home.clusterFile()) && Files.exists(folder().sharedClusterFile());
   }
 

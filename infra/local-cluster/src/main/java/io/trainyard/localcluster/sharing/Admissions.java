@@ -21,24 +21,30 @@ import org.slf4j.LoggerFactory;
 record Admissions(GatewayMaster master, ClusterMembers members, ComputerConnections connections) {
   private static final Logger LOG = LoggerFactory.getLogger(Admissions.class);
 
+  /** The look-up can take seconds, which would add up when a whole room joins. */
+  private static final String HOST = ComputerName.ofThisComputer(System.getenv());
+
   /** Returns the secret of an invitation; without lending, that is a token of the person. */
-  String invite(@Nullable Invitee invitee) throws IOException {
+  String invite(@Nullable Invitee invitee, InvitationLimits limits) throws IOException {
     if ((invitee == null || invitee.lends()) && master.config().services().isEmpty()) {
       throw new GatewayRefusal("This cluster can only be used without lending a computer.");
     }
     if (invitee == null) {
-      return members.invite(null);
+      return members.invite(null, limits);
     }
     String person = master.set(invitee.person(), invitee.request()).name();
     return invitee.lends()
-        ? members.invite(person)
+        ? members.invite(person, limits)
         : Objects.requireNonNull(master.createToken(person, null).secret());
   }
 
   /** One at a time, so that the name is still free when the master has created the token. */
   synchronized Membership join(String invitation, String wanted) throws IOException {
     String person = members.invitedPerson(invitation);
-    String name = members.freeName(wanted, ComputerName.ofThisComputer(System.getenv()));
+    for (Computer failed : members.inTheWay(invitation)) {
+      remove(failed.name());
+    }
+    String name = members.freeName(wanted, HOST);
     PersonToken token = person == null ? null : master.createToken(person, name);
     String secret = members.join(invitation, name, token == null ? null : token.id());
     LOG.atInfo().addKeyValue("computer", name).log("a computer has joined");

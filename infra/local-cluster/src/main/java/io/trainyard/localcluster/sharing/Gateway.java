@@ -189,10 +189,21 @@ final class Gateway {
 
   private GatewayAnswer answerTo(GatewayRequest request, Socket socket) throws IOException {
     return switch (request.action()) {
-      case INVITE -> GatewayAnswer.invited(asHost(request).invite(request.invitee()));
-      case LIST -> GatewayAnswer.listed(asHost(request).members().computers());
+      case INVITE -> {
+        var limits = request.limits() == null ? InvitationLimits.DEFAULT : request.limits();
+        String secret = asHost(request).invite(request.invitee(), limits);
+        yield GatewayAnswer.invited(secret, members.invitations());
+      }
+      case LIST ->
+          GatewayAnswer.listed(asHost(request).members().computers(), members.invitations());
+      case REVOKE -> {
+        asHost(request).members().revoke(String.valueOf(request.name()));
+        yield GatewayAnswer.OK;
+      }
       case REMOVE -> {
-        asHost(request).remove(String.valueOf(request.name()));
+        // Unlike after leaving, an invitation for one computer must not admit it again.
+        asHost(request).members().arrived(String.valueOf(request.name()));
+        admissions.remove(String.valueOf(request.name()));
         yield GatewayAnswer.OK;
       }
       case JOIN -> GatewayAnswer.joined(join(request, socket));
@@ -242,6 +253,7 @@ final class Gateway {
   private Runnable connect(Socket socket, GatewayRequest request) throws IOException {
     String computer = computer(request);
     ProgramProtocol.OWN.admit(request.protocolOrUnstated());
+    members.arrived(computer);
     Socket service = open(String.valueOf(request.name()));
     try {
       MessageLine.write(socket, GatewayAnswer.OK);

@@ -66,8 +66,23 @@ public final class GatewayClient {
   public record Invitee(String person, PersonRequest request, boolean lends) {}
 
   /** Returns the secret of an invitation; without a person, it gives the rights of the host. */
-  public String invite(String proof, @Nullable Invitee invitee) throws IOException {
-    return required(send(GatewayRequest.invite(proof, invitee)).secret());
+  public String invite(String proof, @Nullable Invitee invitee, InvitationLimits limits)
+      throws IOException {
+    GatewayAnswer answer = send(GatewayRequest.invite(proof, invitee, limits));
+    if (answer.invitations() == null && !limits.equals(InvitationLimits.DEFAULT)) {
+      throw new GatewayRefusal(
+          "The running cluster is of an older version, which invites only one computer for 24"
+              + " hours; stop it, and start it with this version.");
+    }
+    return required(answer.secret());
+  }
+
+  public List<OpenInvitation> invitations(String proof) throws IOException {
+    return Objects.requireNonNullElse(send(Action.LIST, proof, null).invitations(), List.of());
+  }
+
+  public void revoke(String proof, String invitationId) throws IOException {
+    var unused = send(Action.REVOKE, proof, invitationId);
   }
 
   public List<JoinedComputer> computers(String proof) throws IOException {
@@ -141,7 +156,7 @@ public final class GatewayClient {
     byte[] request = MessageLine.of(message);
     return exchange(
         socket -> {
-          // The gateway may have to wait for a busy master, and a second JOIN would be refused.
+          // The gateway may have to wait for a busy master, and a second JOIN needs another place.
           socket.setSoTimeout(message.action() == Action.PING ? TIMEOUT_MILLIS : 35_000);
           return send(socket, request);
         });

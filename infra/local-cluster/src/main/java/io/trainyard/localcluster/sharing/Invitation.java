@@ -1,6 +1,7 @@
 package io.trainyard.localcluster.sharing;
 
 import io.trainyard.contract.api.Route;
+import io.trainyard.localcluster.home.Secrets;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,6 +44,11 @@ public record Invitation(GatewayAddress gateway, JoinToken token, @Nullable Stri
                     gateway.hosts().get(0),
                     gateway.port(),
                     Route.ME.path()));
+  }
+
+  /** Returns the id of its {@link OpenInvitation}, if it is for lending. */
+  public String id() {
+    return ClusterMembers.idOf(Secrets.hash(token.secret()));
   }
 
   public String text() {

@@ -9,7 +9,11 @@ public final class JoinException extends LocalClusterException {
   /** What prevents the joining. Each obstacle has its own remedy. */
   public enum Obstacle {
     INCOMPLETE,
+    /** The other computer does not know the invitation, or no longer. */
     EXPIRED,
+    FULL,
+    TOO_LATE,
+    REVOKED,
     OTHER_VERSION,
     OTHER_COMPUTER,
     NOT_SHARED,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and writes messages of one line of JSON, and leaves the bytes after them in the socket. */
 final class MessageLine {
-  private static final int LONGEST = 16 << 10;
+  private static final int LONGEST = 128 << 10;
 
   private MessageLine() {}
 

@@ -1,8 +1,10 @@
 package io.trainyard.localcluster.sharing;
 
+import static io.trainyard.localcluster.sharing.InvitationLimits.DEFAULT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.localcluster.home.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,8 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +29,8 @@ class ClusterMembersTest {
   @SuppressWarnings("NullAway.Init")
   private ClusterMembers cluster;
 
+  @AutoClose private final FakeMaster master = new FakeMaster();
+
   @BeforeEach
   void open() throws IOException {
     cluster = new ClusterMembers(Files.createFile(folder.resolve("shared.json")), clock);
@@ -32,7 +38,7 @@ class ClusterMembersTest {
 
   @Test
   void admitsNobodyWhenTheClusterIsNoLongerShared() throws IOException {
-    String invitation = cluster.invite(null);
+    String invitation = cluster.invite(null, DEFAULT);
     Files.delete(folder.resolve("shared.json"));
 
     assertThatThrownBy(() -> cluster.join(invitation, "laptop", null))
@@ -43,7 +49,7 @@ class ClusterMembersTest {
 
   @Test
   void anInvitationAdmitsOneComputer() throws IOException {
-    String invitation = cluster.invite(null);
+    String invitation = cluster.invite(null, DEFAULT);
 
     String secret = cluster.join(invitation, "laptop", null);
 
@@ -54,12 +60,12 @@ class ClusterMembersTest {
 
   @Test
   void anInvitationExpires() throws IOException {
-    String invitation = cluster.invite(null);
-    clock.now = clock.now.plus(ClusterMembers.INVITATION_VALID);
+    String invitation = cluster.invite(null, DEFAULT);
+    clock.now = clock.now.plus(Duration.ofHours(24));
 
     assertThatThrownBy(() -> cluster.join(invitation, "laptop", null))
         .isInstanceOf(GatewayRefusal.class)
-        .hasMessageContaining("24 hours");
+        .hasMessageStartingWith("The invitation has expired");
   }
 
   @Test
@@ -71,7 +77,9 @@ class ClusterMembersTest {
     for (String wanted : List.of("laptop", "laptop", "laptop", "host", longest, longest)) {
       names.add(
           cluster
-              .computer(cluster.join(cluster.invite(null), cluster.freeName(wanted, "host"), null))
+              .computer(
+                  cluster.join(
+                      cluster.invite(null, DEFAULT), cluster.freeName(wanted, "host"), null))
               .orElseThrow());
     }
 
@@ -82,8 +90,8 @@ class ClusterMembersTest {
 
   @Test
   void remembersComputersAndInvitationsButNoSecrets() throws IOException {
-    String secret = cluster.join(cluster.invite(null), "laptop", null);
-    String invitation = cluster.invite(null);
+    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null);
+    String invitation = cluster.invite(null, DEFAULT);
 
     ClusterMembers again = new ClusterMembers(folder.resolve("shared.json"), clock);
 
@@ -112,12 +120,117 @@ class ClusterMembersTest {
 
   @Test
   void forgetsAComputerThatLeaves() throws IOException {
-    String secret = cluster.join(cluster.invite(null), "laptop", null);
+    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null);
 
     cluster.remove(List.of(), cluster.content().computers());
 
     assertThat(cluster.computer(secret)).isEmpty();
     assertThat(cluster.freeName("laptop", "host")).isEqualTo("laptop");
+  }
+
+  @Test
+  void countsThePlacesAcrossARestartAndAfterAComputerHasLeft() throws IOException {
+    String invitation = cluster.invite(null, new InvitationLimits(3, 90));
+    var unused = cluster.join(invitation, "gone", null);
+    cluster.arrived("gone");
+    cluster.arrived("gone");
+    cluster.remove(List.of(), cluster.content().computers());
+    unused = cluster.join(invitation, "starting", null);
+
+    ClusterMembers again = new ClusterMembers(folder.resolve("shared.json"), clock);
+
+    Instant until = clock.now.plus(Duration.ofMinutes(90));
+    assertThat(again.invitations())
+        .containsExactly(new OpenInvitation(idOf(invitation), null, 3, 1, until));
+    unused = again.join(invitation, "last", null);
+    assertThatThrownBy(() -> again.join(invitation, "late", null))
+        .hasMessageStartingWith("The invitation is full: all its 3 places are taken;");
+  }
+
+  @Test
+  void saysWhyAnInvitationHasEndedAlsoDaysLater() throws IOException {
+    InvitationLimits two = new InvitationLimits(2, 60);
+    String full = cluster.invite(null, two);
+    String expired = cluster.invite(null, two);
+    String revoked = cluster.invite(null, two);
+    for (String name : List.of("one", "two")) {
+      var unused = cluster.join(full, name, null);
+      cluster.arrived(name);
+    }
+    cluster.revoke(idOf(revoked));
+    // This is all that releases up to 0.6.0 check.
+    assertThat(cluster.content().invitations())
+        .extracting(one -> one.until().isAfter(clock.now))
+        .containsExactly(false, true, false);
+
+    clock.now = clock.now.plus(Duration.ofDays(3));
+    String next = cluster.invite(null, two);
+
+    assertThat(cluster.invitations()).extracting(OpenInvitation::id).containsExactly(idOf(next));
+    assertThatThrownBy(() -> cluster.invitedPerson(full)).hasMessageContaining("is full");
+    assertThatThrownBy(() -> cluster.invitedPerson(expired)).hasMessageContaining("has expired");
+    assertThatThrownBy(() -> cluster.invitedPerson(revoked)).hasMessageContaining("was revoked");
+  }
+
+  @Test
+  void aComputerThatHasJoinedOutlastsTheRevocationAndDoesNotUndoIt() throws IOException {
+    String invitation = cluster.invite(null, new InvitationLimits(5, 60));
+    String secret = cluster.join(invitation, "laptop", null);
+
+    cluster.revoke(idOf(invitation));
+    cluster.arrived("laptop");
+
+    assertThat(cluster.computer(secret)).contains("laptop");
+    assertThatThrownBy(() -> cluster.invitedPerson(invitation)).hasMessageContaining("revoked");
+    assertThatThrownBy(() -> cluster.revoke(idOf(invitation))).hasMessageContaining("is open");
+  }
+
+  @Test
+  void aFailedJoinLosesItsPlaceAfterTenMinutesButOnlyIfNoOtherIsFree() throws IOException {
+    String invitation = cluster.invite(null, new InvitationLimits(2, 60));
+    Admissions admissions = admissions();
+    String failed = admissions.join(invitation, "failed").secret();
+    clock.now = clock.now.plus(ClusterMembers.PLACE_HELD);
+
+    cluster.arrived(admissions.join(invitation, "second").computer());
+    assertThat(cluster.computer(failed)).contains("failed");
+    assertThat(cluster.invitations()).extracting(OpenInvitation::placesLeft).containsExactly(1L);
+    var unused = admissions.join(invitation, "third");
+
+    assertThat(cluster.computers())
+        .extracting(JoinedComputer::name)
+        .containsExactly("second", "third");
+    clock.now = clock.now.plus(ClusterMembers.PLACE_HELD).minusSeconds(1);
+    assertThatThrownBy(() -> admissions.join(invitation, "fourth")).hasMessageContaining("full");
+  }
+
+  @Test
+  void aStoredInvitationOfVersion060HasOnePlace() throws IOException {
+    Files.writeString(
+        folder.resolve("shared.json"),
+        """
+      {"invitations": [{"secretHash": "ungWv48Bz-pBQUDeXa4iIw", "until": "2030-01-01T00:00:00Z",
+         "person": "alice"}], "computers": []}
+      """);
+    ClusterMembers recorded = new ClusterMembers(folder.resolve("shared.json"), clock);
+    assertThat(recorded.invitations())
+        .containsExactly(
+            new OpenInvitation(idOf("abc"), "alice", 1, 1, Instant.parse("2030-01-01T00:00:00Z")));
+
+    var unused = recorded.join("abc", "laptop", "1");
+
+    assertThatThrownBy(() -> recorded.join("abc", "desk", "2"))
+        .hasMessageStartingWith("The token is wrong, used");
+  }
+
+  private Admissions admissions() {
+    GatewayConfig config =
+        new GatewayConfig(0, "id", "", "", master.address(), Map.of(), "", "", "", null);
+    return new Admissions(new GatewayMaster(config), cluster, new ComputerConnections(() -> 0));
+  }
+
+  private static String idOf(String invitation) {
+    return ClusterMembers.idOf(Secrets.hash(invitation));
   }
 
   private static final class SettableClock extends Clock {

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.sharing;
 
+import static io.trainyard.localcluster.sharing.InvitationLimits.DEFAULT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -87,7 +88,7 @@ class GatewayAddressTest {
     }
     GatewayAddress nobody = new GatewayAddress(List.of("127.0.0.1"), port);
 
-    assertThatThrownBy(() -> nobody.call("x", client -> client.invite("", null)))
+    assertThatThrownBy(() -> nobody.call("x", client -> client.invite("", null, DEFAULT)))
         .isInstanceOf(LocalClusterException.class)
         .hasMessageContaining("Nothing answers at 127.0.0.1:" + port);
   }

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.sharing;
 
+import static io.trainyard.localcluster.sharing.InvitationLimits.DEFAULT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -157,12 +158,12 @@ class GatewayPeopleTest extends RunningGateway {
 
   @Test
   void whatALendingComputerKnowsAllowsNoActionOfTheHost() throws IOException {
-    Membership guest = admissions.join(client().invite(proof, null), "laptop");
+    Membership guest = admissions.join(client().invite(proof, null, DEFAULT), "laptop");
 
     assertThat(guest.accessToken()).isEqualTo("token");
     for (String secret :
         List.of(guest.secret(), guest.servicePassword(), guest.accessToken(), fingerprint)) {
-      assertThatThrownBy(() -> client().invite(secret, null))
+      assertThatThrownBy(() -> client().invite(secret, null, DEFAULT))
           .hasMessageContaining("Only the sharing");
       assertThatThrownBy(() -> client().computers(secret)).hasMessageContaining("Only the sharing");
       assertThatThrownBy(() -> client().remove(secret, "laptop"))
@@ -174,7 +175,7 @@ class GatewayPeopleTest extends RunningGateway {
   void removingAComputerRevokesItsTokenAndDisturbsNoOther() throws IOException {
     Membership laptop = admissions.join(invite("alice", true), "laptop");
     Membership desk = admissions.join(invite("alice", true), "desk");
-    Membership old = admissions.join(client().invite(proof, null), "old");
+    Membership old = admissions.join(client().invite(proof, null, DEFAULT), "old");
     List<Socket> removed = List.of(connect(laptop), connect(old));
     Socket other = connect(desk);
 
@@ -196,7 +197,7 @@ class GatewayPeopleTest extends RunningGateway {
   void aRemovedPersonLosesComputersAndInvitationsOnceTheMasterSaysSo() throws IOException {
     Socket ofAlice = connect(admissions.join(invite("alice", true), "laptop"));
     Socket ofBob = connect(admissions.join(invite("bob", true), "desk"));
-    Socket ofNobody = connect(admissions.join(client().invite(proof, null), "old"));
+    Socket ofNobody = connect(admissions.join(client().invite(proof, null, DEFAULT), "old"));
     String open = invite("alice", true);
     master.people.remove("alice");
 
@@ -281,7 +282,7 @@ class GatewayPeopleTest extends RunningGateway {
   }
 
   private String invite(String person, boolean lends) throws IOException {
-    return client().invite(proof, new Invitee(person, AS_IT_IS, lends));
+    return client().invite(proof, new Invitee(person, AS_IT_IS, lends), DEFAULT);
   }
 
   private Socket connect(Membership computer) throws IOException {

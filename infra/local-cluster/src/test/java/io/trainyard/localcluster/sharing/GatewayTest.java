@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.sharing;
 
+import static io.trainyard.localcluster.sharing.InvitationLimits.DEFAULT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class GatewayTest extends RunningGateway {
   @Test
   void aRequestIsRepeatedIfItsFirstConnectionIsReset() throws Exception {
-    String secret = cluster.join(cluster.invite(null), "laptop", null);
+    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null);
     try (ServerSocket front = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       var unused =
           threads.submit(
@@ -41,18 +42,19 @@ class GatewayTest extends RunningGateway {
 
   @Test
   void refusesWhoeverIsNoMember() throws IOException {
-    for (String secret : new String[] {"", "guess", cluster.invite(null)}) {
+    for (String secret : new String[] {"", "guess", cluster.invite(null, DEFAULT)}) {
       assertThatThrownBy(() -> client().connect(secret, "redis", "link"))
           .isInstanceOf(GatewayRefusal.class)
           .hasMessageContaining("not a member");
       assertThatThrownBy(() -> client().ping(secret)).isInstanceOf(GatewayRefusal.class);
-      assertThatThrownBy(() -> client().invite(secret, null)).isInstanceOf(GatewayRefusal.class);
+      assertThatThrownBy(() -> client().invite(secret, null, DEFAULT))
+          .isInstanceOf(GatewayRefusal.class);
     }
   }
 
   @Test
   void offersTheServicesOfTheClusterOnly() throws IOException {
-    String secret = cluster.join(cluster.invite(null), "laptop", null);
+    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null);
 
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String address = "127.0.0.1:" + other.getLocalPort();
@@ -67,7 +69,7 @@ class GatewayTest extends RunningGateway {
 
   @Test
   void admitsAComputerOfAReleaseThatStatesNoProtocol() throws IOException {
-    String secret = cluster.join(cluster.invite(null), "laptop", null);
+    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null);
     Map<String, String> request =
         Map.of("action", "CONNECT", "secret", secret, "version", "0.1.0-SNAPSHOT", "name", "redis");
 
@@ -96,9 +98,10 @@ class GatewayTest extends RunningGateway {
 
   private @Nullable String connectAs(ProgramProtocol protocol) throws IOException {
     String secret =
-        cluster.join(cluster.invite(null), "v" + protocol.version().replace('.', '-'), null);
+        cluster.join(
+            cluster.invite(null, DEFAULT), "v" + protocol.version().replace('.', '-'), null);
     return ask(new GatewayRequest(
-            GatewayRequest.Action.CONNECT, secret, "", "redis", protocol, null, null, null))
+            GatewayRequest.Action.CONNECT, secret, "", "redis", protocol, null, null, null, null))
         .problem();
   }
 
@@ -107,13 +110,13 @@ class GatewayTest extends RunningGateway {
     GatewayClient deceived =
         new GatewayClient("127.0.0.1", server.getLocalPort(), "aIfbwe5reuuYVSssGlPwjQ");
 
-    assertThatThrownBy(() -> deceived.join(cluster.invite(null), "laptop"))
+    assertThatThrownBy(() -> deceived.join(cluster.invite(null, DEFAULT), "laptop"))
         .isInstanceOf(SSLException.class);
   }
 
   @Test
   void theSharingComputerCannotJoinItself() throws IOException {
-    String invitation = cluster.invite(null);
+    String invitation = cluster.invite(null, DEFAULT);
 
     assertThatThrownBy(() -> client().join(invitation, "laptop"))
         .isInstanceOf(GatewayRefusal.class)
@@ -122,7 +125,7 @@ class GatewayTest extends RunningGateway {
 
   @Test
   void closesTheConnectionsOfASilentComputer() throws IOException {
-    String secret = cluster.join(cluster.invite(null), "laptop", null);
+    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null);
     try (Socket socket = client().connect(secret, "redis", "link")) {
       socket.getOutputStream().write("x".getBytes(UTF_8));
       assertThat(socket.getInputStream().read()).isEqualTo('x');
@@ -144,8 +147,8 @@ class GatewayTest extends RunningGateway {
 
   @Test
   void closesTheConnectionsOfAComputersFormerLink() throws IOException {
-    String secret = cluster.join(cluster.invite(null), "laptop", null);
-    String another = cluster.join(cluster.invite(null), "desk", null);
+    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null);
+    String another = cluster.join(cluster.invite(null, DEFAULT), "desk", null);
     try (Socket former = client().connect(secret, "redis", "former");
         Socket current = client().connect(secret, "redis", "current");
         Socket ofAnother = client().connect(another, "redis", "former")) {

@@ -1,5 +1,6 @@
 package io.trainyard.localcluster.sharing;
 
+import static io.trainyard.localcluster.sharing.InvitationLimits.DEFAULT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -212,7 +213,7 @@ class TunnelTest extends RunningGateway {
   }
 
   private Tunnel tunnelTo(int port, String... hosts) throws IOException {
-    String secret = cluster.join(cluster.invite(null), "laptop", null);
+    String secret = cluster.join(cluster.invite(null, DEFAULT), "laptop", null);
     Membership member = new Membership("laptop", secret, "id", "", "", Map.of());
     Path joined = folder.resolve("joined.json");
     new JoinedCluster(hosts[0], port, fingerprint, member, List.of(hosts)).write(joined);

@@ -1,0 +1,69 @@
+package io.trainyard.cli.cluster;
+
+import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.terminal.Console;
+import io.trainyard.cli.terminal.TerminalOutput;
+import io.trainyard.cli.text.PersonText;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.localcluster.join.Inviter;
+import io.trainyard.localcluster.sharing.Invitation;
+import io.trainyard.localcluster.sharing.InvitationLimits;
+import java.io.IOException;
+import java.time.Instant;
+import picocli.CommandLine.Option;
+
+/** The options of {@code trainyard up} that invite computers, with the warning and the result. */
+final class ShareOptions {
+  @Option(names = "--share")
+  boolean wanted;
+
+  @Option(names = "--computers", paramLabel = "N")
+  private int computers = InvitationLimits.DEFAULT.computers();
+
+  @Option(names = "--minutes", paramLabel = "N")
+  private int minutes = InvitationLimits.DEFAULT.minutes();
+
+  @Option(names = "--yes")
+  private boolean yes;
+
+  @Option(names = "--json")
+  boolean json;
+
+  private record Answer(String join, String id, int places, Instant until) {}
+
+  /** One computer needs no answer, because released scripts give none. */
+  void confirm(Console console) throws IOException {
+    var limits = UsageException.ifRefused(() -> new InvitationLimits(computers, minutes));
+    if (wanted) {
+      TerminalOutput.of(console).printSentence(PersonText.LENDING);
+    } else if (json || !limits.equals(InvitationLimits.DEFAULT)) {
+      throw new UsageException("--computers, --minutes and --json need --share.");
+    }
+    String question = "Make one invitation for " + computers + " computers?";
+    if (computers > 1 && !yes && (json || !console.isTerminal() || !console.confirm(question))) {
+      throw new UsageException("No invitation was made. --yes confirms without a question.");
+    }
+  }
+
+  void invite(Inviter inviter, Console console) throws IOException {
+    Invitation made = inviter.invite(new InvitationLimits(computers, minutes));
+    if (json) {
+      Instant until = Instant.now().plusSeconds(60L * minutes);
+      TerminalOutput.of(console).printJson(new Answer(made.text(), made.id(), computers, until));
+      return;
+    }
+    String who = computers == 1 ? "another computer" : "up to " + computers + " computers";
+    String time =
+        minutes % 60 == 0
+            ? QuantityFormat.count(minutes / 60, "hour")
+            : QuantityFormat.count(minutes, "minute");
+    console.print("To add the workers of " + who + ", type there within " + time + ":");
+    console.print("  " + made.text());
+    if (made.gateway().hosts().size() > 1) {
+      console.print(
+          "It uses the address that answers. For Trainyard 0.5.0 or older, keep only one address.");
+    }
+    console.print("`trainyard people` shows who has joined, and the places that are left.");
+    console.print("`trainyard people remove --invitation " + made.id() + "` revokes it.");
+  }
+}
