@@ -1,18 +1,24 @@
-"""Simulates computers on this one: each has a network namespace, a core and a home of its own.
+"""Simulates computers on this one: each has a network namespace, a quota and a home of its own.
 
-Needs root on Linux, and Debian's iproute2, vde-switch and vde-wirefilter. No packet leaves the
-namespaces.
+Needs root on Linux, a C compiler, curl and iproute2. No packet leaves the namespaces.
 """
 
+import json
 import os
 import subprocess
+import tempfile
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
-CGROUPS = Path("/sys/fs/cgroup")
-PERIOD_MICROSECONDS = 20_000
+from medium import Medium
+from quota import Quota
+from slow_clock import SlowClock
+
+SIMULATED_CORES = 2
+MIN_RETRANSMISSION_MILLIS = 200
 
 
 def run(command: str) -> None:
@@ -21,91 +27,120 @@ def run(command: str) -> None:
 
 @dataclass(frozen=True)
 class Computer:
-    """Number 1 has the cluster. The name of the folder is that of the switches' namespace."""
+    """Number 1 is the host. All that it starts runs in `services`, until a worker is moved."""
 
-    folder: Path
     number: int
+    namespace: str
+    folder: Path
+    clock: SlowClock
+    quota: Quota
+    services: Quota
 
     @property
     def name(self) -> str:
-        return f"{self.folder.name}-{self.number}"
+        return "host" if self.number == 1 else f"laptop{self.number}"
+
+    @property
+    def home(self) -> Path:
+        return self.folder / self.name
 
     @property
     def address(self) -> str:
         return f"10.77.0.{self.number}"
 
-    @property
-    def cgroup(self) -> Path:
-        return (CGROUPS / "cpu" if (CGROUPS / "cpu").exists() else CGROUPS) / self.name
-
     def command(self, *arguments: str | Path) -> list[str | Path]:
-        cores = sorted(os.sched_getaffinity(0))
-        core = cores[(self.number - 1) % len(cores)]
+        return [*self.quota.prefix(), "ip", "netns", "exec", self.namespace, "env", *arguments]
+
+    def trainyard_command(self, *arguments: str | Path) -> list[str | Path]:
+        settings = {"HOME": self.home, "THREADS": 1, "WRITE_ARCHIVES": "false"}
         return [
-            *("sh", "-ec", 'echo $$ >"$0"; exec "$@"', self.cgroup / "cgroup.procs"),
-            *("ip", "netns", "exec", self.name, "taskset", "-c", str(core)),
-            *("env", f"TRAINYARD_HOME={self.folder / self.name}", *arguments),
+            *(*self.services.prefix(), "ip", "netns", "exec", self.namespace),
+            *("env", "-u", "TRAINYARD_PORTS", "-u", "TRAINYARD"),
+            *(f"TRAINYARD_{name}={value}" for name, value in settings.items()),
+            *(f"{name}={value}" for name, value in self.clock.environment.items()),
+            *(os.environ.get("TRAINYARD", "trainyard"), *arguments),
         ]
 
     def trainyard(self, *arguments: str | Path) -> str:
-        command = self.command(os.environ.get("TRAINYARD", "trainyard"), *arguments)
+        command = self.trainyard_command(*arguments)
         return subprocess.check_output(command, stdin=subprocess.DEVNULL, text=True)
 
-    def limit(self, part_of_core: float) -> None:
-        quota = round(part_of_core * PERIOD_MICROSECONDS) if part_of_core < 1 else None
-        if (self.cgroup / "cpu.max").exists():
-            (self.cgroup / "cpu.max").write_text(f"{quota or 'max'} {PERIOD_MICROSECONDS}")
-        else:
-            (self.cgroup / "cpu.cfs_period_us").write_text(str(PERIOD_MICROSECONDS))
-            (self.cgroup / "cpu.cfs_quota_us").write_text(str(quota or -1))
+    def get(self, route: str) -> Any:
+        """Asks the host's master, for far less processor time than a command takes."""
+        curl = ("curl", "-sSf", "--noproxy", "*", "--max-time", "60", "--retry", "3")
+        request = ("-H", f"@{self.home}/auth-header", f"http://127.0.0.1:5000/api/v1/{route}")
+        inside = ("ip", "netns", "exec", self.namespace)
+        return json.loads(subprocess.check_output([*inside, *curl, *request]))
 
-    def connect(self, megabits: int | None) -> None:
-        """None is a cable. Other links have this rate and a delay of 7 to 13 ms, each way."""
-        switches, port = self.folder.name, f"port{self.number}"
-        run(f"ip -n {switches} link set {port} master {'far' if megabits else 'near'} up")
-        queue = f"tbf rate {megabits}mbit burst 16kb latency 100ms" if megabits else "pfifo"
-        run(f"tc -n {switches} qdisc replace dev {port} root {queue}")
-        run(f"tc -n {self.name} qdisc replace dev wire root {queue}")
+    def workers(self) -> list[int]:
+        """Their process ids. It also moves the host's workers into their own quota."""
+        for process in filter(_is_worker, self.services.processes()):
+            self.quota.adopt(process)
+        return list(filter(_is_worker, self.quota.processes()))
 
-    def disconnect(self) -> None:
-        """Packets get lost, and nothing tells the computer so."""
-        run(f"ip -n {self.folder.name} link set port{self.number} nomaster")
+
+@dataclass(frozen=True)
+class Room:
+    computers: list[Computer]
+    medium: Medium
+    clock: SlowClock
+
+    def slow_down(self, cores: float, megabits: float | None) -> None:
+        """Each computer gets these cores. Link and timers are slowed until they seem to be two."""
+        self._set(cores, megabits, SIMULATED_CORES / cores)
+
+    def lift_limits(self) -> None:
+        self._set(None, None, 1)
+        for computer in self.computers:
+            self.medium.set_lost(computer.number, False)
+
+    def _set(self, cores: float | None, megabits: float | None, factor: float) -> None:
+        self.clock.slow_down(factor)
+        self.medium.set_link(megabits, factor)
+        for computer in self.computers:
+            _route(computer, factor)
+            computer.quota.limit(cores)
+            computer.services.limit(cores)
 
 
 @contextmanager
-def simulated(folder: Path, count: int) -> Iterator[list[Computer]]:
+def simulated(homes: Path, count: int) -> Iterator[Room]:
+    """Everything runs at full speed at first. At the end, whatever still runs is killed."""
     with ExitStack() as cleanup:
-        _add_switches(folder, cleanup)
-        yield [_add(Computer(folder, number + 1), cleanup) for number in range(count)]
+        scratch = Path(cleanup.enter_context(tempfile.TemporaryDirectory(prefix="ty")))
+        clock = SlowClock(scratch)
+        computers = [
+            _add(number, f"{scratch.name}-{number}", homes, clock, cleanup)
+            for number in range(1, count + 1)
+        ]
+        medium = Medium(scratch, [computer.namespace for computer in computers], cleanup)
+        yield Room(computers, medium, clock)
 
 
-def _add_switches(folder: Path, cleanup: ExitStack) -> None:
-    """Two bridges with a delay between them. Unlike netem, wirefilter works on every kernel."""
-    inside = f"ip netns exec {folder.name}"
-    run(f"ip netns add {folder.name}")
-    cleanup.callback(run, f"ip netns delete {folder.name}")
-    for side in ("near", "far"):
-        run(f"{inside} ip link add {side} up type bridge")
-        run(f"{inside} ip tuntap add tap{side} mode tap")
-        run(f"{inside} ip link set tap{side} master {side} up")
-    run(f"{inside} vde_switch --daemon --hub --tap tapfar --sock {folder}/hub -p {folder}/pid")
-    cleanup.callback(lambda: run(f"kill {(folder / 'pid').read_text()}"))
-    delay = f"{inside} wirefilter -v {folder}/hub:tap://tapnear -d 10+3"
-    process = subprocess.Popen(delay.split(), stdin=subprocess.PIPE, stdout=subprocess.DEVNULL)
-    cleanup.enter_context(process)
-    cleanup.callback(process.terminate)
-
-
-def _add(computer: Computer, cleanup: ExitStack) -> Computer:
-    computer.cgroup.mkdir()
-    cleanup.callback(computer.cgroup.rmdir)
-    run(f"ip netns add {computer.name}")
-    cleanup.callback(run, f"ip netns delete {computer.name}")
-    ip = f"ip -n {computer.name}"
-    run(f"{ip} link add wire up type veth peer port{computer.number} netns {computer.folder.name}")
-    run(f"{ip} address add {computer.address}/24 dev wire")
-    run(f"{ip} link set lo up")
-    computer.connect(None)
-    cleanup.callback(computer.trainyard, "down")
-    cleanup.callback(computer.limit, 1)
+def _add(number: int, name: str, homes: Path, clock: SlowClock, cleanup: ExitStack) -> Computer:
+    run(f"ip netns add {name}")
+    cleanup.callback(run, f"ip netns delete {name}")
+    quota = services = Quota(name)
+    cleanup.callback(quota.remove)
+    if number == 1:
+        services = Quota(f"{name}-services")
+        cleanup.callback(services.remove)
+    computer = Computer(number, name, homes, clock, quota, services)
+    run(f"ip -n {name} tuntap add wire mode tap")
+    run(f"ip -n {name} link set wire address 02:00:00:00:00:{number:02x} txqueuelen 10000 up")
+    run(f"ip -n {name} address add {computer.address}/24 dev wire noprefixroute")
+    run(f"ip -n {name} link set lo up")
+    _route(computer, 1)
     return computer
+
+
+def _route(computer: Computer, factor: float) -> None:
+    """The kernel's clock is not slowed. Reno reads none, unlike CUBIC and BBR."""
+    tcp = f"congctl reno rto_min {round(MIN_RETRANSMISSION_MILLIS * factor)}ms"
+    run(f"ip -n {computer.namespace} route replace 10.77.0.0/24 dev wire {tcp}")
+
+
+def _is_worker(process: int) -> bool:
+    with suppress(FileNotFoundError, ProcessLookupError):
+        return b"\0--role\0worker" in Path(f"/proc/{process}/cmdline").read_bytes()
+    return False

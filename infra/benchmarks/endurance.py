@@ -11,8 +11,9 @@ from contextlib import ExitStack
 from dataclasses import dataclass
 from pathlib import Path
 
-from computers import Computer, simulated
-from speedup import LINKS, join
+from computers import Computer, Room
+from speedup_cluster import hosted, start_guests
+from speedup_options import LINKS
 
 OUTAGE_SECONDS = 20
 RETURN_GOAL_SECONDS = 20
@@ -26,10 +27,7 @@ class WatchedRun:
 
     def is_shared(self) -> bool:
         """Whether the owner has used a result of the guest in its latest rounds."""
-        token = (self.host.folder / self.host.name / "token").read_text().strip()
-        address = f"http://127.0.0.1:5000/api/v1/runs/{self.run_id}"
-        curl = ("curl", "-sSf", "--noproxy", "*", "--oauth2-bearer", token, address)
-        view = json.loads(subprocess.check_output(self.host.command(*curl)))
+        view = self.host.get(f"runs/{self.run_id}")
         workers = (view.get("progress") or {}).get("workers") or {}
         return len(workers.get("speeds", [])) > 1
 
@@ -56,7 +54,8 @@ def longest_gap(samples: list[bool]) -> int:
     return max(gaps, default=0)
 
 
-def endure(host: Computer, guest: Computer, model: str, options: argparse.Namespace) -> bool:
+def endure(room: Room, model: str, options: argparse.Namespace) -> bool:
+    host, guest = room.computers
     submitted = host.trainyard("train", model, "--epochs", "1000", "--detach", "--json")
     run = WatchedRun(host, json.loads(submitted.splitlines()[-1])["runId"])
     run.seconds_until_shared()
@@ -65,9 +64,9 @@ def endure(host: Computer, guest: Computer, model: str, options: argparse.Namesp
     print(f"{model}: helped {share:.1%} of the time, longest gap {longest_gap(samples)} s")
     returns = []
     for _ in range(options.cuts):
-        guest.disconnect()
+        room.medium.set_lost(guest.number, True)
         run.watch(OUTAGE_SECONDS)
-        guest.connect(LINKS[options.link])
+        room.medium.set_lost(guest.number, False)
         returns.append(run.seconds_until_shared())
         print(f"{model}: back {returns[-1]:.0f} s after an outage", flush=True)
         run.watch(3)
@@ -84,20 +83,20 @@ def main() -> None:
     parser.add_argument("--minutes", type=float, default=10, help="without an outage")
     parser.add_argument("--cuts", type=int, default=0, help="outages of 20 s afterwards")
     parser.add_argument("--link", choices=["cable", "wifi"], default="wifi")
-    parser.add_argument("--busy-loops", type=int, default=0, help="on the core of each computer")
+    parser.add_argument("--busy-loops", type=int, default=0, help="on each computer")
     options = parser.parse_args()
     with (
         tempfile.TemporaryDirectory(prefix="ty") as folder,
-        simulated(Path(folder), 2) as (host, guest),
+        hosted(Path(folder), 2) as room,
         ExitStack() as loops,
     ):
-        join(host, [guest])
-        guest.connect(LINKS[options.link])
-        for computer in [host, guest] * options.busy_loops:
+        start_guests(room.computers[0], room.computers[1:])
+        room.medium.set_link(LINKS[options.link])
+        for computer in room.computers * options.busy_loops:
             loop = subprocess.Popen(computer.command("sh", "-c", "while :; do :; done"))
             loops.enter_context(loop)
             loops.callback(loop.kill)
-        passed = [endure(host, guest, model, options) for model in options.models]
+        passed = [endure(room, model, options) for model in options.models]
     sys.exit(0 if all(passed) else 1)
 
 

@@ -1,164 +1,173 @@
-"""Times whole runs on one simulated computer, and with the help of others that have joined it."""
+"""Times whole runs on simulated computers of two cores, which share one link. Needs root.
+
+All times are those of the simulated computers. Arguments after -- go to `trainyard train`.
+"""
 
 import argparse
+import itertools
 import json
 import os
-import re
+import shutil
+import signal
 import subprocess
 import sys
 import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from pathlib import Path
-from statistics import median
-from threading import Timer
 
-import pandas as pd
+import speedup_cluster as cluster
+import speedup_faults as faults
+from computers import Room
+from speedup_cases import CASES, command, dataset_of, store_data, warm_up_command
+from speedup_curve import Point, show
+from speedup_options import LINKS, parse
+from speedup_run import Outcome, time_command
+from speedup_warm_up import cancel_open_runs, load_on_each, train_on_each
+from speedup_watch import Watch
 
-from computers import Computer, simulated
-from speedup_cases import CASES, command, store_data
-
-LINKS = {"cable": None, "wifi": 30, "slow": 2, "outage": 30}
-# With the link "outage", the guests lose their Wi-Fi between these seconds of a run.
-OUTAGE = (15, 25)
+PEER_CASES = ("cnn", "lstm", "mlp", "fashion", "cifar")
 
 
 @dataclass(frozen=True)
-class Measurement:
-    seconds: float
-    accuracy: float = 0
+class Trial:
+    """Each has a newly started cluster, so that none inherits data in memory from another."""
+
+    case: str
+    count: int
+    link: str
+    seed: int
+    options: argparse.Namespace
+
+    @property
+    def newcomers(self) -> int:
+        return faults.NEWCOMERS if self.options.churn and self.count > 1 else 0
+
+    @property
+    def cores(self) -> float:
+        """Of each computer, and of the host's services. One thread can use at most one."""
+        return float(min(1, self.options.cores / (self.count + 1)))
+
+    def __str__(self) -> str:
+        return "-".join(filter(None, (self.case, str(self.count), self.link, f"seed{self.seed}")))
 
 
-def measure(host: Computer, case: str, label: str, seed: int, epochs: int | None) -> Measurement:
-    arguments = command(host, case, epochs) + (["--workers", "1"] if label == "alone" else [])
+def measure(trial: Trial) -> Outcome:
+    folder = trial.options.keep / f"{time.strftime('%H%M%S')}-{trial}"
+    folder.mkdir(parents=True)
     start = time.monotonic()
-    printed = host.trainyard(*arguments, "--seed", str(seed), "--json")
-    seconds = time.monotonic() - start
-    details, accuracy = "", 0.0
-    if case != "search":
-        run = json.loads(printed.splitlines()[-1])["runId"]
-        view = json.loads(host.trainyard("show", run, "--json"))
-        result = view["result"]
-        accuracy = result["testAccuracy"]
-        phases = {phase: round(spent, 1) for phase, spent in result["seconds"].items()}
-        details = f"(command {seconds:.1f} s) {accuracy} {phases} {result.get('computers')}"
-        start, end = (pd.Timestamp(view[at]).timestamp() for at in ("submittedAt", "endedAt"))
-        seconds = end - start
-    print(f"{case}, {label}, seed {seed}: {seconds:.1f} s {details}", flush=True)
-    return Measurement(seconds, accuracy)
+    print(f"{trial}: setting up; logs go to {folder}")
+    for log in trial.options.homes.glob("*/*/log/*.log*"):
+        log.unlink()
+    try:
+        with cluster.hosted(trial.options.homes, trial.count + trial.newcomers) as room:
+            arguments = prepare(room, trial)
+            room.slow_down(trial.cores, LINKS.get(trial.link))
+            print(
+                f"{trial}: set up in {time.monotonic() - start:.0f} real s; {trial.cores:.3f} "
+                f"cores each, factor {room.clock.factor:.3g}; trainyard {' '.join(arguments)}"
+            )
+            outcome = run(room, trial, arguments, folder)
+            print(f"{trial}: {outcome}")
+            return outcome
+    finally:
+        for logs in trial.options.homes.glob("*/*/log"):
+            if any(logs.iterdir()):
+                shutil.copytree(logs, folder / logs.parent.parent.name, dirs_exist_ok=True)
 
 
-def plan_outage(guests: list[Computer]) -> None:
-    for guest in guests:
-        Timer(OUTAGE[0], guest.disconnect).start()
-        Timer(OUTAGE[1], guest.connect, [LINKS["outage"]]).start()
-
-
-def warm_up(host: Computer, case: str) -> None:
-    """Afterwards, each computer has the dataset or the encoder, and compiled code."""
-    host.trainyard(*command(host, "short" if case == "search" else case, epochs=1, photos=100))
-
-
-def join(host: Computer, guests: list[Computer]) -> None:
-    with ThreadPoolExecutor() as threads:
-        joins = []
+def prepare(room: Room, trial: Trial) -> list[str]:
+    """Returns the command to time."""
+    options, (host, *guests) = trial.options, room.computers
+    cancel_open_runs(host)
+    store_data(host, trial.case, options)
+    if not options.cached:
         for guest in guests:
-            printed = host.trainyard("up", "--share", "--detach")
-            invitation = re.findall(r"trainyard join (\S+) (\S+)", printed)[0]
-            name = f"--name=laptop{guest.number}"
-            joins.append(threads.submit(guest.trainyard, "join", *invitation, name))
-        for joined in joins:
-            joined.result()
+            cluster.forget_data(guest)
+    cluster.start_guests(host, guests[: trial.count - 1])
+    if not options.cold:
+        train_on_each(host, trial.count, warm_up_command(host, trial.case, options))
+    arguments = command(host, trial.case, options)
+    if options.cached and trial.count > 1:
+        load_on_each(host, trial.count, ["train", "mlp", "--dataset", dataset_of(arguments)])
+    host.workers()
+    return [*arguments, "--seed", str(trial.seed), *options.arguments]
 
 
-def measure_peer(computers: list[Computer], case: str, accuracy: float) -> None:
-    host, arguments = computers[0], CASES[case].split()
-    dataset = "fashion" if case == "fashion" else "mnist"
-    export = host.folder / f"{dataset}.zip"
-    if not export.exists():
+def run(room: Room, trial: Trial, arguments: list[str], folder: Path) -> Outcome:
+    options = trial.options
+    if trial.count > 1 and (options.churn or options.slow_guest):
+        faults.slow_first_guest(room)
+    with ThreadPoolExecutor() as threads:
+        churn = faults.Churn(threads)
+
+        def goes_on(watch: Watch) -> bool:
+            if trial.link == "outage":
+                faults.outage(watch)
+            if trial.newcomers:
+                churn(watch)
+            if trial.count == 1 and options.extrapolate and watch.progress.get("epoch", 0) > 1:
+                return False
+            return bool(watch.seconds < options.stop_after)
+
+        outcome = time_command(room, arguments, folder, goes_on)
+        for failure in churn.failures():
+            print(f"  a guest's command has failed: {failure}")
+        return outcome
+
+
+def measure_peer(trial: Trial, accuracy: float | None) -> None:
+    """PyTorch keeps the real clock, and divides its times by the factor. Its ranks have the data."""
+    options = trial.options
+    export = options.homes / "peer.zip"
+    export.unlink(missing_ok=True)
+    with cluster.hosted(options.homes, trial.count) as room:
+        host = room.computers[0]
+        store_data(host, trial.case, options)
+        dataset = dataset_of(command(host, trial.case, options))
         host.trainyard("export", "--dataset", dataset, "-o", export)
-    group = f"GLOO_SOCKET_IFNAME=wire MASTER_ADDR={host.address} MASTER_PORT=29500"
-    program = Path(__file__).with_name("ddp.py")
-    peer = (sys.executable, str(program), str(export), arguments[1], str(accuracy))
-    ranks = [
-        subprocess.Popen(
-            each.command(*group.split(), f"WORLD_SIZE={len(computers)}", f"RANK={rank}", *peer)
-        )
-        for rank, each in enumerate(computers)
-    ]
-    if {rank.wait() for rank in ranks} != {0}:
-        raise RuntimeError("PyTorch has failed")
+        host.trainyard("down")
+        room.slow_down(trial.cores, LINKS.get(trial.link))
+        model = "convnet-large" if trial.case == "cifar" else CASES[trial.case].split()[1]
+        group = f"GLOO_SOCKET_IFNAME=wire MASTER_ADDR={host.address} MASTER_PORT=29500"
+        peer = [*group.split(), f"WORLD_SIZE={trial.count}", sys.executable]
+        peer += map(str, (Path(__file__).with_name("ddp.py"), export, model))
+        peer += (str(room.clock.factor), str(accuracy or 0))
+        ranks = [
+            subprocess.Popen(each.command(f"RANK={rank}", *peer))
+            for rank, each in enumerate(room.computers)
+        ]
+        if {rank.wait() for rank in ranks} != {0}:
+            raise RuntimeError("PyTorch has failed")
 
 
-def compare(computers: list[Computer], options: argparse.Namespace) -> None:
-    host, *guests = computers
-
-    def medians(case: str, label: str) -> Measurement:
-        for computer, part in zip(computers, options.cores, strict=True):
-            computer.limit(part)
-        runs = []
-        for seed in range(options.seeds):
-            if label == "outage":
-                plan_outage(guests)
-            runs.append(measure(host, case, label, seed + 1, options.epochs))
-        return Measurement(median(r.seconds for r in runs), median(r.accuracy for r in runs))
-
-    def lift_limits() -> None:
-        for computer in computers:
-            computer.limit(1)
-            computer.connect(None)
-
-    def prepare(case: str) -> None:
-        lift_limits()
-        warm_up(host, case)
-
-    host.trainyard("up", "--share", "--detach")
-    for case in options.cases:
-        store_data(host, case, options)
-    # Nothing keeps trials from a computer that has joined, and even idle guests slow down a host
-    # with a part of a core. Other cases are timed in turns.
-    early = {}
-    for case in options.cases:
-        if case == "search" or options.cores[0] < 1:
-            prepare(case)
-            early[case] = medians(case, "alone")
-    lift_limits()
-    join(host, guests)
-    for case in options.cases:
-        prepare(case)
-        alone = early.get(case) or medians(case, "alone")
-        for link in options.links:
-            for guest in guests:
-                guest.connect(LINKS[link])
-            shared = medians(case, link)
-            print(f"speed-up of {case}, {link}: {alone.seconds / shared.seconds:.2f}", flush=True)
-            if options.peer and case in ("cnn", "lstm", "mlp", "fashion"):
-                measure_peer(computers, case, shared.accuracy)
+def compare(options: argparse.Namespace) -> None:
+    points = [Point(options.cases[0], "", 1, *options.baseline)] if options.baseline else []
+    for case, count in itertools.product(options.cases, options.computers):
+        for link in options.links if count > 1 else [""]:
+            accuracy = None
+            for seed in range(options.seeds):
+                outcome = measure(Trial(case, count, link, seed + 1, options))
+                accuracy = outcome.accuracy
+                if outcome.seconds:
+                    points.append(Point(case, link, count, outcome.seconds, *outcome[1:]))
+                    with (options.keep / "results.jsonl").open("a") as results:
+                        print(json.dumps(asdict(points[-1])), file=results)
+            if options.peer and count > 1 and case in PEER_CASES:
+                measure_peer(Trial(case, count, link, 1, options), accuracy)
+    show(points, options.svg)
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("cases", nargs="+", choices=CASES)
-    parser.add_argument("--links", nargs="+", choices=LINKS, default=["cable", "wifi"])
-    parser.add_argument("--cores", nargs="+", type=float, default=[1, 1], help="of each, up to 1")
-    parser.add_argument("--seeds", type=int, default=1)
-    parser.add_argument("--peer", action="store_true", help="also time PyTorch")
-    parser.add_argument("--pictures", type=Path, help="for cifar: a folder with train and test")
-    parser.add_argument("--epochs", type=int, help="for cifar, and for cases that name theirs")
-    options = parser.parse_args()
-    if "cifar" in options.cases and not options.pictures:
-        parser.error("the case cifar needs --pictures FOLDER")
-    if {"photos", "boxes"} & set(options.cases) and "TRAINYARD_WEIGHTS_DIR" not in os.environ:
-        parser.error(
-            "the simulated computers have no internet: set TRAINYARD_WEIGHTS_DIR to the FOLDER of "
-            "`trainyard encoder fetch dinov2-small --to FOLDER`"
-        )
-    with (
-        tempfile.TemporaryDirectory(prefix="ty") as folder,
-        simulated(Path(folder), len(options.cores)) as computers,
-    ):
-        compare(computers, options)
+    options = parse(__doc__)
+    sys.stdout = os.fdopen(sys.stdout.fileno(), "w", buffering=1, closefd=False)
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    with tempfile.TemporaryDirectory(prefix="ty") as folder:
+        options.homes = (options.homes or Path(folder, "homes")).resolve()
+        options.keep = options.keep or Path(folder, "logs")
+        options.homes.mkdir(parents=True, exist_ok=True)
+        compare(options)
 
 
 if __name__ == "__main__":

@@ -2,7 +2,10 @@
 
 import argparse
 import os
+import re
 import uuid
+import zlib
+from collections.abc import Callable
 from pathlib import Path
 
 import numpy as np
@@ -16,7 +19,7 @@ CASES = {
     "mlp": "train mlp --epochs 16",
     "short": "train mlp --epochs 2",
     "fashion": "train cnn --dataset fashion --epochs 2",
-    "cifar": "train cnn --dataset cifar",
+    "cifar": "train cnn",
     "photos": "train mlp --encoder dinov2-small",
     "boxes": "train",
     "texts": "train --dataset texts --encoder minilm --fine-tune",
@@ -25,26 +28,46 @@ CASES = {
 }
 # From Debian's package dataset-fashion-mnist.
 FASHION = Path("/usr/share/datasets/fashion-mnist")
+NOISE_PICTURES = 1500
 
 
 def store_data(host: Computer, case: str, options: argparse.Namespace) -> None:
     if case == "fashion":
-        host.trainyard("dataset", "add", FASHION, "--name", "fashion")
+        _store(host, "fashion", lambda: FASHION)
     elif case == "cifar":
-        host.trainyard("dataset", "add", options.pictures.resolve(), "--name", "cifar")
+        _store(host, _name_of(options.pictures), options.pictures.resolve)
     elif case == "table":
-        host.trainyard("dataset", "add", _table(host.folder), "--name", "table", "--label", "y")
+        _store(host, "table", lambda: _table(host.folder), "--label", "y")
     elif case == "texts":
-        host.trainyard("dataset", "add", os.environ["TEXTS"], "--name", "texts", "--label", "label")
+        _store(host, "texts", lambda: Path(os.environ["TEXTS"]), "--label", "label")
+    elif case not in ("photos", "boxes") and not _is_stored(host, "mnist"):
+        host.trainyard("dataset", "add", "mnist")
 
 
-def command(host: Computer, case: str, epochs: int | None, photos: int = 1000) -> list[str]:
+def command(host: Computer, case: str, options: argparse.Namespace) -> list[str]:
+    if case == "cifar":
+        return _with_epochs(f"{CASES[case]} --dataset {_name_of(options.pictures)}", options.epochs)
+    return _command(host, case, options.epochs, photos=1000)
+
+
+def warm_up_command(host: Computer, case: str, options: argparse.Namespace) -> list[str]:
+    """A network for pictures warms up on noise. Other cases have their own data, or less of it."""
+    if case in ("photos", "boxes", "texts", "table"):
+        return _command(host, case, epochs=1, photos=100)
+    shape = (32, 32, 3) if case == "cifar" else (28, 28)
+    name = f"noise-{shape[0]}"
+    _store(host, name, lambda: _noise(host.folder / name, shape))
+    epochs = 2 if case == "cifar" else 10
+    return ["train", CASES[case].split()[1], "--dataset", name, "--epochs", str(epochs)]
+
+
+def dataset_of(arguments: list[str]) -> str:
+    return arguments[arguments.index("--dataset") + 1] if "--dataset" in arguments else "mnist"
+
+
+def _command(host: Computer, case: str, epochs: int | None, photos: int) -> list[str]:
     """Photos are new each time, because their embeddings are stored."""
-    arguments = CASES[case].split()
-    if epochs and "--epochs" in arguments:
-        arguments[arguments.index("--epochs") + 1] = str(epochs)
-    elif epochs and case in ("cifar", "boxes"):
-        arguments += ["--epochs", str(epochs)]
+    arguments = _with_epochs(CASES[case], epochs)
     if case == "photos":
         name = f"photos-{uuid.uuid4().hex[:8]}"
         host.trainyard("dataset", "add", _photos(host.folder / name, photos), "--name", name)
@@ -54,9 +77,37 @@ def command(host: Computer, case: str, epochs: int | None, photos: int = 1000) -
     return arguments
 
 
+def _with_epochs(line: str, epochs: int | None) -> list[str]:
+    if epochs:
+        line = re.sub(r" --epochs \d+", "", line) + f" --epochs {epochs}"
+    return line.split()
+
+
+def _name_of(folder: Path) -> str:
+    return f"pictures-{zlib.crc32(bytes(folder.resolve())):08x}"
+
+
+def _is_stored(host: Computer, name: str) -> bool:
+    return any(view["name"] == name for view in host.get("datasets")["datasets"])
+
+
+def _store(host: Computer, name: str, source: Callable[[], Path], *flags: str) -> None:
+    if not _is_stored(host, name):
+        host.trainyard("dataset", "add", source(), "--name", name, *flags)
+
+
+def _noise(folder: Path, shape: tuple[int, ...]) -> Path:
+    random = np.random.default_rng(1)
+    for index in range(NOISE_PICTURES):
+        (folder / f"class{index % 10}").mkdir(parents=True, exist_ok=True)
+        pixels = random.integers(0, 76 + 20 * (index % 10), shape, dtype=np.uint8)
+        Image.fromarray(pixels).save(folder / f"class{index % 10}" / f"{index}.png")
+    return folder
+
+
 def _boxes(host: Computer, small: bool) -> str:
     """Stores the folder in BOXES anew, because its embeddings are deleted with it."""
-    if '"boxes"' in host.trainyard("dataset", "list", "--json"):
+    if _is_stored(host, "boxes"):
         host.trainyard("dataset", "rm", "boxes")
     size = ["--resize=56x56"] if small else []
     host.trainyard("dataset", "add", os.environ["BOXES"], "--name", "boxes", *size)
