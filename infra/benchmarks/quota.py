@@ -11,6 +11,7 @@ CGROUPS = Path("/sys/fs/cgroup")
 SLICE_MICROSECONDS = 8000
 # Within its quota, a computer goes before the other programs of this machine.
 LIMITED_WEIGHT = 20
+UNLIMITED_WEIGHT = 3
 
 
 class Quota:
@@ -20,6 +21,7 @@ class Quota:
         self._folders = list(dict.fromkeys(root.resolve() / name for root in roots))
         for folder in self._folders:
             folder.mkdir()
+        self.limit(None)
 
     def prefix(self) -> list[str]:
         """The beginning of a command that runs in this cgroup."""
@@ -35,7 +37,7 @@ class Quota:
 
     def limit(self, cores: float | None) -> None:
         period = round(SLICE_MICROSECONDS / (cores or 1))
-        weight = LIMITED_WEIGHT if cores else 1
+        weight = LIMITED_WEIGHT if cores else UNLIMITED_WEIGHT
         settings: dict[str, object] = {
             "cpu.cfs_period_us": period,
             "cpu.cfs_quota_us": SLICE_MICROSECONDS if cores else -1,

@@ -56,37 +56,40 @@ class Trial:
 def measure(trial: Trial) -> Outcome:
     folder = trial.options.keep / f"{time.strftime('%H%M%S')}-{trial}"
     folder.mkdir(parents=True)
-    start = time.monotonic()
-    print(f"{trial}: setting up; logs go to {folder}")
-    for log in trial.options.homes.glob("*/*/log/*.log*"):
-        log.unlink()
+    _announce(f"{trial}: starts the host")
     try:
         with cluster.hosted(trial.options.homes, trial.count + trial.newcomers) as room:
             arguments = prepare(room, trial)
             room.slow_down(trial.cores, LINKS.get(trial.link))
-            print(
-                f"{trial}: set up in {time.monotonic() - start:.0f} real s; {trial.cores:.3f} "
-                f"cores each, factor {room.clock.factor:.3g}; trainyard {' '.join(arguments)}"
-            )
+            scale = f"{trial.cores:.3f} cores each, factor {room.clock.factor:.3g}"
+            _announce(f"{trial}: trainyard {' '.join(arguments)}; {scale}")
             outcome = run(room, trial, arguments, folder)
-            print(f"{trial}: {outcome}")
+            _announce(f"{trial}: {outcome}")
             return outcome
     finally:
-        for logs in trial.options.homes.glob("*/*/log"):
-            if any(logs.iterdir()):
-                shutil.copytree(logs, folder / logs.parent.parent.name, dirs_exist_ok=True)
+        for home in trial.options.homes.iterdir():
+            for log in cluster.log_files(home):
+                shutil.move(log, folder / f"{home.name}-{log.name}")
+        _announce(f"{trial}: stopped; the logs are in {folder}")
+
+
+def _announce(text: str) -> None:
+    print(f"{time.strftime('%H:%M:%S')} {text}")
 
 
 def prepare(room: Room, trial: Trial) -> list[str]:
     """Returns the command to time."""
     options, (host, *guests) = trial.options, room.computers
     cancel_open_runs(host)
+    _announce(f"{trial}: stores the data")
     store_data(host, trial.case, options)
     if not options.cached:
         for guest in guests:
             cluster.forget_data(guest)
+    _announce(f"{trial}: starts the guests")
     cluster.start_guests(host, guests[: trial.count - 1])
     if not options.cold:
+        _announce(f"{trial}: warms up")
         train_on_each(host, trial.count, warm_up_command(host, trial.case, options))
     arguments = command(host, trial.case, options)
     if options.cached and trial.count > 1:

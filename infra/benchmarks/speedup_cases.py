@@ -41,7 +41,7 @@ def store_data(host: Computer, case: str, options: argparse.Namespace) -> None:
     elif case == "texts":
         _store(host, "texts", lambda: Path(os.environ["TEXTS"]), "--label", "label")
     elif case not in ("photos", "boxes") and not _is_stored(host, "mnist"):
-        host.trainyard("dataset", "add", "mnist")
+        host.trainyard("dataset", "mnist")
 
 
 def command(host: Computer, case: str, options: argparse.Namespace) -> list[str]:

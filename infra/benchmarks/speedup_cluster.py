@@ -63,9 +63,14 @@ def cached_bytes(guest: Computer) -> int:
     return sum(file.stat().st_size for file in files if file.is_file())
 
 
+def log_files(home: Path) -> list[Path]:
+    patterns = ("supervisor.log", "box-*/log/*", "joined/supervisor.log", "joined/box-*/log/*")
+    return [file for pattern in patterns for file in home.glob(pattern)]
+
+
 def wait_until_idle(host: Computer, count: int) -> None:
     def idle() -> bool:
-        workers = host.get("workers")["workers"]
+        workers = [each for each in host.get("workers")["workers"] if each["status"] == "UP"]
         return sum(w["freeSlots"] > 0 and not w.get("helpedRunId") for w in workers) >= count
 
     wait_until(idle, f"{count} idle workers")

@@ -23,6 +23,13 @@ class Outcome(NamedTuple):
     accuracy: float | None = None
     extrapolated: bool = False
 
+    def __str__(self) -> str:
+        if self.seconds is None:
+            return "stopped too early to extrapolate"
+        if self.extrapolated:
+            return f"about {self.seconds:.1f} s, extrapolated, without the test"
+        return f"{self.seconds:.1f} s" + (f", {self.accuracy:.2%} right" if self.accuracy else "")
+
 
 def time_command(
     room: Room, arguments: list[str], folder: Path, goes_on: Callable[[Watch], bool]
