@@ -8,8 +8,8 @@ PAGE_BYTES = 4096
 
 
 def compiled(source: str, target: Path, *flags: str) -> Path:
-    command = ("cc", "-O2", "-Wall", *flags, "-o", target, Path(__file__).with_name(source))
-    subprocess.run(command, check=True)
+    file = Path(__file__).with_name(source)
+    subprocess.run(["cc", "-O2", "-Wall", *flags, "-o", target, file], check=True)
     return target
 
 

@@ -20,7 +20,7 @@ from pathlib import Path
 import speedup_cluster as cluster
 import speedup_faults as faults
 from computers import Room
-from speedup_cases import CASES, command, dataset_of, store_data, warm_up_command
+from speedup_cases import CASES, ENCODED_CASES, command, dataset_of, store_data, warm_up_command
 from speedup_curve import Point, show
 from speedup_options import LINKS, parse
 from speedup_run import Outcome, time_command
@@ -92,7 +92,7 @@ def prepare(room: Room, trial: Trial) -> list[str]:
         _announce(f"{trial}: warms up")
         train_on_each(host, trial.count, warm_up_command(host, trial.case, options))
     arguments = command(host, trial.case, options)
-    if options.cached and trial.count > 1:
+    if options.cached and trial.count > 1 and trial.case not in ENCODED_CASES:
         load_on_each(host, trial.count, ["train", "mlp", "--dataset", dataset_of(arguments)])
     host.workers()
     return [*arguments, "--seed", str(trial.seed), *options.arguments]
@@ -121,7 +121,7 @@ def run(room: Room, trial: Trial, arguments: list[str], folder: Path) -> Outcome
 
 
 def measure_peer(trial: Trial, accuracy: float | None) -> None:
-    """PyTorch keeps the real clock, and divides its times by the factor. Its ranks have the data."""
+    """PyTorch keeps the real clock, and divides by the factor. Each rank has the data."""
     options = trial.options
     export = options.homes / "peer.zip"
     export.unlink(missing_ok=True)

@@ -26,6 +26,7 @@ CASES = {
     "table": "train mlp --dataset table --folds 5 --trees=true --epochs 3",
     "search": "search mlp --set learning-rate=0.0003..0.003 --runs 8 --epochs 2 --method random",
 }
+ENCODED_CASES = ("photos", "boxes", "texts")
 # From Debian's package dataset-fashion-mnist.
 FASHION = Path("/usr/share/datasets/fashion-mnist")
 NOISE_PICTURES = 1500
@@ -52,7 +53,7 @@ def command(host: Computer, case: str, options: argparse.Namespace) -> list[str]
 
 def warm_up_command(host: Computer, case: str, options: argparse.Namespace) -> list[str]:
     """A network for pictures warms up on noise. Other cases have their own data, or less of it."""
-    if case in ("photos", "boxes", "texts", "table"):
+    if case in (*ENCODED_CASES, "table"):
         return _command(host, case, epochs=1, photos=100)
     shape = (32, 32, 3) if case == "cifar" else (28, 28)
     name = f"noise-{shape[0]}"

@@ -99,13 +99,10 @@ def _print_costs(watch: Watch, cached: list[int], before: dict[str, float]) -> N
         f"  host: sent {sent:.1f} MB, about {sum(data):.1f} of them data; received {received:.1f}"
     )
     for guest, megabytes in zip(guests, data, strict=True):
-        first = watch.first_help.get(guest.name)
-        helped = (
-            f"first helped at {first.seconds:.1f} s with {first.megabytes:.1f} MB" if first else ""
-        )
-        print(
-            f"  {guest.name}: {helped or 'was not seen in a round'}; has {megabytes:.1f} MB of new data"
-        )
+        helped = "was not seen in a round"
+        if first := watch.first_help.get(guest.name):
+            helped = f"first helped at {first.seconds:.1f} s with {first.megabytes:.1f} MB"
+        print(f"  {guest.name}: {helped}; has {megabytes:.1f} MB of new data")
     print(f"  peak memory of the host's worker: {sum(map(_peak_megabytes, host.workers())):.0f} MB")
     spent = ", ".join(f"{name} {seconds:.0f}" for name, seconds in used.items())
     print(f"  processor seconds, of {2 * watch.seconds:.0f} for each computer: {spent}")

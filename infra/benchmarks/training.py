@@ -90,10 +90,10 @@ class Learner:
         for batch in batches:
             images = augmented(split.images, batch, self._settings, epoch)
             rate = self._settings.rate(self._iteration, len(batches))
-            self._step(images, split.labels.index_select(0, batch), rate)
+            self.step(images, split.labels.index_select(0, batch), rate)
         return sum(len(batch) for batch in batches) / (perf_counter() - start)
 
-    def _step(self, images: Tensor, labels: Tensor, rate: float) -> None:
+    def step(self, images: Tensor, labels: Tensor, rate: float) -> None:
         self.network.zero_grad()
         scores = self.network(images)
         smoothing = self._settings.label_smoothing
