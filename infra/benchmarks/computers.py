@@ -19,6 +19,8 @@ from slow_clock import SlowClock
 
 SIMULATED_CORES = 2
 MIN_RETRANSMISSION_MILLIS = 200
+# Without quotas, guests that start would starve the services, time out, and connect again.
+SERVICES_WEIGHT = 16
 
 
 def run(command: str) -> None:
@@ -120,10 +122,10 @@ def simulated(homes: Path, count: int) -> Iterator[Room]:
 def _add(number: int, name: str, homes: Path, clock: SlowClock, cleanup: ExitStack) -> Computer:
     run(f"ip netns add {name}")
     cleanup.callback(run, f"ip netns delete {name}")
-    quota = services = Quota(name)
+    quota = services = Quota(name, 2)
     cleanup.callback(quota.remove)
     if number == 1:
-        services = Quota(f"{name}-services")
+        services = Quota(f"{name}-services", SERVICES_WEIGHT)
         cleanup.callback(services.remove)
     computer = Computer(number, name, homes, clock, quota, services)
     run(f"ip -n {name} tuntap add wire mode tap")

@@ -11,11 +11,11 @@ CGROUPS = Path("/sys/fs/cgroup")
 SLICE_MICROSECONDS = 8000
 # Within its quota, a computer goes before the other programs of this machine.
 LIMITED_WEIGHT = 20
-UNLIMITED_WEIGHT = 3
 
 
 class Quota:
-    def __init__(self, name: str) -> None:
+    def __init__(self, name: str, unlimited_weight: int = 1) -> None:
+        self._unlimited_weight = unlimited_weight
         self._unified = not (CGROUPS / "cpu").exists()
         roots = [CGROUPS] if self._unified else [CGROUPS / "cpu", CGROUPS / "cpuacct"]
         self._folders = list(dict.fromkeys(root.resolve() / name for root in roots))
@@ -37,7 +37,7 @@ class Quota:
 
     def limit(self, cores: float | None) -> None:
         period = round(SLICE_MICROSECONDS / (cores or 1))
-        weight = LIMITED_WEIGHT if cores else UNLIMITED_WEIGHT
+        weight = LIMITED_WEIGHT if cores else self._unlimited_weight
         settings: dict[str, object] = {
             "cpu.cfs_period_us": period,
             "cpu.cfs_quota_us": SLICE_MICROSECONDS if cores else -1,

@@ -87,6 +87,8 @@ def prepare(room: Room, trial: Trial) -> list[str]:
         for guest in guests:
             cluster.forget_data(guest)
     _announce(f"{trial}: starts the guests")
+    # Many computers on few cores need longer timeouts, and spend less on heartbeats with them.
+    room.clock.slow_down(max(1, trial.count / 4))
     cluster.start_guests(host, guests[: trial.count - 1])
     if not options.cold:
         _announce(f"{trial}: warms up")

@@ -14,7 +14,7 @@ from computers import Computer, Room, simulated
 
 Item = TypeVar("Item")
 Result = TypeVar("Result")
-PATIENCE_SECONDS = 300
+PATIENCE_SECONDS = 600
 # More Java programs that start at once would exceed their timeouts on two cores.
 STARTS_AT_ONCE = 3
 
