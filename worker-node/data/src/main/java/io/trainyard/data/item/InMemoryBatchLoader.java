@@ -23,6 +23,10 @@ final class InMemoryBatchLoader implements BatchLoader {
     return new InMemoryBatchLoader(items, adder, IntUnaryOperator.identity());
   }
 
+  static BatchLoader selected(int[] indices, ObjIntConsumer<Batch> adder) {
+    return new InMemoryBatchLoader(indices.length, adder, position -> indices[position]);
+  }
+
   static BatchLoader shuffled(int items, ObjIntConsumer<Batch> adder, long seed, int epoch) {
     int[] order = IntStream.range(0, items).toArray();
     Shuffle.shuffle(order, new SplittableRandom(SeedMixer.mix(seed, epoch)));

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** A split held in memory as raw chunks and shuffled as a whole. Immutable. */
-public final class InMemorySplitData implements SplitData {
+public final class InMemorySplitData implements SplitData, ItemSelector {
   private final List<Chunk> chunks;
   private final int itemsPerChunk;
   private final int items;
@@ -37,6 +37,16 @@ public final class InMemorySplitData implements SplitData {
   @Override
   public BatchLoader inOrder() {
     return InMemoryBatchLoader.inOrder(items, this::add);
+  }
+
+  @Override
+  public int partSize() {
+    return itemsPerChunk;
+  }
+
+  @Override
+  public BatchLoader select(int[] indices) {
+    return InMemoryBatchLoader.selected(indices, this::add);
   }
 
   void add(Batch batch, int index) {

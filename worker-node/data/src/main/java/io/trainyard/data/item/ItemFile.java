@@ -66,7 +66,21 @@ public final class ItemFile implements AutoCloseable {
         (batch, index) -> batch.add(numbers.apply(start + index), read(start + index), 0));
   }
 
-  private record View(long items, int batchSize, ObjIntConsumer<Batch> adder) implements SplitData {
+  private record View(long items, int batchSize, ObjIntConsumer<Batch> adder)
+      implements SplitData, ItemSelector {
+    /** Each helper has all items. Parts only make it meet the same ones in every epoch. */
+    private static final int PARTS = 16;
+
+    @Override
+    public int partSize() {
+      return (int) ((items + PARTS - 1) / PARTS);
+    }
+
+    @Override
+    public BatchLoader select(int[] indices) {
+      return InMemoryBatchLoader.selected(indices, adder);
+    }
+
     @Override
     public BatchLoader shuffled(long seed, int epoch) {
       return InMemoryBatchLoader.shuffledByPlace((int) items, adder, seed, epoch, batchSize);

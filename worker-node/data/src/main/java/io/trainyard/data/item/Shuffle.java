@@ -3,10 +3,10 @@ package io.trainyard.data.item;
 import java.util.SplittableRandom;
 
 /** The Fisher-Yates shuffle. The resulting order depends only on the random source. */
-final class Shuffle {
+public final class Shuffle {
   private Shuffle() {}
 
-  static void shuffle(int[] values, SplittableRandom random) {
+  public static void shuffle(int[] values, SplittableRandom random) {
     shuffle(values, values.length, random);
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.data.item;
 
+import java.io.IOException;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -50,6 +51,13 @@ public final class StreamedSplitData implements SplitData {
   @Override
   public long items() {
     return items;
+  }
+
+  @Override
+  public int partSize() throws IOException {
+    Chunk first = source.load(0);
+    source.recycle(first);
+    return first.items();
   }
 
   @Override

@@ -20,7 +20,7 @@ public record FinishedTraining(
     TrainedModel model,
     TrainingJob job,
     List<HeldOutPrediction> heldOut,
-    TrainingPredictions knownPredictions,
+    KnownPredictions knownPredictions,
     DatasetLabels labels,
     Runnable cancelCheck) {
 
@@ -34,7 +34,7 @@ public record FinishedTraining(
 
   public FinishedTraining(
       TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable cancelCheck) {
-    this(model, job, heldOut, TrainingPredictions.NONE, new DatasetLabels(job, 0), cancelCheck);
+    this(model, job, heldOut, KnownPredictions.NONE, new DatasetLabels(job, 0), cancelCheck);
   }
 
   ModelProvenance provenance() {

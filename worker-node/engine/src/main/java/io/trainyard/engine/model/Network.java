@@ -11,6 +11,7 @@ import io.trainyard.engine.network.NamedParameter;
 import io.trainyard.engine.probe.LayerObserver;
 import io.trainyard.engine.probe.LayerProbe;
 import io.trainyard.engine.probe.LayerRows;
+import io.trainyard.engine.probe.ProbeSize;
 import io.trainyard.engine.tuning.TunableEncoder;
 import io.trainyard.simd.optimizer.OptimizerStep;
 import java.util.HashMap;
@@ -119,6 +120,10 @@ public final class Network implements TrainableNetwork {
   public void setClassWeights(float[] weights) {
     checkLength("classes", weights.length, layout.target().outputSize());
     classWeights = weights.clone();
+  }
+
+  public Optional<float[]> classWeights() {
+    return Optional.ofNullable(classWeights).map(float[]::clone);
   }
 
   /** Returns whether {@link #initFromData} must be called before the next step. */

@@ -1,6 +1,7 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.data.item.Split;
+import io.trainyard.engine.assessment.KnownPredictions;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.HeldOutPrediction;
@@ -48,12 +49,20 @@ final class HeldOutEvaluator {
     return validate(listener::validationBatchDone);
   }
 
-  Optional<EvaluationResult> validateEpoch(boolean isLastPlanned) throws IOException {
+  /**
+   * @param otherWork runs after every few items, if the owner has any
+   */
+  Optional<EvaluationResult> validateEpoch(boolean isLastPlanned, @Nullable Runnable otherWork)
+      throws IOException {
     validationPredictions = isLastPlanned ? new ArrayList<>() : null;
     SplitEvaluator.OutputSink sink = listener::validationBatchDone;
     if (validationPredictions != null) {
       sink = collectInto(validationPredictions, Split.VALIDATION).and(sink);
     }
+    if (otherWork != null) {
+      sink = sink.and((first, batch, outputs) -> otherWork.run());
+    }
+    evaluator.useSmallBatches(otherWork != null);
     double before = timer.seconds(TrainingPhase.VALIDATE);
     Optional<EvaluationResult> result = validate(sink);
     validationSeconds = timer.seconds(TrainingPhase.VALIDATE) - before;
@@ -75,10 +84,11 @@ final class HeldOutEvaluator {
     validationPredictions = null;
   }
 
-  Optional<EvaluationResult> test() throws IOException {
+  Optional<EvaluationResult> test(KnownPredictions known) throws IOException {
+    evaluator.useSmallBatches(false);
     listener.phaseStarted(TrainingPhase.TEST);
     return evaluator.evaluate(
-        job.test(), TrainingPhase.TEST, collectInto(testPredictions, Split.TEST));
+        job.test(), TrainingPhase.TEST, known, collectInto(testPredictions, Split.TEST));
   }
 
   /**

@@ -114,7 +114,7 @@ public final class ProgressTracker {
     return epochsDone * curve.iterationsPerEpoch() + epoch.iterations();
   }
 
-  double learningRateAt(long position) {
+  public double learningRateAt(long position) {
     return rates.rate(hyperparameters().learningRate(), position, hyperparameters().epochs());
   }
 

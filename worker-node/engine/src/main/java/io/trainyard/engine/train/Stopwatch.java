@@ -24,6 +24,11 @@ public final class Stopwatch {
     since += nanos;
   }
 
+  /** Adds time in which others have worked on the activity before {@link #start}. */
+  public void include(long nanos) {
+    since -= nanos;
+  }
+
   public void stop() {
     seconds = seconds();
     running = false;

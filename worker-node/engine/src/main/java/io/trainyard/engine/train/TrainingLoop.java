@@ -7,6 +7,7 @@ import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.train.TrainingListener.Warning;
+import io.trainyard.engine.train.adaptive.AdaptiveTrainer;
 import io.trainyard.engine.train.parallel.BatchMetrics;
 import io.trainyard.engine.train.parallel.BatchTrainer;
 import io.trainyard.engine.train.parallel.HelperWorkers;
@@ -24,10 +25,11 @@ import java.util.function.LongSupplier;
  * <p>A training step takes this path:
  *
  * <ol>
- *   <li>{@link #trainRound} takes the next {@link Round} with its learning rates from the {@link
+ *   <li>{@link Rounds} takes the next {@link Round} with its learning rates from the {@link
  *       RoundSchedule}. On one computer, a round is a single batch.
- *   <li>{@link RoundTrainer} passes such a round straight on. With helpers, it gives each worker a
- *       shard of the round and averages their parameters.
+ *   <li>{@link RoundTrainer} passes such a round straight on. With {@code --workers}, it gives each
+ *       worker a shard and averages their parameters. {@link AdaptiveTrainer} replaces it beside
+ *       other helpers.
  *   <li>{@link BatchTrainer} loads and augments the batch.
  *   <li>{@link Network#trainStep} computes the forward pass, the loss, the backward pass and the
  *       optimizer's update.
@@ -44,14 +46,17 @@ public final class TrainingLoop implements RunningTraining {
   private final PhaseTimer timer;
   private final Network network;
   private final ProgressTracker tracker;
-  private final RoundSchedule schedule;
-  private final BatchTrainer batchTrainer;
-  private final RoundTrainer roundTrainer;
+  private final Rounds rounds;
   private final HeldOutEvaluator evaluator;
   private final LossCurve curve;
   private final Stopwatch epochWatch;
   private final EarlyStoppingMonitor earlyStopping;
   private final DivergenceMonitor divergence;
+
+  /** How long helpers have trained on the current epoch while the owner validated the last. */
+  private long headStartNanos;
+
+  private double headStartSeconds;
 
   public TrainingLoop(
       TrainingJob job,
@@ -72,13 +77,11 @@ public final class TrainingLoop implements RunningTraining {
     if (!network.isFast()) {
       listener.warn(Warning.SLOW_LAYERS);
     }
-    this.batchTrainer = new BatchTrainer(network, job.training(), job.hyperparameters(), timer);
-    this.roundTrainer = new RoundTrainer(network, batchTrainer, helpers, timer, ticker);
     this.evaluator = new HeldOutEvaluator(job, network, listener, stopSignal, timer);
     this.epochWatch = new Stopwatch(ticker, from.epoch().seconds());
     this.earlyStopping = new EarlyStoppingMonitor(job, network);
     this.tracker = new ProgressTracker(job, earlyStopping, curve, listener, steering);
-    this.schedule = new RoundSchedule(job, tracker, helpers, network);
+    this.rounds = new Rounds(job, network, tracker, listener, helpers, timer, ticker);
     this.divergence = new DivergenceMonitor(job, network, tracker, earlyStopping);
   }
 
@@ -89,8 +92,8 @@ public final class TrainingLoop implements RunningTraining {
 
   @Override
   public TrainingProgress progress() {
-    double seconds = job.startProgress().seconds() + batchTrainer.busySeconds();
-    return tracker.progress(epochWatch.seconds(), seconds, schedule.workerChanges());
+    double seconds = job.startProgress().seconds() + rounds.busySeconds() + headStartSeconds;
+    return tracker.progress(epochWatch.seconds(), seconds, rounds.workerChanges());
   }
 
   @Override
@@ -140,7 +143,8 @@ public final class TrainingLoop implements RunningTraining {
     TrainingProgress from = job.startProgress();
     TrainingProgress.Divergence before = from.divergence();
     boolean inUse = false;
-    try (divergence) {
+    try (divergence;
+        rounds) {
       divergence.updateFallback(
           from.epoch().iterations() == 0 ? from.validation() : Optional.empty());
       TrainingOutcome outcome =
@@ -185,12 +189,12 @@ public final class TrainingLoop implements RunningTraining {
   private Optional<TrainingOutcome> trainEpoch() throws IOException {
     listener.phaseStarted(TrainingPhase.TRAIN);
     epochWatch.start();
-    try (batchTrainer;
-        roundTrainer) {
+    try {
       if (!skipTrainedItems()) {
         return Optional.of(stopped());
       }
       curve.startAt(epochWatch.seconds());
+      epochWatch.include(headStartNanos);
       while (tracker.iterationsLeftInEpoch() > 0) {
         if (isStopped()) {
           return Optional.of(stopped());
@@ -202,22 +206,17 @@ public final class TrainingLoop implements RunningTraining {
         }
       }
     } finally {
+      rounds.endEpoch();
       epochWatch.stop();
     }
     return Optional.empty();
   }
 
   private Optional<TrainingOutcome> trainRound() throws IOException {
-    Round round = schedule.next();
-    if (schedule.isMeasured(round) && listener.wantsLayerStatistics()) {
-      batchTrainer.measureNextStep(() -> listener.warn(Warning.NO_LAYER_STATISTICS));
-    }
-    Optional<List<BatchMetrics>> trained =
-        roundTrainer.train(round, schedule.following(round), this::isStoppedWithinRound);
+    Optional<List<BatchMetrics>> trained = rounds.trainNext(this::isStoppedWithinRound);
     if (trained.isEmpty()) {
       return Optional.of(stopped());
     }
-    batchTrainer.takeStatistics().ifPresent(tracker::addSample);
     curve.roundEnded(trained.get(), epochWatch.seconds());
     for (BatchMetrics batch : trained.get()) {
       Optional<TrainingOutcome> diverged = divergence.checkLoss(batch.loss());
@@ -244,20 +243,12 @@ public final class TrainingLoop implements RunningTraining {
     }
   }
 
-  /**
-   * Skips the items of this epoch that were trained on before a resume. Returns false if the
-   * training was stopped.
-   */
   private boolean skipTrainedItems() throws IOException {
-    return batchTrainer
-        .seek(
-            tracker.epochsDone() + 1,
-            tracker.epoch().items(),
-            () -> {
-              listener.stepDone(TrainingPhase.LOAD);
-              return isStopped();
-            })
-        .isPresent();
+    return rounds.skipTrainedItems(
+        () -> {
+          listener.stepDone(TrainingPhase.LOAD);
+          return isStopped();
+        });
   }
 
   /**
@@ -283,10 +274,7 @@ public final class TrainingLoop implements RunningTraining {
   private Optional<TrainingOutcome> validate() throws IOException {
     Optional<EvaluationResult> result = Optional.empty();
     if (job.validation().items() > 0) {
-      schedule
-          .planDuringValidation(evaluator.lastValidationNanos())
-          .ifPresent(roundTrainer::startAhead);
-      result = evaluator.validateEpoch(tracker.isInLastPlannedEpoch());
+      result = validateBesideHelpers();
       if (result.isEmpty()) {
         return Optional.of(stopped());
       }
@@ -297,6 +285,20 @@ public final class TrainingLoop implements RunningTraining {
     }
     finishEpoch(result);
     return Optional.empty();
+  }
+
+  /** Helpers meanwhile begin the next epoch, or predict the test items after the last one. */
+  private Optional<EvaluationResult> validateBesideHelpers() throws IOException {
+    boolean isLast = tracker.isInLastPlannedEpoch();
+    if (isLast && !job.keepsBest()) {
+      rounds.end(network.liveState().parameters(), tracker.epochsDone() + 1);
+    }
+    boolean continues = rounds.continuesDuringValidation();
+    Optional<EvaluationResult> result =
+        evaluator.validateEpoch(isLast, continues ? rounds::serveDuringValidation : null);
+    headStartNanos = continues ? evaluator.lastValidationNanos() : 0;
+    headStartSeconds += headStartNanos / 1e9;
+    return result;
   }
 
   private void finishEpoch(Optional<EvaluationResult> result) {
@@ -314,10 +316,10 @@ public final class TrainingLoop implements RunningTraining {
     boolean isLast =
         earlyStopping.modelEpoch().filter(epoch -> epoch.epoch() < tracker.epochsDone()).isEmpty();
     if (best == null || isLast) {
-      schedule.end(network.liveState().parameters());
+      rounds.end(network.liveState().parameters(), tracker.epochsDone());
       return test();
     }
-    schedule.end(best);
+    rounds.end(best, tracker.epochsDone());
     return testBestEpoch(best);
   }
 
@@ -337,7 +339,7 @@ public final class TrainingLoop implements RunningTraining {
   }
 
   private TrainingOutcome test() throws IOException {
-    Optional<EvaluationResult> test = evaluator.test();
+    Optional<EvaluationResult> test = evaluator.test(rounds.testPredictions());
     if (test.isEmpty()) {
       return stopped();
     }
@@ -361,7 +363,7 @@ public final class TrainingLoop implements RunningTraining {
         test,
         end.itemsPerSecond(),
         hyperparameters(),
-        schedule.workerChanges(),
+        rounds.workerChanges(),
         timer.times(),
         heldOut,
         List.of());

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param prefix the start of the pieces' keys
  * @param length the number of floats
  */
-record ExchangeArray(String prefix, int length) {
+public record ExchangeArray(String prefix, int length) {
   /** A run may have 400 MB in Redis at a time, of the 512 MB that Redis has by default. */
   static final long MAX_FLOATS = 100_000_000;
 
@@ -38,7 +38,7 @@ record ExchangeArray(String prefix, int length) {
 
   private static final int MAX_FLOATS_IN_FLIGHT = 4 * LARGE_PIECE_FLOATS;
 
-  Stream<String> keys() {
+  public Stream<String> keys() {
     return IntStream.range(0, pieceCount()).mapToObj(this::key);
   }
 
@@ -49,11 +49,11 @@ record ExchangeArray(String prefix, int length) {
 
   /** Copies {@code length} floats, starting at {@code from}, to the start of the destination. */
   @FunctionalInterface
-  interface Source {
+  public interface Source {
     void get(int from, float[] destination, int length);
   }
 
-  void store(WorkerExchange exchange, Source values) {
+  public void store(WorkerExchange exchange, Source values) {
     float[] block = new float[BLOCK];
     for (int piece = 0; piece < pieceCount(); piece++) {
       byte[] bytes = new byte[bytesOf(piece)];
@@ -74,7 +74,7 @@ record ExchangeArray(String prefix, int length) {
   /**
    * Passes the floats to the destination in order, and returns false as soon as a piece is missing.
    */
-  boolean fetch(WorkerExchange exchange, ParameterSink destination) {
+  public boolean fetch(WorkerExchange exchange, ParameterSink destination) {
     float[] block = new float[BLOCK];
     for (int piece = 0; piece < pieceCount(); piece++) {
       Optional<byte[]> bytes = exchange.get(key(piece));

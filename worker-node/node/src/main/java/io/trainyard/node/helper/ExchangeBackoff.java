@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Skips requests after Redis has failed, and tries again with exponential backoff. Not thread-safe.
  */
-final class ExchangeBackoff {
+public final class ExchangeBackoff {
   private static final Logger LOG = LoggerFactory.getLogger(ExchangeBackoff.class);
   private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
   private static final int MAX_DOUBLINGS = 5;
@@ -21,7 +21,7 @@ final class ExchangeBackoff {
   private long retryAt;
   private int consecutiveFailures;
 
-  ExchangeBackoff(String runId, LongSupplier nanoTime) {
+  public ExchangeBackoff(String runId, LongSupplier nanoTime) {
     this.runId = runId;
     this.nanoTime = nanoTime;
     this.retryAt = nanoTime.getAsLong();
@@ -36,7 +36,7 @@ final class ExchangeBackoff {
    * Returns the response, or empty if the request is skipped or fails. A success resets the
    * backoff.
    */
-  <T> Optional<T> query(Supplier<T> request) {
+  public <T> Optional<T> query(Supplier<T> request) {
     if (isPaused()) {
       return Optional.empty();
     }
@@ -54,7 +54,7 @@ final class ExchangeBackoff {
    * Sends a request without a response. It may go out in the background, so it does not prove that
    * Redis works, and does not reset the backoff.
    */
-  void run(Runnable request) {
+  public void run(Runnable request) {
     if (!isPaused()) {
       try {
         request.run();

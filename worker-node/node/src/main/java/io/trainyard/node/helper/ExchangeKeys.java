@@ -9,7 +9,7 @@ public record ExchangeKeys(String runId, int attempt) {
    * The version of the protocol. Increase it when the messages or the arithmetic of a shard change,
    * so that workers of different versions never meet.
    */
-  private static final int FORMAT = 11;
+  private static final int FORMAT = 12;
 
   private static final String PREFIX = "trainyard:helpers:" + FORMAT + ":";
 
@@ -28,7 +28,7 @@ public record ExchangeKeys(String runId, int attempt) {
     return new ExchangeArray(prefix() + roundNumber + ":result:" + shard + ":", length);
   }
 
-  String ownerInbox() {
+  public String ownerInbox() {
     return prefix() + "owner";
   }
 
@@ -36,16 +36,16 @@ public record ExchangeKeys(String runId, int attempt) {
    * Holds the parameters of the finished model, with which helpers predict items for its
    * assessment.
    */
-  ExchangeArray finalParameters(int length) {
-    return new ExchangeArray(prefix() + "kept:", length);
+  public ExchangeArray finalParameters(int epochs, int length) {
+    return new ExchangeArray(prefix() + "kept:" + epochs + ":", length);
   }
 
   /** Names the list in which those predictions reach the owner. */
-  String predictions() {
+  public String predictions() {
     return prefix() + "answers";
   }
 
-  String helperInbox(String workerId) {
+  public String helperInbox(String workerId) {
     return prefix() + "helper:" + workerId;
   }
 

@@ -4,22 +4,26 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.data.item.parts.PartSchedule;
+import io.trainyard.engine.train.adaptive.LocalTask;
+import io.trainyard.engine.train.adaptive.Pace;
 import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.engine.train.parallel.ShardMetrics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The messages between the owner of an attempt and its helpers. The JSON names are part of the
  * protocol; see {@code ExchangeKeys.FORMAT}.
  *
  * <ol>
- *   <li>An idle worker repeats {@link Available}. The owner replies with {@link LoadDataset}, after
- *       which the worker's offers say that it is ready.
+ *   <li>An idle worker repeats {@link Available}. The owner replies with {@link LoadDataset} in a
+ *       run with {@code --workers}, and otherwise with {@link HoldParts}. The worker's offers then
+ *       say that it is ready.
  *   <li>In each round, the owner sends {@link TrainFixedShard} and receives {@link
- *       FixedShardResult}, or sends {@link TrainAdaptiveShard} and receives {@link
- *       AdaptiveShardResult}.
+ *       FixedShardResult}, or sends {@link TrainTasks} and receives {@link TaskResult}.
  *   <li>After the last epoch, the owner may send {@link Predict} and receive {@link Predictions}.
  *   <li>The owner ends the help with {@link UnloadDataset}, or the helper with {@link Left}.
  * </ol>
@@ -31,13 +35,14 @@ import java.util.List;
   @JsonSubTypes.Type(value = HelperMessage.FixedShardResult.class, name = "learned"),
   @JsonSubTypes.Type(value = HelperMessage.LoadDataset.class, name = "prepare"),
   @JsonSubTypes.Type(value = HelperMessage.TrainFixedShard.class, name = "learn"),
-  @JsonSubTypes.Type(value = HelperMessage.TrainAdaptiveShard.class, name = "learn-onward"),
-  @JsonSubTypes.Type(value = HelperMessage.AdaptiveShardResult.class, name = "changed"),
+  @JsonSubTypes.Type(value = HelperMessage.HoldParts.class, name = "hold"),
+  @JsonSubTypes.Type(value = HelperMessage.TrainTasks.class, name = "tasks"),
+  @JsonSubTypes.Type(value = HelperMessage.TaskResult.class, name = "result"),
   @JsonSubTypes.Type(value = HelperMessage.Predict.class, name = "answer"),
   @JsonSubTypes.Type(value = HelperMessage.Predictions.class, name = "answered"),
   @JsonSubTypes.Type(value = HelperMessage.UnloadDataset.class, name = "rest"),
 })
-sealed interface HelperMessage {
+public sealed interface HelperMessage {
   default byte[] encode() {
     return Json.bytes(this);
   }
@@ -53,9 +58,11 @@ sealed interface HelperMessage {
   /**
    * An idle worker offers its help, about once a second.
    *
-   * @param ready whether it has loaded the dataset
+   * @param ready whether it has loaded or opened the dataset
+   * @param holding the parts that it has after a {@link HoldParts}
    */
-  record Available(String worker, boolean ready) implements HelperMessage {}
+  record Available(String worker, boolean ready, PartSchedule.Holding holding)
+      implements HelperMessage {}
 
   /** A helper stops helping, for example because it has got a run of its own or shuts down. */
   record Left(String worker) implements HelperMessage {}
@@ -92,38 +99,56 @@ sealed interface HelperMessage {
       implements HelperMessage {}
 
   /**
-   * The helper should add the payload, a {@code QuantizedDelta}, to its copy of the owner's
-   * parameters, and then train a shard.
+   * The helper should fetch these parts in this order, and free all others.
+   *
+   * @param parts the parts of the test split are numbered after those of the training split
+   */
+  record HoldParts(int partSize, List<Integer> parts) implements HelperMessage {}
+
+  /**
+   * The helper should add the payload, a {@code QuantizedDelta}, to its copy of the shared
+   * parameters, and queue the tasks. It may then send one {@link TaskResult}.
    *
    * @param sequence counts these messages to one helper, so that a lost one is noticed
    * @param reset whether the delta is relative to zero instead of the previous message
+   * @param classWeights the weights of the loss, if this is a reset and the run has any
+   * @param bits those of the result's delta
    */
-  record TrainAdaptiveShard(
-      @JsonProperty("number") long sequence,
-      @JsonProperty("fresh") boolean reset,
-      Round round,
-      @JsonProperty("share") int shard)
+  @SuppressWarnings("ArrayRecordComponent")
+  record TrainTasks(
+      long sequence,
+      boolean reset,
+      float @Nullable [] classWeights,
+      List<LocalTask> tasks,
+      HoldParts hold,
+      int bits)
       implements HelperMessage {}
 
   /**
-   * A helper has trained its shard. The payload is the {@code QuantizedDelta} of its parameters.
+   * A helper has trained its oldest task. The payload is the {@code QuantizedDelta} by which its
+   * parameters differ from its copy of the shared ones.
    *
-   * @param sequence the number of the {@link TrainAdaptiveShard} to which this replies
+   * @param sequence that of the last {@link TrainTasks} that it has received
+   * @param megabits the speed of its link, if it is known
    */
-  record AdaptiveShardResult(
+  record TaskResult(
       String worker,
-      @JsonProperty("number") long sequence,
+      long sequence,
       ShardMetrics metrics,
-      @JsonProperty("nanos") long trainingNanos)
+      Pace.Report report,
+      PartSchedule.Holding holding,
+      @Nullable Double megabits)
       implements HelperMessage {}
 
   /**
    * The helper should predict these items in this order, with {@link ExchangeKeys#finalParameters}.
+   *
+   * @param epochs tells the requests of a run apart, whose user has added epochs after the first
    */
-  record Predict(@JsonProperty("pieces") List<ItemRange> ranges) implements HelperMessage {}
+  record Predict(int epochs, List<ItemRange> ranges) implements HelperMessage {}
 
   /** The payload holds the model's outputs for one range of a {@link Predict}. */
-  record Predictions(@JsonProperty("piece") ItemRange range) implements HelperMessage {}
+  record Predictions(int epochs, ItemRange range) implements HelperMessage {}
 
   /** A range of consecutive items, in their stored order. */
   record ItemRange(int first, int count) {}

@@ -2,11 +2,16 @@ package io.trainyard.node.helper;
 
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.engine.train.parallel.QuantizedDelta;
+import io.trainyard.data.item.parts.PartSchedule;
+import io.trainyard.engine.train.adaptive.QuantizedDelta;
+import io.trainyard.node.helper.adaptive.PartDataset;
+import io.trainyard.node.helper.adaptive.TaskExecutor;
 import io.trainyard.store.cache.ExchangeException;
+import io.trainyard.store.cache.Inbox;
 import io.trainyard.store.cache.WorkerExchange;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -39,32 +44,45 @@ public final class HelperSession implements Runnable {
   private final String workerId;
   private final WorkerExchange exchange;
   private final HelperTraining.Loader trainingLoader;
+  private final PartDataset.Loader partLoader;
   private final PostedJobRunner jobRunner;
   private final LongSupplier nanoTime;
   private final ExchangeKeys keys;
+  private final Inbox inbox;
   private long waitingSince;
   private volatile boolean stopped;
   private volatile boolean endedByOutage;
   private volatile @Nullable Long lastWorkAt;
   private long lastOfferAt;
 
-  /** This is null unless the dataset is loaded. */
+  private PartSchedule.Holding offered = PartSchedule.Holding.UNKNOWN;
+
+  /** A message that has ended a task, and is still to be handled. */
+  private @Nullable MessageEnvelope interrupting;
+
+  /** This is null unless the dataset of a run with {@code --workers} is loaded. */
   private volatile @Nullable HelperShardExecutor shardExecutor;
+
+  /** This is null unless the dataset of any other run is opened. */
+  private volatile @Nullable TaskExecutor taskExecutor;
 
   public HelperSession(
       RunToHelp run,
       String workerId,
       WorkerExchange exchange,
       HelperTraining.Loader trainingLoader,
+      PartDataset.Loader partLoader,
       PostedJobRunner jobRunner,
       LongSupplier nanoTime) {
     this.run = run;
     this.workerId = workerId;
     this.exchange = exchange;
     this.trainingLoader = trainingLoader;
+    this.partLoader = partLoader;
     this.jobRunner = jobRunner;
     this.nanoTime = nanoTime;
     this.keys = new ExchangeKeys(run.runId(), run.attempt());
+    this.inbox = exchange.listen(keys.helperInbox(workerId));
     this.waitingSince = nanoTime.getAsLong();
     this.lastOfferAt = waitingSince - OFFER_INTERVAL_NANOS;
   }
@@ -82,15 +100,7 @@ public final class HelperSession implements Runnable {
   public void run() {
     try {
       while (!stopped && isNeeded()) {
-        if (shardExecutor == null && jobRunner.runPostedJobs(this::noteWorkAndCheckStop)) {
-          waitingSince = nanoTime.getAsLong();
-        }
-        offerHelp();
-        Optional<MessageEnvelope> message =
-            MessageEnvelope.receive(exchange, keys.helperInbox(workerId), POLL_TIMEOUT);
-        if (message.isPresent()) {
-          handle(message.get());
-        }
+        work();
       }
       leave();
     } catch (HelpStoppedException e) {
@@ -104,8 +114,51 @@ public final class HelperSession implements Runnable {
       leave();
     } finally {
       stopped = true;
+      inbox.close();
       unloadDataset();
     }
+  }
+
+  private void work() throws IOException {
+    if (!hasDataset() && jobRunner.runPostedJobs(this::noteWorkAndCheckStop)) {
+      waitingSince = nanoTime.getAsLong();
+    }
+    if (taskExecutor != null && taskExecutor.canTrain() && !readAnswersAndCheckStop()) {
+      taskExecutor.trainNext(this::readAnswersAndCheckStop);
+    } else if (interrupting == null) {
+      offerHelp();
+      interrupting = receive(POLL_TIMEOUT).orElse(null);
+    }
+    MessageEnvelope message = interrupting;
+    interrupting = null;
+    if (message != null) {
+      handle(message);
+    }
+  }
+
+  /** Applies new parameters as soon as they arrive, because stale ones make a worse model. */
+  private boolean readAnswersAndCheckStop() {
+    TaskExecutor executor = Objects.requireNonNull(taskExecutor);
+    Optional<MessageEnvelope> next = receive(Duration.ZERO);
+    if (next.isPresent()
+        && next.get().message() instanceof HelperMessage.TrainTasks request
+        && !request.reset()) {
+      executor.accept(request, new QuantizedDelta(next.get().payload()));
+    } else if (next.isPresent() && !(next.get().message() instanceof HelperMessage.HoldParts)) {
+      interrupting = next.get();
+    }
+    lastOfferAt = nanoTime.getAsLong();
+    return noteWorkAndCheckStop() || interrupting != null;
+  }
+
+  private Optional<MessageEnvelope> receive(Duration timeout) {
+    return inbox
+        .poll(timeout)
+        .map(packet -> MessageEnvelope.read(exchange, keys.helperInbox(workerId), packet));
+  }
+
+  private boolean hasDataset() {
+    return shardExecutor != null || taskExecutor != null;
   }
 
   private void handleFailure(Exception e) {
@@ -140,33 +193,40 @@ public final class HelperSession implements Runnable {
   }
 
   private boolean isNeeded() {
-    return shardExecutor != null || nanoTime.getAsLong() - waitingSince < OFFER_TIMEOUT_NANOS;
+    return hasDataset() || nanoTime.getAsLong() - waitingSince < OFFER_TIMEOUT_NANOS;
   }
 
+  /** A part that has arrived is announced at once. */
   private void offerHelp() {
-    long now = nanoTime.getAsLong();
-    if (now - lastOfferAt >= OFFER_INTERVAL_NANOS) {
-      lastOfferAt = now;
-      send(new HelperMessage.Available(workerId, shardExecutor != null));
+    PartSchedule.Holding holding =
+        taskExecutor == null ? PartSchedule.Holding.UNKNOWN : taskExecutor.holding();
+    if (nanoTime.getAsLong() - lastOfferAt >= OFFER_INTERVAL_NANOS || !holding.equals(offered)) {
+      offer(holding);
     }
+  }
+
+  private void offer(PartSchedule.Holding holding) {
+    lastOfferAt = nanoTime.getAsLong();
+    offered = holding;
+    send(new HelperMessage.Available(workerId, hasDataset(), holding));
   }
 
   private void handle(MessageEnvelope envelope) throws IOException {
     HelperMessage message = envelope.message();
     if (message instanceof HelperMessage.TrainFixedShard request && shardExecutor != null) {
       shardExecutor.trainFixedShard(request, this::noteWorkAndCheckStop);
-    } else if (message instanceof HelperMessage.TrainAdaptiveShard request
-        && shardExecutor != null) {
-      shardExecutor.trainAdaptiveShard(
-          request, new QuantizedDelta(envelope.payload()), this::noteWorkAndCheckStop);
-    } else if (message instanceof HelperMessage.Predict request && shardExecutor != null) {
-      shardExecutor.predict(request, this::noteWorkAndCheckStop);
+    } else if (message instanceof HelperMessage.HoldParts request) {
+      holdParts(request);
+    } else if (message instanceof HelperMessage.TrainTasks request && taskExecutor != null) {
+      taskExecutor.accept(request, new QuantizedDelta(envelope.payload()));
+    } else if (message instanceof HelperMessage.Predict request && taskExecutor != null) {
+      taskExecutor.predict(request, this::noteWorkAndCheckStop);
     } else if (message instanceof HelperMessage.UnloadDataset) {
       unloadDataset();
       waitingSince = nanoTime.getAsLong();
     } else if (message instanceof HelperMessage.LoadDataset request && shardExecutor == null) {
       loadDataset(request.shuffleWindow());
-      send(new HelperMessage.Available(workerId, shardExecutor != null));
+      offer(PartSchedule.Holding.UNKNOWN);
     }
   }
 
@@ -176,8 +236,16 @@ public final class HelperSession implements Runnable {
             trainingLoader.load(run, shuffleWindow, this::noteWorkAndCheckStop),
             workerId,
             exchange,
-            keys,
-            nanoTime);
+            keys);
+  }
+
+  private void holdParts(HelperMessage.HoldParts request) {
+    if (taskExecutor == null) {
+      run.spec().hyperparameters().requireKnown();
+      PartDataset data = partLoader.open(run, request.partSize(), this::noteWorkAndCheckStop);
+      taskExecutor = new TaskExecutor(run, data, request.partSize(), workerId, exchange, nanoTime);
+    }
+    taskExecutor.hold(request);
   }
 
   private boolean noteWorkAndCheckStop() {
@@ -197,7 +265,7 @@ public final class HelperSession implements Runnable {
    */
   boolean isWorking() {
     Long last = lastWorkAt;
-    long maxGap = shardExecutor == null ? MAX_JOB_GAP_NANOS : MAX_SHARD_GAP_NANOS;
+    long maxGap = hasDataset() ? MAX_SHARD_GAP_NANOS : MAX_JOB_GAP_NANOS;
     return !stopped && last != null && nanoTime.getAsLong() - last < maxGap;
   }
 
@@ -209,6 +277,10 @@ public final class HelperSession implements Runnable {
     if (shardExecutor != null) {
       shardExecutor.close();
       shardExecutor = null;
+    }
+    if (taskExecutor != null) {
+      taskExecutor.close();
+      taskExecutor = null;
     }
   }
 }

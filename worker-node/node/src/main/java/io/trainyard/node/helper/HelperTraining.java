@@ -6,24 +6,15 @@ import io.trainyard.engine.model.TrainableNetwork;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.parallel.BatchTrainer;
 import io.trainyard.engine.train.parallel.ShardTrainer;
-import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * The network, trainer and predictor with which a helper works on a run.
+ * The network and trainer with which a helper works on a run with {@code --workers}.
  *
  * @param close frees their memory and the dataset
  */
-public record HelperTraining(
-    TrainableNetwork network, ShardTrainer trainer, Predictor predictor, Runnable close) {
-  /** Predicts items with the network's current parameters. */
-  @FunctionalInterface
-  public interface Predictor {
-    /** Returns the outputs for consecutive items, in the shape (item, output). */
-    float[] predict(long first, int count) throws IOException;
-  }
-
+public record HelperTraining(TrainableNetwork network, ShardTrainer trainer, Runnable close) {
   /**
    * Prepares the training for a run, and throws a {@link HelpStoppedException} if it is stopped
    * meanwhile.
@@ -50,7 +41,6 @@ public record HelperTraining(
     return new HelperTraining(
         network,
         trainer,
-        data.predictor().map(factory -> factory.apply(network)).orElse(trainer::predict),
         () -> {
           trainer.close();
           network.release();

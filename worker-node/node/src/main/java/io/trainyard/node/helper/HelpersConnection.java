@@ -4,6 +4,7 @@ import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.parallel.AveragedState;
 import io.trainyard.engine.train.parallel.HelperWorkers.ParameterSink;
+import io.trainyard.store.cache.Inbox;
 import io.trainyard.store.cache.WorkerExchange;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,16 +16,18 @@ import java.util.function.LongSupplier;
  * The owner's connection to the helpers of one attempt. While Redis fails, it sends and receives
  * nothing; see {@link ExchangeBackoff}. Not thread-safe.
  */
-final class HelpersConnection {
+public final class HelpersConnection {
   private final WorkerExchange exchange;
   private final ExchangeKeys keys;
   private final ExchangeBackoff backoff;
+  private final Inbox inbox;
   private final List<ExchangeArray> arraysToDelete = new ArrayList<>();
   private int resultLength;
 
-  HelpersConnection(WorkerExchange exchange, ExchangeKeys keys, LongSupplier nanoTime) {
+  public HelpersConnection(WorkerExchange exchange, ExchangeKeys keys, LongSupplier nanoTime) {
     this.exchange = exchange;
     this.keys = keys;
+    this.inbox = exchange.listen(keys.ownerInbox());
     this.backoff = new ExchangeBackoff(keys.runId(), nanoTime);
   }
 
@@ -59,20 +62,22 @@ final class HelpersConnection {
     arraysToDelete.add(keys.result(roundNumber, shard, resultLength));
   }
 
-  void send(String worker, HelperMessage message) {
+  public void send(String worker, HelperMessage message) {
     byte[] packet = message.encode();
     backoff.run(() -> exchange.push(keys.helperInbox(worker), packet));
   }
 
-  void send(String worker, MessageEnvelope envelope) {
+  public void send(String worker, MessageEnvelope envelope) {
     backoff.run(() -> envelope.send(exchange, keys.helperInbox(worker)));
   }
 
   /** Returns the next message, or empty if none arrives in time or Redis fails. */
-  Optional<MessageEnvelope> receive(Duration timeout) {
-    return backoff
-        .query(() -> MessageEnvelope.receive(exchange, keys.ownerInbox(), timeout))
-        .flatMap(envelope -> envelope);
+  public Optional<MessageEnvelope> receive(Duration timeout) {
+    return backoff.query(() -> inbox.poll(timeout).map(this::unpack)).flatMap(envelope -> envelope);
+  }
+
+  private MessageEnvelope unpack(byte[] packet) {
+    return MessageEnvelope.read(exchange, keys.ownerInbox(), packet);
   }
 
   /** Returns whether requests are being skipped because Redis has failed. */
@@ -81,7 +86,8 @@ final class HelpersConnection {
   }
 
   /** Deletes the stored arrays and the owner's unread messages. */
-  void clear() {
+  public void clear() {
+    inbox.close();
     deleteArrays();
     backoff.run(() -> exchange.delete(keys.ownerInbox()));
   }

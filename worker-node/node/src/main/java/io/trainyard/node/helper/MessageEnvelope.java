@@ -15,11 +15,11 @@ import java.util.UUID;
  * piece. That piece is enough for most networks, and further pieces get keys of their own.
  */
 @SuppressWarnings("ArrayRecordComponent")
-record MessageEnvelope(HelperMessage message, byte[] payload) {
+public record MessageEnvelope(HelperMessage message, byte[] payload) {
   /** A piece takes 2 s at 2 Mbit/s, which is within the timeout of a request. */
   private static final int PIECE_BYTES = 500_000;
 
-  void send(WorkerExchange exchange, String list) {
+  public void send(WorkerExchange exchange, String list) {
     long id = UUID.randomUUID().getLeastSignificantBits();
     for (int from = PIECE_BYTES; from < payload.length; from += PIECE_BYTES) {
       exchange.put(
@@ -45,11 +45,12 @@ record MessageEnvelope(HelperMessage message, byte[] payload) {
    * Receives an envelope or a bare message. The payload is empty if Redis has evicted a piece of
    * it.
    */
-  static Optional<MessageEnvelope> receive(WorkerExchange exchange, String list, Duration timeout) {
+  public static Optional<MessageEnvelope> receive(
+      WorkerExchange exchange, String list, Duration timeout) {
     return exchange.pop(list, timeout).map(packet -> read(exchange, list, packet));
   }
 
-  private static MessageEnvelope read(WorkerExchange exchange, String list, byte[] packet) {
+  static MessageEnvelope read(WorkerExchange exchange, String list, byte[] packet) {
     int jsonEnd = 0;
     while (jsonEnd < packet.length && packet[jsonEnd] != 0) {
       jsonEnd++;

@@ -2,8 +2,8 @@ package io.trainyard.node.helper;
 
 import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.adaptive.ScalingRules;
 import io.trainyard.engine.train.parallel.AveragedState;
-import io.trainyard.engine.train.parallel.ShardLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 public record WorkerLimit(int max, boolean fixed) {
   private static final WorkerLimit ONE = new WorkerLimit(1, false);
 
-  /** A round cannot cross the end of an epoch, so shorter epochs are trained without helpers. */
+  private static final int MIN_ITEMS_FOR_BATCH_NORM = 8;
+
+  /** With shorter epochs, the owner would mostly validate and save, and its helpers wait. */
   private static final int MIN_ITERATIONS_PER_EPOCH = 20;
 
   /**
@@ -47,8 +49,8 @@ public record WorkerLimit(int max, boolean fixed) {
       return ONE;
     }
     long maxReplicas = MAX_REPLICATED_PARAMETERS / job.layout().parameterCount();
-    long maxByBatchSize = Math.max(1, batchSize / ShardLimits.of(job, 2).minItemsPerWorker());
-    return new WorkerLimit((int) Math.min(1 + maxReplicas, maxByBatchSize), false);
+    return new WorkerLimit(
+        (int) Math.min(1 + maxReplicas, ScalingRules.of(job).maxWorkers()), false);
   }
 
   /**
@@ -56,9 +58,7 @@ public record WorkerLimit(int max, boolean fixed) {
    * over a few items are mostly noise.
    */
   private static int minShardItems(TrainingJob job) {
-    return job.layout().description().has(LayerSpec.BatchNorm.class)
-        ? ShardLimits.of(job, 2).minShardItems()
-        : 1;
+    return job.layout().description().has(LayerSpec.BatchNorm.class) ? MIN_ITEMS_FOR_BATCH_NORM : 1;
   }
 
   private static boolean isShort(TrainingJob job) {

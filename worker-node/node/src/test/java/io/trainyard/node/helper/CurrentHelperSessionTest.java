@@ -12,6 +12,7 @@ import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.parallel.BatchTrainer;
+import io.trainyard.node.helper.adaptive.PartDataset;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CurrentHelperSessionTest {
+  private static final PartDataset.Loader NO_PARTS =
+      (helped, partSize, stopped) -> {
+        throw new AssertionError("a run with --workers has no parts");
+      };
   private static final RunToHelp RUN =
       new RunToHelp(
           "run",
@@ -52,7 +57,8 @@ class CurrentHelperSessionTest {
   void aWorkerThatHasTheDatasetButGetsNoShardDoesNotCountAsHelping() {
     InMemoryExchange redis = new InMemoryExchange();
     redis.push(
-        SimulatedLaptop.KEYS.helperInbox("worker-2"), new HelperMessage.LoadDataset(0).encode());
+        new ExchangeKeys("run", 1).helperInbox("worker-2"),
+        new HelperMessage.LoadDataset(0).encode());
     CompletableFuture<Boolean> loaded = new CompletableFuture<>();
     HelperTraining training = smallTraining();
     HelperTraining.Loader loader =
@@ -62,7 +68,9 @@ class CurrentHelperSessionTest {
         };
     CurrentHelperSession help =
         new CurrentHelperSession(
-            run -> new HelperSession(run, "worker-2", redis, loader, stop -> false, clock::get),
+            run ->
+                new HelperSession(
+                    run, "worker-2", redis, loader, NO_PARTS, stop -> false, clock::get),
             session -> new Thread(session).start(),
             clock::get);
     try {
@@ -85,7 +93,7 @@ class CurrentHelperSessionTest {
             NetworkLayout.of(ModelType.MLP, ItemShape.of(12), 3, settings), settings);
     BatchTrainer trainer =
         new BatchTrainer(network, HelperIT.items(8, 1), settings, new PhaseTimer(clock::get));
-    return new HelperTraining(network, trainer, trainer::predict, network::release);
+    return new HelperTraining(network, trainer, network::release);
   }
 
   private HelperSession failing(ErrorCode failure) {
@@ -99,6 +107,7 @@ class CurrentHelperSessionTest {
               throw new AssertionError("no owner has answered");
             },
             clock::get),
+        NO_PARTS,
         stop -> {
           throw new TrainyardException(failure, "The jobs cannot be read.");
         },

@@ -2,6 +2,7 @@ package io.trainyard.node.helper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.data.item.parts.PartSchedule;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.parallel.Round;
@@ -23,7 +24,7 @@ class FixedHelperCoordinatorTest {
   @Test
   void aFixedNumberOfWorkersHoldsIfFewerExist() {
     FixedHelperCoordinator helpers = helpers(8);
-    tell(new HelperMessage.Available("worker-2", true));
+    tell(new HelperMessage.Available("worker-2", true, PartSchedule.Holding.UNKNOWN));
 
     int shards = helpers.refreshAndCountWorkers(0);
 
@@ -98,13 +99,13 @@ class FixedHelperCoordinatorTest {
   }
 
   private static Round round(int shards) {
-    return new Round(1, 0, Collections.nCopies(shards, 1), Collections.nCopies(10, 0.001), false);
+    return new Round(1, 0, shards, Collections.nCopies(10, 0.001));
   }
 
   private FixedHelperCoordinator ready(int workers) {
     FixedHelperCoordinator helpers = helpers(workers);
     for (int worker = 2; worker <= workers; worker++) {
-      tell(new HelperMessage.Available("worker-" + worker, true));
+      tell(new HelperMessage.Available("worker-" + worker, true, PartSchedule.Holding.UNKNOWN));
     }
     helpers.refreshAndCountWorkers(0);
     return helpers;

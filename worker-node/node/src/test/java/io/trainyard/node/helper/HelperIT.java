@@ -134,6 +134,9 @@ class HelperIT {
         exchange,
         HelperTraining.inEngine(
             (run, window, stopped) -> new HelperDataset(LAYOUT, training), System::nanoTime),
+        (helped, partSize, stopped) -> {
+          throw new AssertionError("a run with --workers has no parts");
+        },
         stop -> false,
         System::nanoTime);
   }

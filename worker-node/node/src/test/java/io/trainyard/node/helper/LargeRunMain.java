@@ -12,6 +12,7 @@ import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.StreamedSplitData;
 import io.trainyard.data.item.TextSlots;
+import io.trainyard.data.item.parts.PartSchedule;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.train.RunningTraining;
@@ -76,6 +77,9 @@ final class LargeRunMain implements TrainingListener {
             "worker-2",
             exchange,
             trainings,
+            (helped, partSize, stopped) -> {
+              throw new AssertionError("a run with --workers has no parts");
+            },
             stop -> false,
             () -> System.nanoTime() / 10)
         .run();
@@ -109,7 +113,8 @@ final class LargeRunMain implements TrainingListener {
   }
 
   private static void awaitHelper(WorkerExchange exchange, ExchangeKeys keys, TrainingJob job) {
-    HelperMessage ready = new HelperMessage.Available("worker-2", true);
+    HelperMessage ready =
+        new HelperMessage.Available("worker-2", true, PartSchedule.Holding.UNKNOWN);
     exchange.push(
         keys.helperInbox("worker-2"),
         new HelperMessage.LoadDataset(BatchingConfig.of(job).shuffleWindow()).encode());

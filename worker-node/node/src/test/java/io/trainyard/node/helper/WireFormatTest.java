@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.data.item.parts.PartSchedule;
+import io.trainyard.data.item.parts.PartSpan;
 import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.train.adaptive.LocalTask;
+import io.trainyard.engine.train.adaptive.Pace;
 import io.trainyard.engine.train.folds.FoldJob;
 import io.trainyard.engine.train.folds.FoldProgress;
 import io.trainyard.engine.train.folds.FoldResult;
@@ -13,6 +17,7 @@ import io.trainyard.engine.train.folds.FoldState;
 import io.trainyard.engine.train.parallel.Round;
 import io.trainyard.engine.train.parallel.ShardMetrics;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -23,13 +28,13 @@ import org.junit.jupiter.api.Test;
  * not notice a renamed field. Increase {@code ExchangeKeys.FORMAT} with any change here.
  */
 class WireFormatTest {
-  private static final String PREFIX = "trainyard:helpers:11:";
+  private static final String PREFIX = "trainyard:helpers:12:";
   private static final String ATTEMPT = PREFIX + "run:2:";
   private static final String FOLD_JOB = ATTEMPT + "fold:1:4-8:3:0.5";
 
-  private static final Round ROUND = new Round(2, 40, List.of(3, 1), List.of(0.5), true);
+  private static final Round ROUND = new Round(2, 40, 2, List.of(0.5));
   private static final String ROUND_JSON =
-      "{'epoch':2,'firstIteration':40,'weights':[3,1],'learningRates':[0.5],'mergesSteps':true}";
+      "{'epoch':2,'firstIteration':40,'shardCount':2,'learningRates':[0.5]}";
 
   private static final ShardMetrics METRICS =
       new ShardMetrics(new double[] {1.5, 2}, new double[] {Double.NaN, 1}, ScoreMetric.ACCURACY);
@@ -54,28 +59,41 @@ class WireFormatTest {
   @Test
   void everyMessageKeepsItsJson() throws IOException {
     HelperMessage.ItemRange items = new HelperMessage.ItemRange(8, 4);
+    PartSchedule.Holding holding = new PartSchedule.Holding(List.of(3), 9);
+    HelperMessage.HoldParts hold = new HelperMessage.HoldParts(50, List.of(3));
+    String holdJson = "{'type':'hold','partSize':50,'parts':[3]}";
+    LocalTask task = new LocalTask(List.of(new PartSpan(3, 60, 8)), 90, List.of(0.5));
     Map<HelperMessage, String> messages =
-        Map.of(
-            new HelperMessage.Available("w", true),
-            "{'type':'available','worker':'w','ready':true}",
-            new HelperMessage.Left("w"),
-            "{'type':'left','worker':'w'}",
-            new HelperMessage.LoadDataset(6),
-            "{'type':'prepare','window':6}",
-            new HelperMessage.UnloadDataset(),
-            "{'type':'rest'}",
-            new HelperMessage.TrainFixedShard(7, ROUND, 1, 90),
-            "{'type':'learn','number':7,'round':" + ROUND_JSON + ",'share':1,'iteration':90}",
-            new HelperMessage.FixedShardResult("w", 7, 1, METRICS),
-            "{'type':'learned','worker':'w','round':7,'share':1,'metrics':" + METRICS_JSON + "}",
-            new HelperMessage.TrainAdaptiveShard(7, true, ROUND, 1),
-            "{'type':'learn-onward','number':7,'fresh':true,'round':" + ROUND_JSON + ",'share':1}",
-            new HelperMessage.AdaptiveShardResult("w", 7, METRICS, 30),
-            "{'type':'changed','worker':'w','number':7,'metrics':" + METRICS_JSON + ",'nanos':30}",
-            new HelperMessage.Predict(List.of(items)),
-            "{'type':'answer','pieces':[{'first':8,'count':4}]}",
-            new HelperMessage.Predictions(items),
-            "{'type':'answered','piece':{'first':8,'count':4}}");
+        new HashMap<>(
+            Map.of(
+                new HelperMessage.Available("w", true, holding),
+                "{'type':'available','worker':'w','ready':true,'holding':{'parts':[3],'capacity':9}}",
+                new HelperMessage.Left("w"),
+                "{'type':'left','worker':'w'}",
+                new HelperMessage.LoadDataset(6),
+                "{'type':'prepare','window':6}",
+                new HelperMessage.UnloadDataset(),
+                "{'type':'rest'}",
+                new HelperMessage.TrainFixedShard(7, ROUND, 1, 90),
+                "{'type':'learn','number':7,'round':" + ROUND_JSON + ",'share':1,'iteration':90}",
+                new HelperMessage.FixedShardResult("w", 7, 1, METRICS),
+                "{'type':'learned','worker':'w','round':7,'share':1,'metrics':"
+                    + METRICS_JSON
+                    + "}",
+                new HelperMessage.TrainTasks(7, true, new float[] {2}, List.of(task), hold, 4),
+                "{'type':'tasks','sequence':7,'reset':true,'classWeights':[2.0],'tasks':[{'spans':[{'part':3,'from':60,'count':8}],'position':90,'learningRates':[0.5]}],'hold':"
+                    + holdJson
+                    + ",'bits':4}",
+                new HelperMessage.TaskResult(
+                    "w", 7, METRICS, new Pace.Report(8, 30, 2), holding, 1.5),
+                "{'type':'result','worker':'w','sequence':7,'metrics':"
+                    + METRICS_JSON
+                    + ",'report':{'items':8,'busyNanos':30,'lostNanos':2},'holding':{'parts':[3],'capacity':9},'megabits':1.5}",
+                new HelperMessage.Predict(5, List.of(items)),
+                "{'type':'answer','epochs':5,'ranges':[{'first':8,'count':4}]}",
+                new HelperMessage.Predictions(5, items),
+                "{'type':'answered','epochs':5,'range':{'first':8,'count':4}}"));
+    messages.put(hold, holdJson);
 
     assertThat(messages).hasSameSizeAs(HelperMessage.class.getPermittedSubclasses());
     for (Map.Entry<HelperMessage, String> message : messages.entrySet()) {
@@ -143,10 +161,10 @@ class WireFormatTest {
                     keys.parameters(7, 1),
                     keys.moments(7, 1),
                     keys.result(7, 3, 1),
-                    keys.finalParameters(1))
+                    keys.finalParameters(5, 1))
                 .flatMap(ExchangeArray::keys))
         .map(key -> key.replace(ATTEMPT, "/"))
-        .containsExactly("/7:parameters:0", "/7:moments:0", "/7:result:3:0", "/kept:0");
+        .containsExactly("/7:parameters:0", "/7:moments:0", "/7:result:3:0", "/kept:5:0");
     assertThat(ExchangeKeys.claim("j")).isEqualTo(PREFIX + "claim:j");
     assertThat(ExchangeKeys.computerOf("w")).isEqualTo(PREFIX + "computer:w");
   }

@@ -64,7 +64,15 @@ final class SeededTrainingBackend implements TrainingBackend {
   private HelperSession helperSession(RunToHelp run) {
     HelperSession created =
         new HelperSession(
-            run, workerId, exchange, this::prepareHelp, stop -> false, process::nanoTime);
+            run,
+            workerId,
+            exchange,
+            this::prepareHelp,
+            (helped, partSize, stopped) -> {
+              throw new AssertionError("a run with --workers has no parts");
+            },
+            stop -> false,
+            process::nanoTime);
     session = created;
     return created;
   }
@@ -83,12 +91,7 @@ final class SeededTrainingBackend implements TrainingBackend {
     helped = run;
     VirtualNetwork network = new VirtualNetwork();
     return new HelperTraining(
-        network,
-        new VirtualShardTrainer(network, this::computeForOther),
-        (first, count) -> {
-          throw new AssertionError("only adaptive helpers answer items");
-        },
-        () -> helped = null);
+        network, new VirtualShardTrainer(network, this::computeForOther), () -> helped = null);
   }
 
   private void computeForOther(Round round) {

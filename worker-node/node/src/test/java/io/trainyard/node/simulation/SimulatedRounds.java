@@ -57,16 +57,11 @@ final class SimulatedRounds {
     int length = (int) Math.min(left, shares == 1 ? 1 : LONGEST);
     int epoch = (int) (from.iteration() / perEpoch) + 1;
     Round round =
-        new Round(
-            epoch,
-            inEpoch,
-            Collections.nCopies(shares, 1),
-            Collections.nCopies(length, from.learningRate()),
-            false);
+        new Round(epoch, inEpoch, shares, Collections.nCopies(length, from.learningRate()));
     network.set(from.value(), from.iteration(), from.learningRate());
     try {
       return learner
-          .train(round, Collections.emptyIterator(), stopped)
+          .train(round, stopped)
           .map(learned -> from.learned(network, learned.size(), workers.changes()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -47,9 +47,4 @@ final class VirtualShardTrainer implements ShardTrainer {
   public int batchSizeOf(Round round, int iteration) {
     return BATCH;
   }
-
-  @Override
-  public long typicalStepNanos() {
-    throw new AssertionError("equal shares need no measurement");
-  }
 }

@@ -40,6 +40,22 @@ public record CheckedExchange(WorkerExchange unchecked) implements WorkerExchang
   }
 
   @Override
+  public Inbox listen(String list) {
+    Inbox inbox = unchecked.listen(list);
+    return new Inbox() {
+      @Override
+      public Optional<byte[]> poll(Duration patience) {
+        return inbox.poll(patience).flatMap(value -> ifIntact(list, value));
+      }
+
+      @Override
+      public void close() {
+        inbox.close();
+      }
+    };
+  }
+
+  @Override
   public void delete(String... keys) {
     unchecked.delete(keys);
   }

@@ -29,6 +29,11 @@ public interface WorkerExchange {
   /** Takes the first value of a list; waits for one, but not longer than the given time. */
   Optional<byte[]> pop(String list, Duration patience);
 
+  /** Receives a list in the background, so that looking for a value costs no round trip. */
+  default Inbox listen(String list) {
+    return patience -> pop(list, patience);
+  }
+
   void delete(String... keys);
 
   /** Takes a key for a time, or renews it; false if somebody else holds it. */

@@ -18,6 +18,7 @@ import io.lettuce.core.codec.RedisCodec;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.resource.ClientResources;
 import io.trainyard.store.cache.ExchangeException;
+import io.trainyard.store.cache.Inbox;
 import io.trainyard.store.cache.LinkMeter;
 import io.trainyard.store.cache.WorkerExchange;
 import java.nio.charset.StandardCharsets;
@@ -92,6 +93,11 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
   }
 
   @Override
+  public Inbox listen(String list) {
+    return new RedisInbox(list, this::connect, link);
+  }
+
+  @Override
   public void delete(String... keys) {
     ask(redis -> redis.unlink(keys));
   }
@@ -159,22 +165,26 @@ public final class RedisExchange implements WorkerExchange, AutoCloseable {
   }
 
   private synchronized StatefulRedisConnection<String, byte[]> connection() {
-    if (closed) {
-      throw new ExchangeException("the exchange is closed", null);
-    }
     StatefulRedisConnection<String, byte[]> current = connection.get();
-    if (current == null) {
-      if (client == null) {
-        client = createClient();
-      }
-      try {
-        current = client.connect(RedisCodec.of(StringCodec.UTF8, ByteArrayCodec.INSTANCE));
-      } catch (RedisException e) {
-        throw new ExchangeException(e.getMessage(), e);
-      }
+    if (current == null || closed) {
+      current = connect();
       connection.set(current);
     }
     return current;
+  }
+
+  private synchronized StatefulRedisConnection<String, byte[]> connect() {
+    if (closed) {
+      throw new ExchangeException("the exchange is closed", null);
+    }
+    if (client == null) {
+      client = createClient();
+    }
+    try {
+      return client.connect(RedisCodec.of(StringCodec.UTF8, ByteArrayCodec.INSTANCE));
+    } catch (RedisException e) {
+      throw new ExchangeException(e.getMessage(), e);
+    }
   }
 
   private RedisClient createClient() {

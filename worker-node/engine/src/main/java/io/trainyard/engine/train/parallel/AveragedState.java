@@ -13,7 +13,6 @@ import java.util.List;
  * <p>The momentum still holds most of the last ten gradients, so without it the helpers' items
  * would count less than the owner's. Large networks leave it out: they lack the memory, and their
  * rounds are longer. Adam's second moment is similar in all shards and need not be averaged.
- * Adaptive helpers keep their whole optimizer state, so only their parameters are averaged.
  *
  * <p>The momentum is in the order of the parameters, and is 0 for those that are not trained. The
  * optimizer's state has another order: each group's first moments are followed by its second ones.

@@ -2,6 +2,7 @@ package io.trainyard.engine.train.parallel;
 
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,18 +22,29 @@ public record BatchMetrics(int items, double loss, @Nullable Score score) {
       ShardMetrics whole = shards.get(0);
       return new BatchMetrics(items, whole.losses()[iteration], whole.scoreAt(iteration));
     }
+    List<BatchMetrics> pieces = new ArrayList<>();
+    for (int shard = 0; shard < shards.size(); shard++) {
+      int count = round.shardStart(items, shard + 1) - round.shardStart(items, shard);
+      ShardMetrics metrics = shards.get(shard);
+      pieces.add(new BatchMetrics(count, metrics.losses()[iteration], metrics.scoreAt(iteration)));
+    }
+    return mean(pieces);
+  }
+
+  /** Joins the pieces of a batch. */
+  public static BatchMetrics mean(List<BatchMetrics> pieces) {
+    int items = 0;
     double lossSum = 0;
     double scoreSum = 0;
     int scoredItems = 0;
     ScoreMetric metric = null;
-    for (int shard = 0; shard < shards.size(); shard++) {
-      int count = round.shardStart(items, shard + 1) - round.shardStart(items, shard);
-      lossSum += shards.get(shard).losses()[iteration] * count;
-      Score score = shards.get(shard).scoreAt(iteration);
-      if (score != null && count > 0) {
-        metric = score.metric();
-        scoreSum += score.value() * count;
-        scoredItems += count;
+    for (BatchMetrics piece : pieces) {
+      items += piece.items;
+      lossSum += piece.loss * piece.items;
+      if (piece.score != null && piece.items > 0) {
+        metric = piece.score.metric();
+        scoreSum += piece.score.value() * piece.items;
+        scoredItems += piece.items;
       }
     }
     return new BatchMetrics(

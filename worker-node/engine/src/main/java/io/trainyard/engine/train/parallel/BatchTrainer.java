@@ -2,7 +2,6 @@ package io.trainyard.engine.train.parallel;
 
 import io.trainyard.contract.network.LayerStatistics;
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.SplitData;
@@ -16,8 +15,6 @@ import io.trainyard.engine.train.ClassWeights;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingPhase;
 import java.io.IOException;
-import java.nio.FloatBuffer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,7 +45,6 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   private final @Nullable PictureAugmenter augmenter;
   private @Nullable BatchLoader stream;
 
-  private double[] stepSeconds = {0};
   private int epoch;
   private long position;
   private boolean measuresNextStep;
@@ -74,18 +70,20 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
     this.seed = hyperparameters.seed();
     this.timer = timer;
     this.batch = network.newBatch((int) Math.min(batchSize, training.items()));
-    this.augmenter = augmenter(hyperparameters, network.layout());
-    if (augmenter != null) {
-      batch.augmentWith(augmenter);
-    }
+    this.augmenter = augment(batch, hyperparameters, network.layout());
   }
 
-  private static @Nullable PictureAugmenter augmenter(
-      Hyperparameters hyperparameters, NetworkLayout layout) {
+  /** Lets a batch change its pictures at random. Returns null if the run does not do that. */
+  public static @Nullable PictureAugmenter augment(
+      Batch batch, Hyperparameters hyperparameters, NetworkLayout layout) {
     PictureAugmentation augmentation = PictureAugmentation.of(hyperparameters, layout.model());
-    return augmentation.isNone()
-        ? null
-        : new PictureAugmenter(augmentation, layout.itemShape(), hyperparameters.seed());
+    if (augmentation.isNone()) {
+      return null;
+    }
+    PictureAugmenter augmenter =
+        new PictureAugmenter(augmentation, layout.itemShape(), hyperparameters.seed());
+    batch.augmentWith(augmenter);
+    return augmenter;
   }
 
   @Override
@@ -99,59 +97,50 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
       close();
       initFromData(network, training);
     }
-    return trainSteps(round, ShardStep.of(round, shard, batchSize, training.items()), stopped);
+    return trainSteps(round, shard, stopped);
   }
 
-  private Optional<ShardMetrics> trainSteps(
-      Round round, List<ShardStep> steps, BooleanSupplier stopped) throws IOException {
+  private Optional<ShardMetrics> trainSteps(Round round, int shard, BooleanSupplier stopped)
+      throws IOException {
     ShardMetrics metrics = ShardMetrics.ofLosses(new double[round.iterations()]);
-    Score score = null;
-    stepSeconds = new double[steps.size()];
-    for (int i = 0; i < steps.size(); i++) {
-      ShardStep step = steps.get(i);
+    for (int i = 0; i < round.iterations(); i++) {
       if (i > 0 && stopped.getAsBoolean()) {
         return Optional.empty();
       }
-      if (step.items() == 0) {
+      int start = round.shardStart(batchSizeOf(round, i), shard);
+      int count = round.shardStart(batchSizeOf(round, i), shard + 1) - start;
+      if (count == 0) {
         network.skipIteration();
         continue;
       }
-      if (measuresNextStep && !ensureMeasuredItems(round.epoch(), step.firstItem(), stopped)) {
+      long firstItem = (round.firstIteration() + i) * batchSize + start;
+      if (measuresNextStep && !ensureMeasuredItems(round.epoch(), firstItem, stopped)) {
         return Optional.empty();
       }
-      Optional<BatchLoader> items = seek(round.epoch(), step.firstItem(), stopped);
+      Optional<BatchLoader> items = seek(round.epoch(), firstItem, stopped);
       if (items.isEmpty()) {
         return Optional.empty();
       }
-      double before = busySeconds();
-      Arrays.fill(
-          metrics.losses(), step.fromIteration(), step.toIteration(), trainStep(step, items.get()));
-      score = network.trainingScore();
-      if (score != null) {
-        Arrays.fill(metrics.scores(), step.fromIteration(), step.toIteration(), score.value());
-      }
-      stepSeconds[i] = (busySeconds() - before) * steps.size() / round.iterations();
+      network.setLearningRate(round.learningRates().get(i));
+      double loss = trainStep(loadBatch(items.get(), count), 1 / round.fraction());
+      metrics = metrics.with(i, loss, network.trainingScore());
     }
-    return Optional.of(
-        new ShardMetrics(
-            metrics.losses(), metrics.scores(), score == null ? null : score.metric()));
+    return Optional.of(metrics);
   }
 
-  private double trainStep(ShardStep step, BatchLoader items) throws IOException {
-    Batch shard = loadBatch(items, step.items());
-    network.setLearningRate(step.learningRate());
+  private double trainStep(Batch shard, double shardsPerBatch) throws IOException {
     return timer.time(
         TrainingPhase.TRAIN,
         () ->
             measuresNextStep
-                ? measuredStep(shard, step)
-                : network.trainStep(shard, step.shardsPerBatch()));
+                ? measuredStep(shard, shardsPerBatch)
+                : network.trainStep(shard, shardsPerBatch));
   }
 
-  private double measuredStep(Batch shard, ShardStep step) {
+  private double measuredStep(Batch shard, double shardsPerBatch) {
     Optional<LayerProbe> probe =
         measure(() -> network.measure(Objects.requireNonNull(measuredItems)));
-    double loss = network.trainStep(shard, step.shardsPerBatch());
+    double loss = network.trainStep(shard, shardsPerBatch);
     statistics = probe.flatMap(started -> measure(() -> network.finish(started)));
     measuresNextStep = false;
     return loss;
@@ -198,6 +187,10 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
     onFailedMeasurement = onFailure;
   }
 
+  public boolean measuresNextStep() {
+    return measuresNextStep;
+  }
+
   /** Returns the statistics of the step that was measured since the last call. */
   public Optional<List<LayerStatistics>> takeStatistics() {
     Optional<List<LayerStatistics>> taken = statistics;
@@ -227,29 +220,6 @@ public final class BatchTrainer implements ShardTrainer, AutoCloseable {
   public int batchSizeOf(Round round, int iteration) {
     long first = (round.firstIteration() + iteration) * batchSize;
     return (int) Math.min(batchSize, training.items() - first);
-  }
-
-  @Override
-  public long typicalStepNanos() {
-    Arrays.sort(stepSeconds);
-    return Math.round(stepSeconds[stepSeconds.length / 2] * 1e9);
-  }
-
-  /** Returns the outputs for consecutive training items in stored order, as (item, output). */
-  public float[] predict(long first, int count) throws IOException {
-    // An open stream would keep a second window of chunks in memory.
-    close();
-    int outputSize = network.layout().target().outputSize();
-    FloatBuffer outputs = FloatBuffer.allocate(count * outputSize);
-    Batch plain = network.newBatch(batch.capacity());
-    try (BatchLoader items = training.inOrder()) {
-      skip(items, first);
-      while (outputs.hasRemaining() && items.next(plain)) {
-        outputs.put(
-            network.predict(plain), 0, Math.min(plain.items() * outputSize, outputs.remaining()));
-      }
-    }
-    return Arrays.copyOf(outputs.array(), outputs.position());
   }
 
   public double busySeconds() {

@@ -1,6 +1,7 @@
 package io.trainyard.engine.train.parallel;
 
 import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.train.adaptive.AdaptiveHelpers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -12,30 +13,42 @@ import java.util.function.BooleanSupplier;
  */
 public interface HelperWorkers {
   /** Stands for a run without helpers, whose owner trains on every batch as a whole. */
-  HelperWorkers NONE =
-      new HelperWorkers() {
-        @Override
-        public int refreshAndCountWorkers(int previousCount) {
-          return 1;
-        }
+  HelperWorkers NONE = withoutShards(Optional.empty());
 
-        @Override
-        public int startRound(Round round, NetworkState network) {
-          return 0;
-        }
+  /** Stands for a run without {@code --workers}, which adaptive helpers may join. */
+  static HelperWorkers of(AdaptiveHelpers helpers) {
+    return withoutShards(Optional.of(helpers));
+  }
 
-        @Override
-        public Optional<ShardMetrics> awaitResult(
-            int shard, Duration timeout, BooleanSupplier stopped, ParameterSink sink) {
-          return Optional.empty();
-        }
-      };
+  private static HelperWorkers withoutShards(Optional<AdaptiveHelpers> adaptive) {
+    return new HelperWorkers() {
+      @Override
+      public Optional<AdaptiveHelpers> adaptive() {
+        return adaptive;
+      }
+
+      @Override
+      public int refreshAndCountWorkers(int previousCount) {
+        return 1;
+      }
+
+      @Override
+      public int startRound(Round round, NetworkState network) {
+        return 0;
+      }
+
+      @Override
+      public Optional<ShardMetrics> awaitResult(
+          int shard, Duration timeout, BooleanSupplier stopped, ParameterSink sink) {
+        return Optional.empty();
+      }
+    };
+  }
 
   /**
    * Prepares the next round: it reads the helpers' messages if that is due, and may recruit or
-   * release helpers. Returns the number of the run's workers, including the owner. With fixed
-   * helpers, that is the round's number of shards; otherwise {@link
-   * AdaptiveHelperWorkers#planRound} decides that.
+   * release helpers. Returns the number of the run's workers, including the owner. That is the
+   * round's number of shards.
    *
    * @param previousCount the number of workers in the last round, even if that was in an earlier
    *     attempt; 0 before the first round
@@ -60,6 +73,11 @@ public interface HelperWorkers {
    */
   Optional<ShardMetrics> awaitResult(
       int shard, Duration timeout, BooleanSupplier stopped, ParameterSink sink);
+
+  /** Returns the helpers that join without {@code --workers}, and get no shards of rounds. */
+  default Optional<AdaptiveHelpers> adaptive() {
+    return Optional.empty();
+  }
 
   /** Reports the end of a round that had several shards. */
   default void roundDone(RoundTimes times) {}

@@ -1,13 +1,10 @@
 package io.trainyard.engine.train.parallel;
 
-import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.model.TrainableNetwork;
 import io.trainyard.engine.train.parallel.HelperWorkers.RoundTimes;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -33,8 +30,6 @@ final class LocalSgdRound {
   private final BooleanSupplier stopped;
   private final LongSupplier ticker;
   private final ShardMetrics[] metrics;
-  private final List<BatchMetrics> extraBatches = new ArrayList<>();
-  private long extraBatchNanos;
 
   /** The shard whose result the owner's network holds now. */
   private int shardInNetwork = NO_SHARD;
@@ -46,8 +41,7 @@ final class LocalSgdRound {
   /**
    * What the owner trains with.
    *
-   * @param start a copy of the network's state before the round. With adaptive helpers it has no
-   *     optimizer state, so restoring it leaves the current one.
+   * @param start a copy of the network's state before the round
    */
   record Owner(
       TrainableNetwork network,
@@ -74,17 +68,11 @@ final class LocalSgdRound {
    *
    * @param helperCount the number of helpers, which train shards 1 to {@code helperCount}
    * @param sendingNanos how long it took to send them their shards
-   * @param following the single batches after the round, with which the owner may fill waiting time
    * @return false if the training was stopped
    */
-  boolean train(int helperCount, long sendingNanos, Iterator<Round> following) throws IOException {
+  boolean train(int helperCount, long sendingNanos) throws IOException {
     owner.averager().reset();
-    boolean complete =
-        helpers instanceof AdaptiveHelperWorkers adaptive
-            ? trainOwnerShard(adaptive)
-                && trainExtraBatches(adaptive, following)
-                && collectHelperResults(helperCount, sendingNanos)
-            : averageInFixedOrder(helperCount, sendingNanos);
+    boolean complete = averageInFixedOrder(helperCount, sendingNanos);
     if (complete) {
       applyAverage();
     }
@@ -95,7 +83,7 @@ final class LocalSgdRound {
     AveragedState averaged = owner.trainer().averagedState();
     NetworkState live = averaged.state();
     owner.averager().writeTo(averaged);
-    int iteration = owner.start().iteration() + round.iterations() + extraBatches.size();
+    int iteration = owner.start().iteration() + round.iterations();
     owner
         .network()
         .restore(
@@ -106,64 +94,10 @@ final class LocalSgdRound {
     return List.of(metrics);
   }
 
-  List<BatchMetrics> extraBatches() {
-    return extraBatches;
-  }
-
-  /** Returns the duration of the round, without extra batches and without suspensions. */
+  /** Returns the duration of the round, without suspensions. */
   RoundTimes timesSince(long startNanos) {
-    long nanos = ticker.getAsLong() - startNanos - suspendedNanos - extraBatchNanos;
+    long nanos = ticker.getAsLong() - startNanos - suspendedNanos;
     return new RoundTimes(round, nanos, Math.max(0, nanos - trainingNanos));
-  }
-
-  private boolean trainOwnerShard(AdaptiveHelperWorkers adaptive) throws IOException {
-    if (!addLocally(0)) {
-      return false;
-    }
-    FloatArray start = owner.start().parameters();
-    adaptive.ownerShardTrained(
-        new AdaptiveHelperWorkers.OwnerShard(
-            start,
-            start.distanceTo(owner.network().liveState().parameters()),
-            metrics[0].meanLoss(),
-            trainingNanos,
-            owner.trainer().typicalStepNanos()));
-    return true;
-  }
-
-  /**
-   * Trains on the batches after the round while helpers are still busy. No other worker sees these
-   * batches, so their update is added with weight 1: the parameters before them are subtracted from
-   * the average, and those after them are added.
-   */
-  private boolean trainExtraBatches(AdaptiveHelperWorkers adaptive, Iterator<Round> following)
-      throws IOException {
-    while (following.hasNext() && adaptive.hasTimeForExtraBatch()) {
-      if (extraBatches.isEmpty()) {
-        addNetworkToAverage(-1);
-      }
-      if (isStopped() || !trainExtraBatch(adaptive, following.next())) {
-        return false;
-      }
-    }
-    if (!extraBatches.isEmpty()) {
-      addNetworkToAverage(1);
-    }
-    return true;
-  }
-
-  private boolean trainExtraBatch(AdaptiveHelperWorkers adaptive, Round batch) throws IOException {
-    long startNanos = ticker.getAsLong() - suspendedNanos;
-    Optional<ShardMetrics> trained = owner.trainer().train(batch, 0, this::isStopped);
-    if (trained.isPresent()) {
-      long nanos = ticker.getAsLong() - suspendedNanos - startNanos;
-      extraBatchNanos += nanos;
-      extraBatches.add(
-          BatchMetrics.ofShards(
-              batch, 0, owner.trainer().batchSizeOf(batch, 0), List.of(trained.get())));
-      adaptive.batchTrainedAlone(nanos, owner.trainer().typicalStepNanos());
-    }
-    return trained.isPresent();
   }
 
   /**
@@ -188,13 +122,9 @@ final class LocalSgdRound {
     if (shardInNetwork != shard && !trainLocally(shard)) {
       return false;
     }
-    addNetworkToAverage(round.fraction(shard));
-    return true;
-  }
-
-  private void addNetworkToAverage(double weight) {
-    owner.averager().startShard(weight);
+    owner.averager().startShard(round.fraction());
     owner.averager().finishShard(owner.trainer().averagedState());
+    return true;
   }
 
   /** Adds the helpers' shards to the average. The owner trains a shard whose result is missing. */
@@ -203,7 +133,7 @@ final class LocalSgdRound {
         ticker.getAsLong() + 2 * sendingNanos + slowestShardNanos + TIMEOUT_MARGIN.toNanos();
     for (int shard = helperCount; shard > 0; shard--) {
       Duration timeout = Duration.ofNanos(Math.max(0, deadline - ticker.getAsLong()));
-      owner.averager().startShard(round.fraction(shard));
+      owner.averager().startShard(round.fraction());
       Optional<ShardMetrics> result =
           helpers.awaitResult(shard, timeout, this::isStopped, owner.averager());
       if (result.isPresent()) {

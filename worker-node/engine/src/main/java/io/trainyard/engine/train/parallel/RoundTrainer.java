@@ -1,19 +1,16 @@
 package io.trainyard.engine.train.parallel;
 
-import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.model.NetworkState;
 import io.trainyard.engine.model.TrainableNetwork;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingPhase;
 import io.trainyard.engine.train.parallel.HelperWorkers.RoundTimes;
 import java.io.IOException;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,10 +29,6 @@ public final class RoundTrainer implements AutoCloseable {
   private final PhaseTimer timer;
   private final LongSupplier ticker;
   private @Nullable Buffers buffers;
-  private @Nullable Started startedAhead;
-
-  /** A round that helpers have begun; {@code taken} is the last shard that one of them took. */
-  private record Started(Round round, int taken) {}
 
   /** The memory that a round with helpers needs beside the network: 8 to 20 bytes a parameter. */
   private record Buffers(NetworkState start, ParameterAverager mean) {}
@@ -57,48 +50,32 @@ public final class RoundTrainer implements AutoCloseable {
   /**
    * Trains on a round and leaves the resulting parameters in the network.
    *
-   * @param following single batches on which the owner may train while it waits for helpers
    * @param stopped asked before each step except the first
-   * @return the metrics of each batch; empty if stopped. The parameters are then as before the
-   *     round, and so is the optimizer's state unless the helpers are adaptive.
+   * @return the metrics of each batch; empty if stopped. The network is then as before the round.
    */
-  public Optional<List<BatchMetrics>> train(
-      Round round, Iterator<Round> following, BooleanSupplier stopped) throws IOException {
+  public Optional<List<BatchMetrics>> train(Round round, BooleanSupplier stopped)
+      throws IOException {
     double baseRate = network.learningRate();
     try {
       return round.shardCount() == 1
           ? trainAlone(round, stopped)
-          : trainWithHelpers(round, following, stopped);
+          : trainWithHelpers(round, stopped);
     } finally {
       network.setLearningRate(baseRate);
-      startedAhead = null;
     }
-  }
-
-  /** Lets the helpers begin the round that will probably be next. The network must not change. */
-  public void startAhead(Round round) {
-    startedAhead = new Started(round, helpers.startRound(round, network.liveState()));
   }
 
   private Optional<List<BatchMetrics>> trainAlone(Round round, BooleanSupplier stopped)
       throws IOException {
-    long started = ticker.getAsLong();
-    Optional<ShardMetrics> metrics = shardTrainer.train(round, 0, stopped);
-    if (metrics.isPresent() && helpers instanceof AdaptiveHelperWorkers adaptive) {
-      adaptive.batchTrainedAlone(ticker.getAsLong() - started, shardTrainer.typicalStepNanos());
-    }
-    return metrics.map(shardMetrics -> batches(round, List.of(shardMetrics)));
+    return shardTrainer.train(round, 0, stopped).map(metrics -> batches(round, List.of(metrics)));
   }
 
-  private Optional<List<BatchMetrics>> trainWithHelpers(
-      Round round, Iterator<Round> following, BooleanSupplier stopped) throws IOException {
+  private Optional<List<BatchMetrics>> trainWithHelpers(Round round, BooleanSupplier stopped)
+      throws IOException {
     long started = ticker.getAsLong();
     Buffers roundBuffers = copyStart();
     long sending = ticker.getAsLong();
-    int taken =
-        startedAhead != null && startedAhead.round().equals(round)
-            ? startedAhead.taken()
-            : helpers.startRound(round, roundBuffers.start());
+    int taken = helpers.startRound(round, roundBuffers.start());
     LocalSgdRound localSgd =
         new LocalSgdRound(
             round,
@@ -107,24 +84,18 @@ public final class RoundTrainer implements AutoCloseable {
             helpers,
             stopped,
             ticker);
-    if (!localSgd.train(taken, ticker.getAsLong() - sending, following)) {
+    if (!localSgd.train(taken, ticker.getAsLong() - sending)) {
       network.restore(roundBuffers.start());
       return Optional.empty();
     }
     RoundTimes times = localSgd.timesSince(started);
     timer.add(TrainingPhase.TRAIN, times.exchangeNanos());
     helpers.roundDone(times);
-    return Optional.of(
-        Stream.concat(batches(round, localSgd.metrics()).stream(), localSgd.extraBatches().stream())
-            .toList());
+    return Optional.of(batches(round, localSgd.metrics()));
   }
 
   private Buffers copyStart() {
     NetworkState now = network.liveState();
-    if (helpers instanceof AdaptiveHelperWorkers) {
-      // Each worker keeps its own optimizer state, so it is not copied.
-      now = new NetworkState(now.parameters(), FloatArray.zeros(0), now.iteration(), now.epoch());
-    }
     if (buffers == null) {
       NetworkState copy =
           new NetworkState(

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The training loss and score of each iteration of one shard, measured before the optimizer step.
- * They are plain arrays, because they are sent as JSON with every result.
+ * The training loss and score of each step of one worker, measured before the optimizer step. They
+ * are plain arrays, because they are sent as JSON with every result.
  *
  * @param scores the scores, with NaN where none was measured
  * @param metric what the scores measure; null if there are none
@@ -21,11 +21,21 @@ public record ShardMetrics(double[] losses, double[] scores, @Nullable ScoreMetr
     return new ShardMetrics(losses, scores, null);
   }
 
+  /** Writes one step into the arrays, and returns metrics that share them. */
+  public ShardMetrics with(int step, double loss, @Nullable Score score) {
+    losses[step] = loss;
+    if (score == null) {
+      return this;
+    }
+    scores[step] = score.value();
+    return new ShardMetrics(losses, scores, score.metric());
+  }
+
   public double meanLoss() {
     return Arrays.stream(losses).average().orElse(Double.NaN);
   }
 
-  @Nullable Score scoreAt(int iteration) {
+  public @Nullable Score scoreAt(int iteration) {
     return metric == null || Double.isNaN(scores[iteration]) ? null : metric.of(scores[iteration]);
   }
 }

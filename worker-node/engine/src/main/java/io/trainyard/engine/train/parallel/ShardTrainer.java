@@ -21,9 +21,6 @@ public interface ShardTrainer {
   /** Returns a view of the network's state, which is valid until the next step. */
   AveragedState averagedState();
 
-  /** Returns the median time of an iteration of the last shard, which other load hardly changes. */
-  long typicalStepNanos();
-
   /** Returns the size of an iteration's whole batch; the last one of an epoch may be smaller. */
   int batchSizeOf(Round round, int iteration);
 }

@@ -143,6 +143,11 @@ public final class DatasetLoader implements AutoCloseable {
     return Optional.of(load.loadSplit(Split.TRAINING, window));
   }
 
+  /** Opens the chunks of a dataset for a helper, without reading any yet. */
+  public FetchedChunks openParts(Function<Split, ChunkSource> chunks, int itemsPerChunk) {
+    return new FetchedChunks(chunks, itemsPerChunk, limits.heldChunks());
+  }
+
   /** Returns the stored chunks of a split, none of which is read yet. */
   public ChunkSource chunks(
       DatasetManifest manifest, Split split, ChunkReadRetryPolicy retryPolicy) {
@@ -237,7 +242,7 @@ public final class DatasetLoader implements AutoCloseable {
     }
   }
 
-  private static Chunk await(Future<Chunk> fetch) {
+  static Chunk await(Future<Chunk> fetch) {
     try {
       return fetch.get();
     } catch (ExecutionException e) {

@@ -26,6 +26,11 @@ public record DatasetMemoryLimits(long heldBytes, int windowChunks) {
     return chunks * ChunkSize.MAX_BYTES <= heldBytes;
   }
 
+  /** Returns how many chunks a helper may hold. It needs two to train on one and fetch the next. */
+  int heldChunks() {
+    return (int) Math.max(Math.max(2, streamedWindow()), heldBytes / ChunkSize.MAX_BYTES);
+  }
+
   /** Returns whether this worker can shuffle as many chunks together as another one does. */
   boolean allowsWindow(int chunks) {
     return chunks <= streamedWindow() || fits(chunks + 1L);

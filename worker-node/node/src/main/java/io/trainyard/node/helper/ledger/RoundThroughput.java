@@ -29,7 +29,7 @@ public final class RoundThroughput {
     double roundItems = (double) batchSize * times.round().iterations();
     workerByShard.forEach(
         (shard, worker) ->
-            itemsByWorker.merge(worker, roundItems * times.round().fraction(shard), Double::sum));
+            itemsByWorker.merge(worker, roundItems * times.round().fraction(), Double::sum));
     nanos += times.nanos();
     exchangeNanos += times.exchangeNanos();
     if (reported && nanos < REPORT_INTERVAL.toNanos()) {
@@ -46,11 +46,5 @@ public final class RoundThroughput {
     nanos = 0;
     exchangeNanos = 0;
     return Optional.of(report);
-  }
-
-  /** Adds a batch on which the owner trained while it waited for helpers. */
-  public void addExtraBatch(String owner, int batchSize, long batchNanos) {
-    itemsByWorker.merge(owner, (double) batchSize, Double::sum);
-    nanos += batchNanos;
   }
 }

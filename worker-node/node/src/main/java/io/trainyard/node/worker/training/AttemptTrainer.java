@@ -7,14 +7,14 @@ import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.train.folds.FoldTrainer;
 import io.trainyard.engine.train.folds.FoldWorkers;
 import io.trainyard.engine.train.parallel.HelperWorkers;
-import io.trainyard.node.helper.AdaptiveHelperCoordinator;
 import io.trainyard.node.helper.BatchingConfig;
 import io.trainyard.node.helper.ExchangeKeys;
 import io.trainyard.node.helper.FixedHelperCoordinator;
-import io.trainyard.node.helper.HelperPredictions;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.OwnerFoldJobs;
 import io.trainyard.node.helper.WorkerLimit;
+import io.trainyard.node.helper.adaptive.AdaptiveHelperCoordinator;
+import io.trainyard.node.helper.adaptive.HelperPredictions;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.store.cache.WorkerExchange;
@@ -55,7 +55,7 @@ record AttemptTrainer(
         return train(job, listener, helpers);
       }
     }
-    if (limit.max() == 1 || !exchange.reachesOthers()) {
+    if (!exchange.reachesOthers()) {
       return train(job, listener, HelperWorkers.NONE);
     }
     try (AdaptiveHelperCoordinator helpers =
@@ -68,7 +68,7 @@ record AttemptTrainer(
             ledger,
             reporter::workersAdapted,
             System::nanoTime)) {
-      return train(job, listener, helpers);
+      return train(job, listener, HelperWorkers.of(helpers));
     }
   }
 

@@ -117,6 +117,7 @@ public final class EngineTrainingBackend implements TrainingBackend, AutoCloseab
         resources.workerId(),
         resources.exchange(),
         HelperTraining.inEngine(datasets, System::nanoTime),
+        datasets,
         datasets.jobRunner(run),
         System::nanoTime);
   }

@@ -19,8 +19,8 @@ import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.dataset.loading.LoadedDataset;
 import io.trainyard.node.dataset.version.OriginalLabels;
 import io.trainyard.node.helper.ExchangeKeys;
-import io.trainyard.node.helper.HelperPredictions;
 import io.trainyard.node.helper.JobBoard;
+import io.trainyard.node.helper.adaptive.HelperPredictions;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.node.worker.AttemptSpec;
 import io.trainyard.node.worker.TrainingSession;
@@ -286,7 +286,6 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
         new HelperPredictions(
             resources.exchange(),
             new ExchangeKeys(attemptSpec.runId(), attemptSpec.attempt()),
-            job,
             modelMaker.wantedPredictions(),
             System::nanoTime);
     AttemptTrees trees = new AttemptTrees(job, board, mayGetHelp, ledger, reporter, control);

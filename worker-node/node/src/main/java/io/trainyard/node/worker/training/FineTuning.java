@@ -12,7 +12,7 @@ import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.assessment.FineTuningFindings;
-import io.trainyard.engine.assessment.TrainingPredictions;
+import io.trainyard.engine.assessment.KnownPredictions;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.model.ModelProvenance;
@@ -29,7 +29,7 @@ import io.trainyard.engine.train.TrainingOutcome.Finished;
 import io.trainyard.engine.tuning.FinalItems;
 import io.trainyard.engine.tuning.TunableEncoder;
 import io.trainyard.node.choice.FoldChoice;
-import io.trainyard.node.helper.HelperPredictions;
+import io.trainyard.node.helper.adaptive.HelperPredictions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -119,7 +119,11 @@ final class FineTuning implements ModelMaker, AutoCloseable {
   @Override
   public HelperPredictions.Wanted wantedPredictions() {
     return new HelperPredictions.Wanted(
-        epochs -> finalItems.size(), data.encoder().outputRowSize(), TunableEncoder.ITEMS_AT_ONCE);
+        epochs -> finalItems.size(),
+        0,
+        null,
+        data.encoder().outputRowSize(),
+        TunableEncoder.ITEMS_AT_ONCE);
   }
 
   @Override
@@ -152,7 +156,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
 
   /** Returns the fine-tuned model or the baseline, whichever is better. */
   @Override
-  public ModelSaver.Candidate make(Finished tuned, TrainingPredictions helperPredictions)
+  public ModelSaver.Candidate make(Finished tuned, KnownPredictions helperPredictions)
       throws IOException {
     Finished frozenResult =
         Optional.ofNullable(baseline).orElseThrow(TrainingStoppedException::new);
@@ -185,7 +189,7 @@ final class FineTuning implements ModelMaker, AutoCloseable {
         model,
         job,
         finished,
-        TrainingPredictions.NONE,
+        KnownPredictions.NONE,
         comparisonTime.seconds(),
         assessment -> {
           Assessment noted =

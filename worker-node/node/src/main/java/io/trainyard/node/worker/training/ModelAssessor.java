@@ -9,8 +9,8 @@ import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.DatasetLabels;
 import io.trainyard.engine.assessment.FinishedTraining;
+import io.trainyard.engine.assessment.KnownPredictions;
 import io.trainyard.engine.assessment.StoredPredictions;
-import io.trainyard.engine.assessment.TrainingPredictions;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.encoder.Chronos;
@@ -39,7 +39,7 @@ record ModelAssessor(
     Diagnosis diagnosis,
     WeightsSource weights,
     DataChanges changes,
-    TrainingPredictions helperPredictions,
+    KnownPredictions helperPredictions,
     DatasetLabels labels) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ModelAssessor.class);

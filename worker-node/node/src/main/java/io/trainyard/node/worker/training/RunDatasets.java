@@ -4,8 +4,10 @@ import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.ChunkSource;
+import io.trainyard.data.item.ItemSelector;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
+import io.trainyard.data.item.parts.PartStore;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
@@ -13,6 +15,7 @@ import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.blend.TreeTrainer;
 import io.trainyard.engine.train.folds.FoldTrainer;
 import io.trainyard.node.dataset.loading.ChunkReadRetryPolicy;
+import io.trainyard.node.dataset.loading.FetchedChunks;
 import io.trainyard.node.dataset.loading.LoadProgressListener;
 import io.trainyard.node.dataset.loading.LoadedDataset;
 import io.trainyard.node.embedding.EncodedDataset;
@@ -27,6 +30,7 @@ import io.trainyard.node.helper.PostedJobRunner;
 import io.trainyard.node.helper.RunToHelp;
 import io.trainyard.node.helper.SharedJobs;
 import io.trainyard.node.helper.TreeJobs;
+import io.trainyard.node.helper.adaptive.PartDataset;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -41,7 +45,7 @@ import java.util.function.Supplier;
  * assembles the kinds of shared job that a helper can do.
  */
 record RunDatasets(EngineTrainingBackend.TrainingResources resources)
-    implements HelperDataset.Loader {
+    implements HelperDataset.Loader, PartDataset.Loader {
 
   /** Opens the embeddings of a dataset, without reading any yet. */
   EncodedDataset encoded(
@@ -131,16 +135,16 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
   public HelperDataset load(RunToHelp run, int shuffleWindow, BooleanSupplier stopped) {
     DatasetManifest manifest = resources.data().manifest(run.datasetId());
     ModelProvenance submitted = provenance(run, manifest);
-    LoadProgressListener progress =
-        (chunks, total) -> {
-          announceComputer();
-          if (stopped.getAsBoolean()) {
-            throw new HelpStoppedException();
-          }
-        };
+    Runnable keepAlive = keepAlive(stopped);
     if (submitted.hyperparameters().fineTunes()) {
-      return forFineTuning(submitted, manifest, () -> progress.loaded(0, manifest.chunks()));
+      FineTuningData data = forFineTuning(submitted, manifest, keepAlive);
+      return new HelperDataset(
+          submitted.layout(),
+          data.positions(Split.TRAINING),
+          Network.fineTuning(data.encoder()),
+          data::close);
     }
+    LoadProgressListener progress = (chunks, total) -> keepAlive.run();
     SplitData training =
         resources
             .data()
@@ -153,26 +157,49 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
     return new HelperDataset(submitted.layout(), training);
   }
 
-  private HelperDataset forFineTuning(
+  /** A fine-tuning reads its items from a file, so its helpers fetch all of them first. */
+  @Override
+  public PartDataset open(RunToHelp run, int partSize, BooleanSupplier stopped) {
+    DatasetManifest manifest = resources.data().manifest(run.datasetId());
+    ModelProvenance submitted = provenance(run, manifest);
+    long items = manifest.training().items();
+    if (!submitted.hyperparameters().fineTunes()) {
+      FetchedChunks parts =
+          resources.data().openParts(chunks(manifest, submitted.embedding()), partSize);
+      return new PartDataset(submitted.layout(), items, parts, parts::close);
+    }
+    FineTuningData data = forFineTuning(submitted, manifest, keepAlive(stopped));
+    return new PartDataset(
+        submitted.layout(),
+        items,
+        PartStore.of((ItemSelector) data.positions(Split.TRAINING)),
+        Network.fineTuning(data.encoder()),
+        Optional.of(
+            network ->
+                (first, count) ->
+                    data.finalItems(submitted).evaluate(network.parameters(), first, count)),
+        data::close);
+  }
+
+  private Runnable keepAlive(BooleanSupplier stopped) {
+    return () -> {
+      announceComputer();
+      if (stopped.getAsBoolean()) {
+        throw new HelpStoppedException();
+      }
+    };
+  }
+
+  private FineTuningData forFineTuning(
       ModelProvenance run, DatasetManifest manifest, Runnable keepAlive) {
     try {
       FineTuningData.requireSuitableWorker(run, manifest, resources, /* endsRun= */ false);
-      FineTuningData data =
-          FineTuningData.open(
-              run,
-              resources,
-              List.of(Split.TRAINING, Split.TEST),
-              chunks(manifest, Optional.empty()),
-              keepAlive);
-      return new HelperDataset(
-          run.layout(),
-          data.positions(Split.TRAINING),
-          Network.fineTuning(data.encoder()),
-          Optional.of(
-              network ->
-                  (first, count) ->
-                      data.finalItems(run).evaluate(network.parameters(), (int) first, count)),
-          data::close);
+      return FineTuningData.open(
+          run,
+          resources,
+          List.of(Split.TRAINING, Split.TEST),
+          chunks(manifest, Optional.empty()),
+          keepAlive);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -11,7 +11,7 @@ import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.assessment.DataChanges;
 import io.trainyard.engine.assessment.DatasetLabels;
-import io.trainyard.engine.assessment.TrainingPredictions;
+import io.trainyard.engine.assessment.KnownPredictions;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
 import io.trainyard.engine.diagnosis.Diagnosis;
@@ -131,7 +131,7 @@ public final class LargeNetworkMain implements TrainingListener {
                 new Diagnosis(job, job.hyperparameters()),
                 file -> folder,
                 DataChanges.NONE,
-                TrainingPredictions.NONE,
+                KnownPredictions.NONE,
                 new DatasetLabels(job, 0)))
         .save(
             new AttemptSpec(
@@ -147,7 +147,7 @@ public final class LargeNetworkMain implements TrainingListener {
                 null,
                 FailedSettings.NONE),
             new ModelMaker.Plain(submitted, job)
-                .make((TrainingOutcome.Finished) outcome, TrainingPredictions.NONE),
+                .make((TrainingOutcome.Finished) outcome, KnownPredictions.NONE),
             0,
             new TrainingControl(() -> true));
     System.out.println("saved the model of epoch " + outcome.iteration());

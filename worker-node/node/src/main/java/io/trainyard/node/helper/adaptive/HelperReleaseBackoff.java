@@ -1,4 +1,4 @@
-package io.trainyard.node.helper;
+package io.trainyard.node.helper.adaptive;
 
 import io.trainyard.node.helper.ledger.HelperReleaseReason;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.trainyard.node.helper;
+package io.trainyard.node.helper.adaptive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

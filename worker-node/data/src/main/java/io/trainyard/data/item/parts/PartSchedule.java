@@ -1,0 +1,160 @@
+package io.trainyard.data.item.parts;
+
+import io.trainyard.data.item.SeedMixer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Deals out the training items of a shared run. Each worker trains on the least used parts that it
+ * has, so all items are used about equally often, as in epochs. The owner has every part and fills
+ * the gaps. Together the helpers fetch about one copy of the data. Not thread-safe.
+ */
+public final class PartSchedule {
+  /** A helper fetches a further part when all of its parts are so many passes ahead of the mean. */
+  private static final double LEAD_TO_FETCH = 0.5;
+
+  /** With this lead it waits for that part, because it would overfit those that it has. */
+  private static final double MAX_LEAD = 1.5;
+
+  /** A helper with this fraction of a part too little leaves the rest to the owner. */
+  private static final double SHORTFALL = 0.15;
+
+  /** More would commit a helper to parts before it is known how many helpers share them. */
+  private static final int MAX_PENDING = 2;
+
+  private final ItemParts parts;
+  private final int minParts;
+  private final long[] used;
+  private long usedInAll;
+  private final Map<String, List<Integer>> assigned = new HashMap<>();
+
+  /**
+   * What a helper has in memory.
+   *
+   * @param capacity the number of parts for which it has room
+   */
+  public record Holding(List<Integer> parts, int capacity) {
+    public static final Holding UNKNOWN = new Holding(List.of(), Integer.MAX_VALUE);
+  }
+
+  /**
+   * @param minParts the parts that a batch must draw from to be a fair sample
+   */
+  public PartSchedule(ItemParts parts, int minParts) {
+    this.parts = parts;
+    this.minParts = Math.min(minParts, parts.count());
+    this.used = new long[parts.count()];
+  }
+
+  public ItemParts parts() {
+    return parts;
+  }
+
+  /**
+   * Returns the parts that a helper should have, in the order in which it should fetch them.
+   *
+   * @param share its fraction of the run's work
+   */
+  public List<Integer> assign(String worker, Holding holding, double share) {
+    List<Integer> own = assigned.computeIfAbsent(worker, id -> new ArrayList<>());
+    long pending = own.stream().filter(part -> !holding.parts().contains(part)).count();
+    if (pending == 0 && !own.isEmpty() && lead(own) > LEAD_TO_FETCH) {
+      addLeastUsed(own, holding.capacity());
+    }
+    double fair = Math.min(holding.capacity(), Math.ceil(share * parts.count() - SHORTFALL));
+    for (int room = MAX_PENDING - (int) pending; room > 0; room--) {
+      boolean needed = own.size() < neededParts(holding);
+      if (needed || own.size() < fair) {
+        leastHeld(worker, own).filter(part -> needed || holders(part) == 0).ifPresent(own::add);
+      }
+    }
+    return List.copyOf(own);
+  }
+
+  /** The parts of a helper that has left go to the others. */
+  public void remove(String worker) {
+    assigned.remove(worker);
+  }
+
+  /** Takes a helper's next items, or none if it must wait for more parts. */
+  public List<PartSpan> take(String worker, Holding holding, int items) {
+    List<Integer> ready =
+        assigned.getOrDefault(worker, List.of()).stream()
+            .filter(holding.parts()::contains)
+            .toList();
+    boolean waits = ready.size() < Math.max(1, neededParts(holding) - 1) || lead(ready) > MAX_LEAD;
+    return waits ? List.of() : take(ready, items);
+  }
+
+  /** Takes the owner's next items. */
+  public List<PartSpan> take(int items) {
+    return take(IntStream.range(0, parts.count()).boxed().toList(), items);
+  }
+
+  private List<PartSpan> take(List<Integer> from, int items) {
+    PriorityQueue<Integer> leastUsed = new PriorityQueue<>(Comparator.comparing(this::passes));
+    leastUsed.addAll(from);
+    int maxOfPart = 2 * items / Math.min(minParts, from.size()) + 1;
+    Map<Integer, Integer> counts = new TreeMap<>();
+    for (int item = 0; item < items; item++) {
+      int part = leastUsed.remove();
+      used[part]++;
+      if (counts.merge(part, 1, Integer::sum) < maxOfPart) {
+        leastUsed.add(part);
+      }
+    }
+    usedInAll += items;
+    List<PartSpan> spans = new ArrayList<>();
+    counts.forEach((part, count) -> spans.add(new PartSpan(part, used[part] - count, count)));
+    return spans;
+  }
+
+  private int neededParts(Holding holding) {
+    return Math.min(minParts, holding.capacity());
+  }
+
+  /** A helper without room gives up its most used part. */
+  private void addLeastUsed(List<Integer> own, int capacity) {
+    Optional<Integer> next =
+        othersThan(own).min(Comparator.comparing(part -> passes(part) + holders(part)));
+    if (next.isPresent() && own.size() >= capacity) {
+      own.remove(Collections.max(own, Comparator.comparing(this::passes)));
+    }
+    next.ifPresent(own::add);
+  }
+
+  /** The hash gives a computer much the same parts in the next run, when it has cached them. */
+  private Optional<Integer> leastHeld(String worker, List<Integer> own) {
+    return othersThan(own)
+        .min(
+            Comparator.comparing(this::holders)
+                .thenComparing(part -> SeedMixer.mix(worker.hashCode(), part)));
+  }
+
+  private Stream<Integer> othersThan(List<Integer> own) {
+    return IntStream.range(0, parts.count()).boxed().filter(part -> !own.contains(part));
+  }
+
+  private long holders(int part) {
+    return assigned.values().stream().filter(own -> own.contains(part)).count();
+  }
+
+  /** Returns by how many passes the least used of these parts is ahead of the mean. */
+  private double lead(List<Integer> own) {
+    return own.stream().mapToDouble(this::passes).min().orElseThrow()
+        - (double) usedInAll / parts.items();
+  }
+
+  private double passes(int part) {
+    return (double) used[part] / parts.sizeOf(part);
+  }
+}

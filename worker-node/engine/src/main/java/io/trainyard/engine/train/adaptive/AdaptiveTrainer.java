@@ -1,0 +1,230 @@
+package io.trainyard.engine.train.adaptive;
+
+import io.trainyard.data.item.ItemSelector;
+import io.trainyard.data.item.parts.ItemParts;
+import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.model.Network;
+import io.trainyard.engine.model.NetworkState;
+import io.trainyard.engine.train.PhaseTimer;
+import io.trainyard.engine.train.ProgressTracker;
+import io.trainyard.engine.train.TrainingJob;
+import io.trainyard.engine.train.TrainingPhase;
+import io.trainyard.engine.train.parallel.BatchMetrics;
+import io.trainyard.engine.train.parallel.BatchTrainer;
+import io.trainyard.engine.train.parallel.Round;
+import io.trainyard.engine.train.parallel.ShardMetrics;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The owner's part in asynchronous local SGD: it trains tasks as any helper does, and serves the
+ * helpers between its steps. After each round, its network holds the shared parameters, so
+ * validation, checkpoints and steering work as on one computer. Not thread-safe.
+ */
+public final class AdaptiveTrainer implements AutoCloseable {
+  /** One task in so many has whole batches, whose time shows how fast the owner would be alone. */
+  private static final int TASKS_PER_PROBE = 12;
+
+  private final TrainingJob job;
+  private final Network network;
+  private final ProgressTracker tracker;
+  private final BatchTrainer batchTrainer;
+  private final AdaptiveHelpers helpers;
+  private final PhaseTimer timer;
+  private final LongSupplier ticker;
+  private final ParameterServer server;
+  private final int batchSize;
+  private @Nullable TaskTrainer taskTrainer;
+  private @Nullable FloatArray taskStart;
+  private int helperCount;
+  private long tasks;
+  private long servingNanos;
+
+  /** The owner's next whole batch. A streamed dataset is read in order, whatever helpers do. */
+  private long ownIteration;
+
+  public AdaptiveTrainer(
+      TrainingJob job,
+      Network network,
+      ProgressTracker tracker,
+      BatchTrainer batchTrainer,
+      AdaptiveHelpers helpers,
+      PhaseTimer timer,
+      LongSupplier ticker) {
+    this.job = job;
+    this.network = network;
+    this.tracker = tracker;
+    this.batchTrainer = batchTrainer;
+    this.helpers = helpers;
+    this.timer = timer;
+    this.ticker = ticker;
+    this.batchSize = (int) Math.min(job.hyperparameters().batchSize(), job.training().items());
+    this.server = new ParameterServer(network, this::rateAfterItems);
+  }
+
+  private double rateAfterItems(double items) {
+    long last = job.iterationsPerEpoch() * tracker.hyperparameters().epochs() - 1;
+    return tracker.learningRateAt(Math.min(last, tracker.position() + (long) (items / batchSize)));
+  }
+
+  /** Serves the helpers, and returns whether the next round is shared with them. */
+  public boolean isShared() {
+    if (!server.isInUse() || tracker.epoch().iterations() == 0) {
+      ownIteration = tracker.epoch().iterations();
+    }
+    // The first batch may initialise the network from the data.
+    if (tracker.iteration() > job.startProgress().iteration()) {
+      serve();
+    }
+    if (helperCount == 0 && server.trained().items() < batchSize && server.isInUse()) {
+      network.restoreParameters(server.parameters());
+      close();
+    }
+    return server.isInUse();
+  }
+
+  public boolean isInUse() {
+    return server.isInUse();
+  }
+
+  public int workerCount() {
+    return 1 + helperCount;
+  }
+
+  /** Serves the helpers while the owner validates. They may be up to an epoch ahead. */
+  public void serveDuringValidation() {
+    if (server.isInUse() && server.trained().items() < job.training().items()) {
+      helperCount = helpers.serve(server);
+    }
+  }
+
+  /**
+   * Trains until at least one batch is complete, and returns up to {@code maxBatches} of them.
+   *
+   * @return empty if stopped
+   */
+  public Optional<List<BatchMetrics>> train(long maxBatches, BooleanSupplier stopped)
+      throws IOException {
+    long iteration = network.iteration();
+    double rate = network.learningRate();
+    List<BatchMetrics> batches = new ArrayList<>();
+    takeBatches(batches, maxBatches);
+    while (batches.isEmpty() && trainTask(stopped)) {
+      takeBatches(batches, maxBatches);
+    }
+    network.setLearningRate(rate);
+    int counted = Math.toIntExact(iteration + batches.size());
+    network.restore(
+        new NetworkState(server.parameters(), FloatArray.zeros(0), counted, tracker.epochsDone()));
+    return batches.isEmpty() ? Optional.empty() : Optional.of(batches);
+  }
+
+  private void takeBatches(List<BatchMetrics> batches, long maxBatches) {
+    long left = job.training().items() - tracker.epoch().items();
+    while (batches.size() < maxBatches && server.trained().items() >= Math.min(batchSize, left)) {
+      batches.add(server.trained().take((int) Math.min(batchSize, left)));
+      left -= batchSize;
+    }
+  }
+
+  private boolean trainTask(BooleanSupplier stopped) throws IOException {
+    FloatArray start = startTask();
+    Pace.TaskSize size = helpers.ownTaskSize();
+    boolean whole = tasks++ % TASKS_PER_PROBE == 0 || batchTrainer.measuresNextStep();
+    int batches = Math.max(1, Math.round((float) size.items() / batchSize));
+    double busyBefore = batchTrainer.busySeconds();
+    servingNanos = 0;
+    BooleanSupplier betweenSteps =
+        () -> {
+          serve();
+          return stopped.getAsBoolean();
+        };
+    boolean selects = !whole && job.training() instanceof ItemSelector;
+    Optional<ShardMetrics> metrics =
+        selects
+            ? taskTrainer()
+                .train(server.newTask(helpers.ownItems(size.items()), size, 0), betweenSteps)
+            : trainWholeBatches(size, batches, betweenSteps);
+    if (metrics.isPresent()) {
+      int items = selects ? size.items() : batches * batchSize;
+      long busyNanos = nanosSince(busyBefore) - servingNanos;
+      merge(start, new Pace.Report(items, busyNanos, servingNanos), metrics.get());
+    }
+    return metrics.isPresent();
+  }
+
+  private FloatArray startTask() {
+    network.restoreParameters(server.parameters());
+    if (taskStart == null) {
+      taskStart = network.copyParameters();
+    }
+    taskStart.set(server.parameters());
+    return taskStart;
+  }
+
+  private void merge(FloatArray start, Pace.Report report, ShardMetrics metrics) {
+    double norm = start.distanceTo(network.liveState().parameters());
+    double weight =
+        helpers.ownTaskDone(new AdaptiveHelpers.OwnResult(report, metrics.meanLoss(), norm));
+    server.mergeOwn(start, weight, report.items(), metrics);
+  }
+
+  private TaskTrainer taskTrainer() throws IOException {
+    if (taskTrainer == null) {
+      ItemParts parts = new ItemParts(job.training().items(), job.training().partSize());
+      taskTrainer = new TaskTrainer(network, (ItemSelector) job.training(), parts, timer);
+    }
+    return taskTrainer;
+  }
+
+  /** These come from the epoch's own order, as on one computer. */
+  private Optional<ShardMetrics> trainWholeBatches(
+      Pace.TaskSize size, int batches, BooleanSupplier stopped) throws IOException {
+    List<Double> rates =
+        server.learningRates(
+            new Pace.TaskSize(size.items(), batches, size.rateFactor(), size.roundItems()), 0);
+    ShardMetrics metrics = ShardMetrics.ofLosses(new double[batches]);
+    for (int i = 0; i < batches; i++) {
+      if (i > 0 && stopped.getAsBoolean()) {
+        return Optional.empty();
+      }
+      long first = ownIteration++ % (job.training().items() / batchSize);
+      Round batch = new Round(tracker.epochsDone() + 1, first, 1, List.of(rates.get(i)));
+      double busyBefore = batchTrainer.busySeconds();
+      ShardMetrics trained = batchTrainer.train(batch, 0, () -> false).orElseThrow();
+      helpers.wholeBatchTrained(nanosSince(busyBefore), /* shared= */ true);
+      metrics = metrics.with(i, trained.losses()[0], trained.scoreAt(0));
+    }
+    return Optional.of(metrics);
+  }
+
+  private void serve() {
+    long started = ticker.getAsLong();
+    helperCount = helpers.serve(server);
+    if (server.isInUse()) {
+      long nanos = ticker.getAsLong() - started;
+      servingNanos += nanos;
+      timer.add(TrainingPhase.TRAIN, nanos);
+    }
+  }
+
+  private long nanosSince(double busySeconds) {
+    return Math.round((batchTrainer.busySeconds() - busySeconds) * 1e9);
+  }
+
+  /** Frees the shared parameters. The next shared round copies them from the network again. */
+  @Override
+  public void close() {
+    server.release();
+    helperCount = 0;
+    if (taskStart != null) {
+      taskStart.release();
+      taskStart = null;
+    }
+  }
+}

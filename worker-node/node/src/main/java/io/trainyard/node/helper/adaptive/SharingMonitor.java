@@ -1,0 +1,114 @@
+package io.trainyard.node.helper.adaptive;
+
+import io.trainyard.contract.run.Bottleneck;
+import io.trainyard.contract.run.RunWorkers;
+import io.trainyard.contract.run.WorkerSpeed;
+import io.trainyard.engine.train.adaptive.Pace;
+import io.trainyard.node.helper.ledger.WorkLedger;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the user how fast each worker is and what limits the run, and finds a link that is shared
+ * by too many. Not thread-safe.
+ */
+final class SharingMonitor {
+  private static final long REPORT_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** Helpers that lose less of their time are not limited by anything but their processors. */
+  private static final double NOTABLE_LOSS = 0.15;
+
+  /** If they lose this much, fewer of them are as fast, and give a better model. */
+  private static final double CROWDED_LOSS = 0.45;
+
+  private static final long CROWDED_NANOS = Duration.ofSeconds(4).toNanos();
+
+  private final Pace pace;
+  private final WorkLedger ledger;
+  private final Consumer<RunWorkers> listener;
+  private final Set<String> fetching = new HashSet<>();
+  private long reportedAt;
+  private int reportedCount = 1;
+  private long uncrowdedAt;
+
+  SharingMonitor(Pace pace, WorkLedger ledger, Consumer<RunWorkers> listener, long now) {
+    this.pace = pace;
+    this.ledger = ledger;
+    this.listener = listener;
+    this.reportedAt = now - REPORT_INTERVAL_NANOS;
+    this.uncrowdedAt = now;
+  }
+
+  void setFetching(String worker, boolean isFetching) {
+    var unused = isFetching ? fetching.add(worker) : fetching.remove(worker);
+  }
+
+  boolean isFetching(String worker) {
+    return fetching.contains(worker);
+  }
+
+  /** Returns whether the link could carry more without delaying the training. */
+  boolean isLinkFree() {
+    return fetching.isEmpty() && !pace.isAtLongestRounds();
+  }
+
+  void reportIfDue(List<RecruitedHelper> all, long now) {
+    if (now - reportedAt < REPORT_INTERVAL_NANOS) {
+      return;
+    }
+    List<String> measured = measured(all);
+    if (!measured.isEmpty() || reportedCount > 1) {
+      reportedAt = now;
+      reportedCount = 1 + measured.size();
+      List<WorkerSpeed> speeds =
+          Stream.concat(Stream.of(ledger.owner()), measured.stream())
+              .sorted()
+              .map(worker -> new WorkerSpeed(worker, pace.itemsPerSecondOf(worker)))
+              .toList();
+      listener.accept(
+          new RunWorkers(reportedCount, pace.lossOf(ledger.owner()), speeds, bottleneck(all)));
+    }
+  }
+
+  private @Nullable Bottleneck bottleneck(List<RecruitedHelper> all) {
+    boolean waiting = meanLoss(measured(all)) > NOTABLE_LOSS;
+    if (!fetching.isEmpty() && (waiting || all.stream().anyMatch(each -> each.openTasks() == 0))) {
+      return Bottleneck.data();
+    }
+    if (waiting && isOwnerOverloaded()) {
+      return Bottleneck.slowComputer(ledger.computerOf(ledger.owner()));
+    }
+    return waiting ? Bottleneck.link() : null;
+  }
+
+  boolean isOwnerOverloaded() {
+    return pace.lossOf(ledger.owner()) > 0.5;
+  }
+
+  /** Returns the helper that waits most, if all have long waited much of their time. */
+  Optional<String> oneTooMany(List<RecruitedHelper> all, long now) {
+    List<String> measured = measured(all);
+    if (measured.size() < 2 || !fetching.isEmpty() || meanLoss(measured) < CROWDED_LOSS) {
+      uncrowdedAt = now;
+    } else if (now - uncrowdedAt > CROWDED_NANOS) {
+      uncrowdedAt = now;
+      return measured.stream().max(Comparator.comparingDouble(pace::lossOf));
+    }
+    return Optional.empty();
+  }
+
+  private List<String> measured(List<RecruitedHelper> all) {
+    return all.stream().map(RecruitedHelper::worker).filter(id -> pace.shareOf(id) > 0).toList();
+  }
+
+  private double meanLoss(List<String> workers) {
+    return workers.stream().mapToDouble(pace::lossOf).average().orElse(0);
+  }
+}
