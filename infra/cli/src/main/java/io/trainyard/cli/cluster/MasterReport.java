@@ -8,6 +8,7 @@ import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.facts.ComputerSentences;
 import io.trainyard.contract.internal.text.EventText;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.RunProgress;
@@ -17,6 +18,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,18 +80,38 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
         .orElse(service.state().name());
   }
 
-  /** A line for each worker that trains or helps. */
+  /** Says which workers train and help with each run, and what holds the run back. */
   List<String> activities() {
-    return cluster.workers().stream().filter(WorkerView::isUp).flatMap(this::activity).toList();
+    Map<String, List<String>> helpers = new LinkedHashMap<>();
+    List<String> lines = new ArrayList<>();
+    for (WorkerView worker : cluster.workers().stream().filter(WorkerView::isUp).toList()) {
+      RunProgress own = worker.run();
+      String helped = worker.helpedRunId();
+      if (own != null && runNames.containsKey(own.runId())) {
+        lines.add("  " + worker.workerId() + " is training " + name(own.runId()));
+        Stream.concat(
+                ComputerSentences.PLAIN.limit(own).stream(),
+                ComputerSentences.PLAIN.unused(own.computers()).stream())
+            .forEach(sentence -> lines.add("    " + Words.safe(sentence)));
+      } else if (own == null && helped != null && runNames.containsKey(helped)) {
+        helpers.computeIfAbsent(helped, id -> new ArrayList<>()).add(worker.workerId());
+      }
+    }
+    helpers.forEach(
+        (id, workers) ->
+            lines.addAll(about(workers, " helps with " + name(id), " help with " + name(id))));
+    return lines;
   }
 
-  private Stream<String> activity(WorkerView worker) {
-    RunProgress own = worker.run();
-    String verb = own == null ? " helps with " : " is training ";
-    return Stream.ofNullable(own == null ? worker.helpedRunId() : own.runId())
-        .filter(runNames::containsKey)
-        .map(
-            id -> "  " + worker.workerId() + verb + Words.printable(runNames.getOrDefault(id, id)));
+  private String name(String runId) {
+    return Words.printable(runNames.getOrDefault(runId, runId));
+  }
+
+  /** Returns a line for each of a few workers, or one line for many. */
+  private static List<String> about(List<String> workers, String ofOne, String ofMany) {
+    return workers.size() <= ComputerSentences.FEW
+        ? workers.stream().map(worker -> "  " + worker + ofOne).toList()
+        : List.of("  " + ComputerSentences.PLAIN.names(workers) + ofMany);
   }
 
   /** The unhealthy dependencies; empty if the cluster is UP. */
@@ -107,9 +129,11 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
   /** Returns empty if the cluster is up. */
   List<String> problems() {
     List<String> lines = new ArrayList<>(describe(cluster.overallState(), cluster.problems()));
-    cluster
-        .lostWorkers()
-        .forEach(worker -> lines.add("  " + worker + ": It is not responding, and gets no runs."));
+    lines.addAll(
+        about(
+            cluster.lostWorkers(),
+            ": It is not responding, and gets no runs.",
+            ": They are not responding, and get no runs."));
     return lines;
   }
 }

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param findings what holds the model back; omitted if nothing does
  * @param improvement only after {@code clone --dataset}
  * @param effect the comparison with the run that this one comes from; omitted without one
+ * @param estimatedSpeedUp as in the result; omitted if no other computer has helped
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonPropertyOrder({
@@ -59,7 +60,8 @@ record FinishedRunJson(
     @Nullable NumberErrors testErrors,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Finding> findings,
     @Nullable Improvement improvement,
-    RunChanges.@Nullable Effect effect) {
+    RunChanges.@Nullable Effect effect,
+    @Nullable Double estimatedSpeedUp) {
 
   static FinishedRunJson of(
       RunView run, @Nullable Improvement improvement, RunChanges.@Nullable Effect effect) {
@@ -81,7 +83,8 @@ record FinishedRunJson(
         errors == null ? null : errors.withoutPoints(),
         result == null ? List.of() : result.findings(),
         improvement,
-        effect);
+        effect,
+        result == null ? null : result.estimatedSpeedUp());
   }
 
   private static RunError errorOf(RunView run) {

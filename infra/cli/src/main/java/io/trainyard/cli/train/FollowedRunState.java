@@ -3,7 +3,10 @@ package io.trainyard.cli.train;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.client.stream.RunChange;
 import io.trainyard.client.stream.StreamEvent;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.facts.ComputerSentences;
 import io.trainyard.contract.internal.text.NumberFormats;
+import io.trainyard.contract.run.Bottleneck;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
@@ -85,11 +88,18 @@ record FollowedRunState(
 
   /** Is short enough for a progress line: {@code 7,100 + 6,900, 6 % exchanging}. */
   private static String brief(RunWorkers workers) {
+    String exchanging = NumberFormats.ENGLISH.percent(workers.exchangeShare()) + " exchanging";
+    Bottleneck limit = workers.limit();
+    if (limit != null) {
+      return "limited by " + Words.safe(ComputerSentences.PLAIN.cause(limit));
+    } else if (workers.speeds().size() > ComputerSentences.FEW) {
+      return exchanging;
+    }
     String speeds =
         workers.speeds().stream()
             .map(speed -> QuantityFormat.count(Math.round(speed.imagesPerSecond())))
             .collect(Collectors.joining(" + "));
-    return speeds + ", " + NumberFormats.ENGLISH.percent(workers.exchangeShare()) + " exchanging";
+    return speeds + ", " + exchanging;
   }
 
   /** Remaining training time at the current speed; empty while the speed is unknown. */

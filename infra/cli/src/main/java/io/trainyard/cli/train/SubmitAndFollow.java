@@ -11,6 +11,7 @@ import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Improvement;
@@ -83,6 +84,10 @@ final class SubmitAndFollow {
       if (isBeforeTraining()) {
         view.polled(run);
       }
+    }
+
+    synchronized void polledComputers(RunProgress progress) {
+      view.polledComputers(progress);
     }
   }
 
@@ -171,6 +176,9 @@ final class SubmitAndFollow {
           Optional<String> failure = context.cluster().workerFailure();
           failure.ifPresent(context.terminal()::notice);
           warned = failure.isPresent();
+        }
+        if (!options.json() && tick % TICKS_PER_WORKER_CHECK == 0 && !progress.isBeforeTraining()) {
+          poll(client, run.runId()).map(RunView::progress).ifPresent(progress::polledComputers);
         }
         progress.tick();
         ended = follower.awaitEnd(TICK);

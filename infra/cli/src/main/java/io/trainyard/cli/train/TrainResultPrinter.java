@@ -6,8 +6,8 @@ import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.facts.ComputerSentences;
 import io.trainyard.contract.internal.facts.TrainingSentences;
-import io.trainyard.contract.internal.facts.WorkerSentences;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
@@ -15,6 +15,7 @@ import io.trainyard.contract.run.RunView;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Prints the last lines of {@code trainyard train}.
@@ -50,9 +51,10 @@ record TrainResultPrinter(
       sentence("The run " + text.epochs() + ".");
     }
     labelled("Time:  " + text.time());
-    result
-        .computers()
-        .forEach(work -> labelled("       " + Words.safe(WorkerSentences.PLAIN.of(work))));
+    Stream.concat(
+            ComputerSentences.PLAIN.speedUp(result).stream(),
+            ComputerSentences.PLAIN.work(result.computers()).stream())
+        .forEach(sentence -> labelled("       " + Words.safe(sentence)));
     labelled("Model: " + result.modelId());
     labelled("       " + text.modelSize() + "; `trainyard model download last` saves it as a file");
     labelled("More:  `trainyard report last` saves the charts and the worst mistakes");

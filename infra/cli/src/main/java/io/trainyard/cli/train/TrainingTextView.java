@@ -15,14 +15,17 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.facts.ComputerSentences;
 import io.trainyard.contract.internal.facts.RunFacts;
 import io.trainyard.contract.internal.facts.WorkerSentences;
 import io.trainyard.contract.internal.text.ImprovementSentences;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.contract.run.ComputerWork;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.PlainRunReasons;
+import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
@@ -32,6 +35,8 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +56,8 @@ final class TrainingTextView implements TrainingView {
   private final TrainResultPrinter summary;
   private final LiveFindings findings;
   private final Function<RunView, String> datasetName;
+  private final Set<String> said = new HashSet<>();
+  private String lastLimit = "";
   private boolean lost;
   private boolean polled;
   private @Nullable RunState shown;
@@ -110,6 +117,19 @@ final class TrainingTextView implements TrainingView {
     } else if (run.state() == RunState.QUEUED && shown == RunState.QUEUED) {
       state(RunState.QUEUED, reasonOf(run), attempt);
     }
+  }
+
+  /** Says each thing once, and a limit only if it lasts, because it can change every second. */
+  @Override
+  public void polledComputers(RunProgress now) {
+    Optional<String> limit = ComputerSentences.PLAIN.limit(now);
+    limit.filter(lastLimit::equals).filter(said::add).map(Words::safe).ifPresent(this::line);
+    lastLimit = limit.orElse("");
+    List<ComputerWork> newlyUnused =
+        now.computers().stream()
+            .filter(work -> work.released() != null && said.add(work.computer() + work.released()))
+            .toList();
+    ComputerSentences.PLAIN.unused(newlyUnused).forEach(why -> line(Words.safe(why)));
   }
 
   /** Leaves out what changes within a moment, or what a progress bar shows. */

@@ -1,6 +1,7 @@
 package io.trainyard.cli.train;
 
 import io.trainyard.client.stream.StreamEvent;
+import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.RunChanges;
@@ -18,6 +19,9 @@ interface TrainingView {
 
   /** Is called regularly for a run with an encoder until its first iteration, as no events come. */
   void polled(RunView run);
+
+  /** Is called every few seconds during the training, for what no event says of its computers. */
+  default void polledComputers(RunProgress progress) {}
 
   void finished(RunView run, @Nullable Improvement improvement, RunChanges.@Nullable Effect effect);
 }

@@ -1,17 +1,20 @@
 package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one computer has done in the last attempt of a run.
+ * What one computer has done in the current or the last attempt of a run.
  *
  * @param share of the work that could be divided, 0 to 1
  * @param savedSeconds about how much longer the run would have taken without it; null for the run's
  *     own computer, and for rounds with a fixed number of workers
  * @param linkMegabits per second, as the messages of rounds went, latency included
- * @param released why it no longer helped at the end: {@code SLOW_LINK}, {@code NO_GAIN} or {@code
- *     UNRELIABLE}; from 0.7.0 on also {@code ENOUGH_COMPUTERS} or {@code SHORT_RUN}
+ * @param released why it does not help now, or did not at the end: {@code SLOW_LINK}, {@code
+ *     NO_GAIN} or {@code UNRELIABLE}; from 0.7.0 on also {@code ENOUGH_COMPUTERS} or {@code
+ *     SHORT_RUN}
  * @param failure why it counts as {@code UNRELIABLE}: {@code LATE}, {@code INCOMPLETE}, {@code
  *     NOT_FINITE}, {@code HIGH_LOSS} or {@code LARGE_CHANGE}; null before 0.6.0
  */
@@ -31,5 +34,12 @@ public record ComputerWork(
       @Nullable Double linkMegabits,
       @Nullable String released) {
     this(computer, share, savedSeconds, linkMegabits, released, null);
+  }
+
+  /** Returns the seconds that these computers have saved together; negative if they lost time. */
+  public static double savedBy(List<ComputerWork> computers) {
+    return computers.stream()
+        .mapToDouble(work -> Objects.requireNonNullElse(work.savedSeconds(), 0.0))
+        .sum();
   }
 }

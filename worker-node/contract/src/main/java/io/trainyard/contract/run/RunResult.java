@@ -1,6 +1,7 @@
 package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
@@ -259,6 +260,20 @@ public record RunResult(
   /** Returns whether the model is not the last network, from which a run can continue, too. */
   public boolean hasOtherLastNetwork() {
     return bestEpoch != null && bestEpoch < epochs;
+  }
+
+  /**
+   * Estimates how many times as fast the last attempt was as its own computer alone, which would
+   * also have needed the time that the others saved. Null if no saving was measured.
+   */
+  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+  public @Nullable Double estimatedSpeedUp() {
+    if (seconds.total() <= 0
+        || computers.stream().noneMatch(work -> work.savedSeconds() != null && work.share() > 0)) {
+      return null;
+    }
+    return Math.round(100 * Math.max(0, 1 + ComputerWork.savedBy(computers) / seconds.total()))
+        / 100.0;
   }
 
   /** Returns whether the worker could not grow the trees that the settings ask for. */

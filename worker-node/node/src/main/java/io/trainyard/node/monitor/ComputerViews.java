@@ -62,7 +62,7 @@ record ComputerViews(Optional<Computer> own, List<WorkerView> workers, RunRegist
         hasMaster,
         lost ? "LOST" : run.isPresent() ? busy : "IDLE",
         run.orElse(null),
-        lost || run.isPresent() ? null : idleReason(),
+        lost || run.isPresent() ? null : idleReason(computer.name()),
         computer.cores(),
         computer.threads(),
         computer.memoryBytes(),
@@ -80,13 +80,22 @@ record ComputerViews(Optional<Computer> own, List<WorkerView> workers, RunRegist
     return runs.filter(registry.dispatched()::contains).findFirst();
   }
 
-  private String idleReason() {
+  /** The reason that the owner of a run gives is the most exact one. */
+  private String idleReason(String computer) {
     if (registry.dispatched().isEmpty()) {
       return "NO_RUN";
+    } else if (registry.dispatchedRuns().allMatch(run -> run.spec().workers() != null)) {
+      return "ENOUGH_WORKERS";
     }
-    return registry.dispatchedRuns().allMatch(run -> run.spec().workers() != null)
-        ? "ENOUGH_WORKERS"
-        : "NO_GAIN";
+    return workers.stream()
+        .filter(WorkerView::isUp)
+        .flatMap(worker -> Stream.ofNullable(worker.run()))
+        .filter(run -> registry.dispatched().contains(run.runId()))
+        .flatMap(run -> run.computers().stream())
+        .filter(work -> work.computer().equals(computer))
+        .flatMap(work -> Stream.ofNullable(work.released()))
+        .findFirst()
+        .orElse("NO_GAIN");
   }
 
   private static @Nullable Double link(List<WorkerView> workers) {

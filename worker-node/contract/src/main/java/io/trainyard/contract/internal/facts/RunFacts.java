@@ -148,12 +148,15 @@ public record RunFacts(
 
   private List<Fact> ofWorkers() {
     WorkerSentences workers = new WorkerSentences(sentences, lostWorkers);
+    ComputerSentences computers = new ComputerSentences(sentences);
     RunProgress progress = run.state().isTerminal() ? null : run.progress();
     return present(
         fact("worker", run.worker()),
         fact("workers", workers.of(run)),
         fact("threads", progress == null ? null : progress.threads(), String::valueOf),
-        fact("computers", run.result(), result -> lines(result.computers(), workers::of)));
+        fact("computers", String.join("\n", computers.work(ComputerSentences.computersOf(run)))),
+        fact("limit", computers.limit(progress).orElse(null)),
+        fact("speedUp", computers.speedUp(run.result()).orElse(null)));
   }
 
   /** Words the value of a hyperparameter: "0.001", "64, 32" or "on". */

@@ -1,9 +1,7 @@
 package io.trainyard.contract.internal.facts;
 
 import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.internal.text.ComputerWorkText;
 import io.trainyard.contract.internal.text.Sentences;
-import io.trainyard.contract.run.ComputerWork;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
@@ -11,6 +9,7 @@ import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.contract.run.WorkerSpeed;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record WorkerSentences(Sentences sentences, List<String> lostWorkers) {
   public static final WorkerSentences PLAIN = new WorkerSentences(Sentences.PLAIN, List.of());
+
+  private static final int MAX_CHANGES = 5;
 
   /** Adds why it is only one if more were requested. Returns null if the number is not known. */
   @Nullable String of(RunView run) {
@@ -38,11 +39,22 @@ public record WorkerSentences(Sentences sentences, List<String> lostWorkers) {
     RunResult result = run.result();
     RunProgress progress = run.progress();
     if (result != null && result.workers() != null) {
-      return result.workers().stream().map(this::change).collect(Collectors.joining(", "));
+      return changes(result.workers());
     } else if (progress != null && progress.workers() != null && !run.state().isTerminal()) {
       return of(progress.workers(), run.hyperparameters().folds());
     }
     return Objects.toString(run.workers(), null);
+  }
+
+  /** The computers of a room join one by one, which would make a long list. */
+  private String changes(List<WorkerCountChange> changes) {
+    if (changes.size() <= MAX_CHANGES) {
+      return changes.stream().map(this::change).collect(Collectors.joining(", "));
+    }
+    return sentences.get(
+        "fact.workers.varied",
+        changes.stream().mapToInt(WorkerCountChange::workers).max().orElseThrow(),
+        changes.get(changes.size() - 1).workers());
   }
 
   private String change(WorkerCountChange change) {
@@ -54,14 +66,7 @@ public record WorkerSentences(Sentences sentences, List<String> lostWorkers) {
   /** Returns their number, such as "2" or "1 of 2", their speeds, and the time for exchanging. */
   public String of(RunWorkers workers, int folds) {
     int present = presentCount(workers);
-    String speeds =
-        present(workers)
-            .map(
-                speed ->
-                    speed.worker()
-                        + " "
-                        + sentences.get("fact.speed", Math.round(speed.imagesPerSecond())))
-            .collect(Collectors.joining(", "));
+    String speeds = speeds(present(workers).toList());
     String count =
         present < workers.count()
             ? sentences.get("fact.workers.some", present, workers.count())
@@ -73,6 +78,23 @@ public record WorkerSentences(Sentences sentences, List<String> lostWorkers) {
         folds);
   }
 
+  private String speeds(List<WorkerSpeed> speeds) {
+    if (speeds.size() > ComputerSentences.FEW) {
+      LongSummaryStatistics range =
+          speeds.stream()
+              .mapToLong(speed -> Math.round(speed.imagesPerSecond()))
+              .summaryStatistics();
+      return sentences.get("fact.workers.speeds", range.getMin(), range.getMax());
+    }
+    return speeds.stream()
+        .map(
+            speed ->
+                speed.worker()
+                    + " "
+                    + sentences.get("fact.speed", Math.round(speed.imagesPerSecond())))
+        .collect(Collectors.joining(", "));
+  }
+
   /** Counts the workers that contribute now, which is at least the run's own. */
   public int presentCount(RunWorkers workers) {
     return (int) Math.max(1, present(workers).count());
@@ -80,10 +102,5 @@ public record WorkerSentences(Sentences sentences, List<String> lostWorkers) {
 
   private Stream<WorkerSpeed> present(RunWorkers workers) {
     return workers.speeds().stream().filter(speed -> !lostWorkers.contains(speed.worker()));
-  }
-
-  /** Returns, for example, "laptop did 46 % of the work." */
-  public String of(ComputerWork work) {
-    return work.computer() + " " + new ComputerWorkText(sentences).of(work) + ".";
   }
 }

@@ -2,6 +2,7 @@ package io.trainyard.node.http.openapi;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -9,6 +10,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -77,6 +79,13 @@ final class JsonSchemas {
       properties.set(component.getName(), nullable && !nullsLeftOut ? orNull(property) : property);
       if (!nullable && !isLeftOutIfEmpty(component)) {
         required.add(component.getName());
+      }
+    }
+    for (Method derived : type.getDeclaredMethods()) {
+      JsonProperty json = derived.getAnnotation(JsonProperty.class);
+      if (json != null && json.access() == JsonProperty.Access.READ_ONLY) {
+        properties.set(
+            derived.getName(), of(derived.getAnnotatedReturnType()).put("readOnly", true));
       }
     }
     if (!required.isEmpty()) {

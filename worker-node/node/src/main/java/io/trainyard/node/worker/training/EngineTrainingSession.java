@@ -69,6 +69,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
             resources.clock(),
             System::nanoTime);
     this.ledger = new WorkLedger(resources.workerId(), resources.computers()::of, reporter::info);
+    reporter.showComputers(ledger::computers);
   }
 
   @Override

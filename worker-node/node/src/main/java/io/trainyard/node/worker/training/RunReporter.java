@@ -1,6 +1,7 @@
 package io.trainyard.node.worker.training;
 
 import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.contract.run.ComputerWork;
 import io.trainyard.contract.run.EncodingProgress;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunWorkers;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +55,9 @@ final class RunReporter {
   private volatile RunProgress progress;
   private volatile @Nullable Score score;
 
+  private Supplier<List<ComputerWork>> computerSource = List::of;
+  private volatile List<ComputerWork> computers = List.of();
+
   RunReporter(
       AttemptSpec attemptSpec,
       String workerId,
@@ -79,7 +84,12 @@ final class RunReporter {
   }
 
   RunProgress progress() {
-    return progress.withThreads(ComputeThreads.shared().allowed());
+    return progress.withThreads(ComputeThreads.shared().allowed()).withComputers(computers);
+  }
+
+  /** Shows in the progress what each computer has done. Only the training thread asks for it. */
+  void showComputers(Supplier<List<ComputerWork>> source) {
+    computerSource = source;
   }
 
   /** Returns the validation score of the last epoch, or null before the first validation. */
@@ -125,6 +135,7 @@ final class RunReporter {
       long totalIterations,
       @Nullable Double loss,
       @Nullable Double imagesPerSecond) {
+    computers = computerSource.get();
     progress =
         new RunProgress(
             attemptSpec.runId(),
@@ -146,8 +157,9 @@ final class RunReporter {
 
   /** Records the throughput of each worker, for the next progress and the next metric. */
   void workersMeasured(RunWorkers measured) {
-    workers = measured.count() == 1 ? null : measured;
-    unsentWorkers = workers;
+    // While the first helpers wait for their data, the owner is still alone.
+    workers = measured.count() == 1 && measured.limit() == null ? null : measured;
+    unsentWorkers = measured.count() == 1 ? null : measured;
   }
 
   /**
@@ -189,7 +201,7 @@ final class RunReporter {
             report.loss(),
             report.itemsPerSecond(),
             lastPointTime,
-            measured == null ? null : measured.count(),
+            measured == null || measured.count() == 1 ? null : measured.count(),
             rounded(Score.accuracyOf(report.score())),
             load.measure(nanoTime.getAsLong()),
             unsentWorkers,
