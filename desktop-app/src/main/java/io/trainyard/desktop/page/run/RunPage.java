@@ -44,6 +44,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -120,7 +121,10 @@ public final class RunPage extends Page {
     VBox training =
         new VBox(preparation, figures, failure, queued, items, charts, timeline, chartNote);
     training.getStyleClass().add("run-column");
-    this.views = new RunViews(context, training, details.card(), files, network);
+    // A small window has no room for both the charts and the lanes of many computers.
+    ScrollPane scrolled = Nodes.scrolling(training);
+    scrolled.setFitToHeight(true);
+    this.views = new RunViews(context, scrolled, details.card(), files, network);
     build();
     buildActions();
     bind();

@@ -3,7 +3,8 @@ package io.trainyard.desktop.page.run;
 import io.trainyard.contract.cluster.ClusterEvent;
 import io.trainyard.contract.cluster.LoadHistory;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.text.ComputerWorkText;
+import io.trainyard.contract.internal.facts.ComputerSentences;
+import io.trainyard.contract.run.ComputerWork;
 import io.trainyard.contract.run.RunTimeline;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.chart.TimeMarks;
@@ -20,8 +21,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -30,20 +29,28 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Rectangle;
+import javafx.scene.text.Text;
 import org.slf4j.LoggerFactory;
 
 /** A lane for each computer of a run; hidden while there is only one. */
 final class TimelineCard extends VBox {
   private static final Duration INTERVAL = Duration.ofSeconds(2);
-  private static final double NAME_WIDTH = 110;
+  private static final double MAX_NAME_WIDTH = 110;
+  private static final double SHARE_WIDTH = 44;
   private static final double TIMES_HEIGHT = 18;
+
+  /** More lanes stand in further columns, so that the charts above keep their room. */
+  private static final int LANES_IN_COLUMN = 10;
 
   private final PageContext context;
   private final Translations texts;
-  private final TimeMarks marks;
-  private final VBox lanes = new VBox(4);
+  private final HBox columns = new HBox(20);
   private final Label note = LabelFactory.of("", "card-note");
+  private final Label details = LabelFactory.optional("caption");
+  private final ComputerSentences words;
   private final Selection selection = new Selection();
+  private List<ComputerWork> computers = List.of();
+  private double nameWidth;
   private String runId = "";
   private Instant asked = Instant.EPOCH;
   private boolean complete;
@@ -53,6 +60,7 @@ final class TimelineCard extends VBox {
   TimelineCard(PageContext context) {
     this.context = context;
     this.texts = context.texts();
+    this.words = new ComputerSentences(texts.sentences());
     HBox head =
         LabelFactory.line(
             12,
@@ -60,10 +68,7 @@ final class TimelineCard extends VBox {
             note,
             LabelFactory.spacer());
     TimelineLane.KINDS.forEach(kind -> head.getChildren().add(legend(kind)));
-    marks = new TimeMarks(texts);
-    // The head of a mark stands above the lanes, whose orange would hide it.
-    StackPane.setMargin(marks, new Insets(-8, 0, TIMES_HEIGHT, NAME_WIDTH));
-    getChildren().addAll(head, new StackPane(lanes, marks));
+    getChildren().addAll(head, columns, details);
     getStyleClass().add("run-card");
     setId("timeline");
     setMinHeight(USE_PREF_SIZE);
@@ -91,7 +96,7 @@ final class TimelineCard extends VBox {
     }
     asked = now;
     complete = run.state().isTerminal();
-    note.setText(savings(run));
+    showSharing(run);
     if (context.isConnected() && !context.snapshot().isEmbedded()) {
       context.start(
           selection.guard(
@@ -101,13 +106,11 @@ final class TimelineCard extends VBox {
     }
   }
 
-  private String savings(RunView run) {
-    ComputerWorkText words = new ComputerWorkText(texts.sentences());
-    return Stream.ofNullable(run.result())
-        .flatMap(result -> Stream.ofNullable(result.computers()))
-        .flatMap(all -> all.stream().skip(1))
-        .map(work -> work.computer() + " " + words.of(work))
-        .collect(Collectors.joining(" · "));
+  private void showSharing(RunView run) {
+    computers = ComputerSentences.computersOf(run);
+    note.setText(words.speedUp(run).or(() -> words.limit(run)).orElse(""));
+    boolean few = run.result() != null && computers.size() <= ComputerSentences.FEW;
+    details.setText(String.join(" ", few ? words.work(computers) : words.unused(computers)));
   }
 
   private Loaded load(RunView run) {
@@ -130,26 +133,56 @@ final class TimelineCard extends VBox {
     RunTimeline timeline = loaded.timeline();
     List<RunTimeline.Slice> all =
         timeline.lanes().stream().flatMap(lane -> lane.slices().stream()).toList();
-    Nodes.setShown(this, timeline.lanes().size() > 1 && !all.isEmpty());
+    boolean shared = timeline.lanes().size() > 1 || !details.getText().isEmpty();
+    Nodes.setShown(this, shared && !all.isEmpty());
     if (isVisible()) {
       Instant from = Collections.min(all.stream().map(RunTimeline.Slice::from).toList());
       Instant to = Collections.max(all.stream().map(RunTimeline.Slice::to).toList());
       List<String> names = names(timeline.lanes());
-      lanes.getChildren().clear();
+      double longest =
+          names.stream().mapToDouble(name -> new Text(name).prefWidth(-1)).max().orElse(0);
+      nameWidth = Math.min(MAX_NAME_WIDTH, Math.ceil(longest) + 10);
+      double height = names.size() > 2 * ComputerSentences.FEW ? 13 : 20;
+      List<Node> rows = new ArrayList<>();
       for (int i = 0; i < names.size(); i++) {
-        TimelineLane lane = new TimelineLane(timeline.lanes().get(i).slices(), from, to);
-        lanes.getChildren().add(row(names.get(i), lane));
+        rows.add(
+            row(
+                names.get(i),
+                new TimelineLane(timeline.lanes().get(i).slices(), from, to, height)));
       }
-      HBox times =
-          LabelFactory.line(
-              0,
-              LabelFactory.caption(texts.formats().time(from)),
-              LabelFactory.spacer(),
-              LabelFactory.caption(texts.formats().time(to)));
-      times.setPadding(new Insets(0, 0, 0, NAME_WIDTH));
-      lanes.getChildren().add(times);
-      marks.show(new LoadHistory.Period(from, to, List.of(), loaded.events()));
+      int count = Math.min(3, (rows.size() - 1) / LANES_IN_COLUMN + 1);
+      int each = (rows.size() - 1) / count + 1;
+      columns.getChildren().clear();
+      for (int i = 0; i < rows.size(); i += each) {
+        columns
+            .getChildren()
+            .add(
+                column(
+                    rows.subList(i, Math.min(rows.size(), i + each)),
+                    new LoadHistory.Period(from, to, List.of(), loaded.events())));
+      }
     }
+  }
+
+  private Node column(List<Node> rows, LoadHistory.Period period) {
+    HBox times =
+        LabelFactory.line(
+            0,
+            LabelFactory.caption(texts.formats().time(period.from())),
+            LabelFactory.spacer(),
+            LabelFactory.caption(texts.formats().time(period.to())));
+    times.setPadding(new Insets(0, SHARE_WIDTH, 0, nameWidth));
+    VBox lanes =
+        new VBox(rows.size() > 2 * ComputerSentences.FEW ? 0 : 4, rows.toArray(Node[]::new));
+    lanes.getChildren().add(times);
+    TimeMarks marks = new TimeMarks(texts);
+    marks.show(period);
+    // The head of a mark stands above the lanes, whose orange would hide it.
+    StackPane.setMargin(marks, new Insets(-8, SHARE_WIDTH, TIMES_HEIGHT, nameWidth));
+    StackPane column = new StackPane(lanes, marks);
+    column.setPrefWidth(0);
+    Nodes.fillWidth(column);
+    return column;
   }
 
   /** A further worker of a computer gets a number, so that no lane ever changes its name. */
@@ -164,8 +197,8 @@ final class TimelineCard extends VBox {
   }
 
   private Node row(String name, TimelineLane lane) {
-    Label label = new Label(name);
-    Nodes.fixWidth(label, NAME_WIDTH);
+    Label label = LabelFactory.caption(name);
+    Nodes.fixWidth(label, nameWidth);
     Nodes.fillWidth(lane);
     lane.setAccessibleText(
         texts.get(
@@ -174,6 +207,12 @@ final class TimelineCard extends VBox {
             texts.formats().percent(lane.mean(RunTimeline.Slice::computing)),
             texts.formats().percent(lane.mean(RunTimeline.Slice::exchanging))));
     Tooltip.install(lane, new Tooltip(lane.getAccessibleText()));
-    return LabelFactory.line(0, label, lane);
+    Label share = LabelFactory.caption("");
+    computers.stream()
+        .filter(work -> work.computer().equals(name))
+        .forEach(work -> share.setText(words.share(work)));
+    share.setPadding(new Insets(0, 0, 0, 6));
+    Nodes.fixWidth(share, SHARE_WIDTH);
+    return LabelFactory.line(0, label, lane, share);
   }
 }

@@ -12,14 +12,13 @@ import javafx.scene.shape.SVGPath;
 /** Stacks the fractions of time for computing, exchanging and waiting, from the bottom up. */
 final class TimelineLane extends Region {
   static final List<String> KINDS = List.of("computing", "exchanging", "waiting");
-  private static final double HEIGHT = 20;
 
   private final List<Slice> slices;
   private final Instant from;
   private final Instant to;
   private final List<SVGPath> areas = KINDS.stream().map(kind -> new SVGPath()).toList();
 
-  TimelineLane(List<Slice> slices, Instant from, Instant to) {
+  TimelineLane(List<Slice> slices, Instant from, Instant to, double height) {
     this.slices = slices;
     this.from = from;
     this.to = to;
@@ -28,8 +27,9 @@ final class TimelineLane extends Region {
       areas.get(i).setManaged(false);
     }
     getChildren().addAll(areas);
-    setMinHeight(HEIGHT);
-    setPrefSize(0, HEIGHT);
+    setMinHeight(height);
+    setMaxHeight(height);
+    setPrefSize(0, height);
   }
 
   /** Returns the mean of a fraction over the whole time of the run. */
@@ -62,9 +62,9 @@ final class TimelineLane extends Region {
               Locale.ROOT,
               "M%d %.1fH%dV%.1fH%dZ",
               left,
-              HEIGHT * (1 - bottom.applyAsDouble(slice)),
+              getHeight() * (1 - bottom.applyAsDouble(slice)),
               Math.round(getWidth() * part(slice.to())),
-              HEIGHT * (1 - top.applyAsDouble(slice)),
+              getHeight() * (1 - top.applyAsDouble(slice)),
               left));
     }
     return path.toString();

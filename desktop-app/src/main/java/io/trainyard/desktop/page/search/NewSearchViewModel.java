@@ -226,7 +226,7 @@ final class NewSearchViewModel {
 
   /** How long the master expects one training of the chosen model to take. */
   Optional<Duration> expectedTraining() {
-    return suitable.timeOf(model.get());
+    return suitable.timeAloneOf(model.get());
   }
 
   /** The request to submit. Call it only if the input is valid. */

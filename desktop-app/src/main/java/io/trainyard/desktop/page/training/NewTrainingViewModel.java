@@ -153,7 +153,8 @@ final class NewTrainingViewModel {
   private ModelChoice withoutOutdated(ModelChoice choice) {
     Set<String> outdated = new HashSet<>();
     if (!hasDefaultSettings()) {
-      outdated.add(ReasonCode.TRAINING_MINUTES.name());
+      outdated.addAll(
+          List.of(ReasonCode.TRAINING_MINUTES.name(), ReasonCode.SHARED_MINUTES.name()));
     }
     if (additional.changed(model.get()).containsKey(HyperparameterCatalog.MIRROR.key())) {
       outdated.addAll(List.of(ReasonCode.MIRRORS.name(), ReasonCode.DOES_NOT_MIRROR.name()));

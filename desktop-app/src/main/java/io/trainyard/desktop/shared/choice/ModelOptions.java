@@ -143,13 +143,23 @@ public record ModelOptions(
 
   /** About how long the option takes with its defaults; empty if the master does not say. */
   public Optional<Duration> timeOf(ModelOption option) {
-    if (expected == null || (option.pretrained() && !option.equals(best()))) {
+    return timeOf(option, expected);
+  }
+
+  private Optional<Duration> timeOf(ModelOption option, @Nullable ExpectedTimes times) {
+    if (times == null || (option.pretrained() && !option.equals(best()))) {
       return Optional.empty();
     }
     return option.equals(best())
-        ? Optional.of(Duration.ofSeconds(expected.recommendedSeconds()))
-        : Optional.ofNullable(expected.fromScratchSeconds().get(option.type()))
+        ? Optional.of(Duration.ofSeconds(times.recommendedSeconds()))
+        : Optional.ofNullable(times.fromScratchSeconds().get(option.type()))
             .map(Duration::ofSeconds);
+  }
+
+  /** The same without helpers, as the trials of a search train. */
+  public Optional<Duration> timeAloneOf(ModelOption option) {
+    return timeOf(
+        option, expected == null || expected.alone() == null ? expected : expected.alone());
   }
 
   private Optional<ModelDefaultsView> fromScratch(ModelOption option) {

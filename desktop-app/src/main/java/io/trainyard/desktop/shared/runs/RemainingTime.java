@@ -49,7 +49,9 @@ public final class RemainingTime {
     double share = (double) left / Math.max(1, progress.totalIterations());
     double measured = left * millis / (last.iteration() - first.iteration());
     double steered = (double) progress.epochs() / run.hyperparameters().epochs();
-    double expected = share * steered * telemetry.expected().toMillis();
+    // The estimate counts only free computers, so it lacks those that help with this run.
+    double expected =
+        progress.workers() == null ? share * steered * telemetry.expected().toMillis() : 0;
     double trust = expected == 0 ? 1 : Math.min(1, Math.max(1 - share, millis / MINUTE.toMillis()));
     return Optional.of(Duration.ofMillis(Math.round(trust * measured + (1 - trust) * expected)));
   }

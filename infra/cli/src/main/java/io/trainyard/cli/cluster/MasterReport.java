@@ -80,38 +80,26 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
         .orElse(service.state().name());
   }
 
-  /** Says which workers train and help with each run, and what holds the run back. */
+  /** A line for each worker that trains or helps, and one for many helpers of the same run. */
   List<String> activities() {
-    Map<String, List<String>> helpers = new LinkedHashMap<>();
-    List<String> lines = new ArrayList<>();
-    for (WorkerView worker : cluster.workers().stream().filter(WorkerView::isUp).toList()) {
+    Map<String, List<String>> workers = new LinkedHashMap<>();
+    for (WorkerView worker : cluster.workers()) {
       RunProgress own = worker.run();
-      String helped = worker.helpedRunId();
-      if (own != null && runNames.containsKey(own.runId())) {
-        lines.add("  " + worker.workerId() + " is training " + name(own.runId()));
-        Stream.concat(
-                ComputerSentences.PLAIN.limit(own).stream(),
-                ComputerSentences.PLAIN.unused(own.computers()).stream())
-            .forEach(sentence -> lines.add("    " + Words.safe(sentence)));
-      } else if (own == null && helped != null && runNames.containsKey(helped)) {
-        helpers.computeIfAbsent(helped, id -> new ArrayList<>()).add(worker.workerId());
+      String name = runNames.get(own == null ? String.valueOf(worker.helpedRunId()) : own.runId());
+      if (worker.isUp() && name != null) {
+        String activity = (own == null ? " helps with " : " is training ") + Words.printable(name);
+        workers.computeIfAbsent(activity, any -> new ArrayList<>()).add(worker.workerId());
       }
     }
-    helpers.forEach(
-        (id, workers) ->
-            lines.addAll(about(workers, " helps with " + name(id), " help with " + name(id))));
-    return lines;
+    return workers.entrySet().stream()
+        .flatMap(group -> lines(group.getValue(), group.getKey()))
+        .toList();
   }
 
-  private String name(String runId) {
-    return Words.printable(runNames.getOrDefault(runId, runId));
-  }
-
-  /** Returns a line for each of a few workers, or one line for many. */
-  private static List<String> about(List<String> workers, String ofOne, String ofMany) {
+  private static Stream<String> lines(List<String> workers, String activity) {
     return workers.size() <= ComputerSentences.FEW
-        ? workers.stream().map(worker -> "  " + worker + ofOne).toList()
-        : List.of("  " + ComputerSentences.PLAIN.names(workers) + ofMany);
+        ? workers.stream().map(worker -> "  " + worker + activity)
+        : Stream.of("  Each of " + ComputerSentences.PLAIN.names(workers) + activity);
   }
 
   /** The unhealthy dependencies; empty if the cluster is UP. */
@@ -129,11 +117,7 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
   /** Returns empty if the cluster is up. */
   List<String> problems() {
     List<String> lines = new ArrayList<>(describe(cluster.overallState(), cluster.problems()));
-    lines.addAll(
-        about(
-            cluster.lostWorkers(),
-            ": It is not responding, and gets no runs.",
-            ": They are not responding, and get no runs."));
+    lines(cluster.lostWorkers(), ": It is not responding, and gets no runs.").forEach(lines::add);
     return lines;
   }
 }

@@ -6,7 +6,6 @@ import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.facts.ComputerSentences;
 import io.trainyard.contract.internal.text.NumberFormats;
-import io.trainyard.contract.run.Bottleneck;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
@@ -86,13 +85,16 @@ record FollowedRunState(
         .map(FollowedRunState::brief);
   }
 
+  Optional<String> limit() {
+    return Optional.ofNullable(workers)
+        .map(RunWorkers::limit)
+        .map(limit -> "limited by " + Words.safe(ComputerSentences.PLAIN.cause(limit)));
+  }
+
   /** Is short enough for a progress line: {@code 7,100 + 6,900, 6 % exchanging}. */
   private static String brief(RunWorkers workers) {
     String exchanging = NumberFormats.ENGLISH.percent(workers.exchangeShare()) + " exchanging";
-    Bottleneck limit = workers.limit();
-    if (limit != null) {
-      return "limited by " + Words.safe(ComputerSentences.PLAIN.cause(limit));
-    } else if (workers.speeds().size() > ComputerSentences.FEW) {
+    if (workers.speeds().size() > ComputerSentences.FEW) {
       return exchanging;
     }
     String speeds =

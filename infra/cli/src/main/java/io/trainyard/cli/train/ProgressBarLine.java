@@ -28,6 +28,7 @@ final class ProgressBarLine {
       details.add("loss " + QuantityFormat.loss(loss));
     }
     run.timeLeft().ifPresent(left -> details.add("ETA " + QuantityFormat.clock(left)));
+    run.limit().ifPresent(details::add);
     Score score = run.validationScore();
     if (score != null) {
       details.add("validation " + ScoreText.value(score));

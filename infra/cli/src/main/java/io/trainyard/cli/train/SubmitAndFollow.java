@@ -11,7 +11,6 @@ import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Improvement;
@@ -86,8 +85,8 @@ final class SubmitAndFollow {
       }
     }
 
-    synchronized void polledComputers(RunProgress progress) {
-      view.polledComputers(progress);
+    synchronized void polledComputers(RunView run) {
+      view.polledComputers(run);
     }
   }
 
@@ -178,7 +177,7 @@ final class SubmitAndFollow {
           warned = failure.isPresent();
         }
         if (!options.json() && tick % TICKS_PER_WORKER_CHECK == 0 && !progress.isBeforeTraining()) {
-          poll(client, run.runId()).map(RunView::progress).ifPresent(progress::polledComputers);
+          poll(client, run.runId()).ifPresent(progress::polledComputers);
         }
         progress.tick();
         ended = follower.awaitEnd(TICK);

@@ -52,7 +52,7 @@ record TrainResultPrinter(
     }
     labelled("Time:  " + text.time());
     Stream.concat(
-            ComputerSentences.PLAIN.speedUp(result).stream(),
+            ComputerSentences.PLAIN.speedUp(run).stream(),
             ComputerSentences.PLAIN.work(result.computers()).stream())
         .forEach(sentence -> labelled("       " + Words.safe(sentence)));
     labelled("Model: " + result.modelId());

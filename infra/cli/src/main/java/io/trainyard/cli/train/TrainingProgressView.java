@@ -85,7 +85,7 @@ interface TrainingProgressView {
                   (int) Math.floor(now.fraction() * 100),
                   QuantityFormat.loss(loss),
                   now.speed() + now.contributions().map(text -> " (" + text + ")").orElse(""),
-                  left));
+                  left + now.limit().map(", "::concat).orElse("")));
     }
 
     @Override

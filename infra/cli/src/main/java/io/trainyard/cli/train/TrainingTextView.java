@@ -25,7 +25,6 @@ import io.trainyard.contract.run.ComputerWork;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.PlainRunReasons;
-import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
@@ -57,7 +56,6 @@ final class TrainingTextView implements TrainingView {
   private final LiveFindings findings;
   private final Function<RunView, String> datasetName;
   private final Set<String> said = new HashSet<>();
-  private String lastLimit = "";
   private boolean lost;
   private boolean polled;
   private @Nullable RunState shown;
@@ -119,17 +117,17 @@ final class TrainingTextView implements TrainingView {
     }
   }
 
-  /** Says each thing once, and a limit only if it lasts, because it can change every second. */
+  /** Says once why a computer is not used. Only a shared run has its limit in the progress. */
   @Override
-  public void polledComputers(RunProgress now) {
-    Optional<String> limit = ComputerSentences.PLAIN.limit(now);
-    limit.filter(lastLimit::equals).filter(said::add).map(Words::safe).ifPresent(this::line);
-    lastLimit = limit.orElse("");
-    List<ComputerWork> newlyUnused =
-        now.computers().stream()
-            .filter(work -> work.released() != null && said.add(work.computer() + work.released()))
+  public void polledComputers(RunView run) {
+    List<ComputerWork> news =
+        ComputerSentences.computersOf(run).stream()
+            .filter(work -> work.released() != null && said.add(work.computer()))
             .toList();
-    ComputerSentences.PLAIN.unused(newlyUnused).forEach(why -> line(Words.safe(why)));
+    ComputerSentences.PLAIN.unused(news).forEach(why -> line(Words.safe(why)));
+    if (Objects.equals(run.workers(), 1)) {
+      ComputerSentences.PLAIN.limit(run).filter(said::add).map(Words::safe).ifPresent(this::line);
+    }
   }
 
   /** Leaves out what changes within a moment, or what a progress bar shows. */

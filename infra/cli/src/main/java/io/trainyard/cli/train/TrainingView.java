@@ -1,7 +1,6 @@
 package io.trainyard.cli.train;
 
 import io.trainyard.client.stream.StreamEvent;
-import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.RunChanges;
@@ -21,7 +20,7 @@ interface TrainingView {
   void polled(RunView run);
 
   /** Is called every few seconds during the training, for what no event says of its computers. */
-  default void polledComputers(RunProgress progress) {}
+  default void polledComputers(RunView run) {}
 
   void finished(RunView run, @Nullable Improvement improvement, RunChanges.@Nullable Effect effect);
 }

@@ -155,6 +155,7 @@ public enum ReasonCode {
   FINE_TUNING_MINUTES,
   /** A default run is long (its minutes, those of a quick run, the options for that). */
   TRAINING_MINUTES,
+  SHARED_MINUTES,
   MIRRORS,
   DOES_NOT_MIRROR,
   FINE_TUNING_NEEDS_ENCODER,

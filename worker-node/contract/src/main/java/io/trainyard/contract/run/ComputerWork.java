@@ -1,8 +1,6 @@
 package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,12 +32,5 @@ public record ComputerWork(
       @Nullable Double linkMegabits,
       @Nullable String released) {
     this(computer, share, savedSeconds, linkMegabits, released, null);
-  }
-
-  /** Returns the seconds that these computers have saved together; negative if they lost time. */
-  public static double savedBy(List<ComputerWork> computers) {
-    return computers.stream()
-        .mapToDouble(work -> Objects.requireNonNullElse(work.savedSeconds(), 0.0))
-        .sum();
   }
 }

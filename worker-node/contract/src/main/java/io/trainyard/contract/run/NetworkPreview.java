@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param table all layers in order, with those that Trainyard adds
  * @param parameters of all layers
  * @param multiplyAdds in the forward pass of one item
- * @param expectedSeconds about how long the run takes, without waiting and downloads
+ * @param expectedSeconds about how long it takes with the free computers, without waiting and
+ *     downloads
  * @param problem why a submission would be refused; null if it would be accepted
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -2,7 +2,6 @@ package io.trainyard.contract.run;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.error.CodedReason;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,15 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param iteration completed iterations, of {@code totalIterations}
  * @param loss loss of a recent batch
  * @param imagesPerSecond training speed over recent iterations
- * @param workers the workers that train the run together; null if it is only one, unless a limit
- *     says what others wait for
+ * @param workers those that train the run together; null if one does, and none waits or is unused
  * @param workerLimit why one worker trains the run although more were requested, else null
  * @param encoding set while the dataset is encoded, which is a part of the phase LOADING
  * @param validationError mean absolute error on the validation split; null unless the label is a
  *     number
  * @param threads how many its worker may use just now; null from workers of earlier versions
- * @param computers what each has done so far, the run's own first; empty if no other has offered
- *     its help, and before 0.7.0
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunProgress(
@@ -36,46 +32,7 @@ public record RunProgress(
     @Nullable CodedReason workerLimit,
     @Nullable EncodingProgress encoding,
     @Nullable Double validationError,
-    @Nullable Integer threads,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ComputerWork> computers) {
-
-  public RunProgress {
-    computers = computers == null ? List.of() : List.copyOf(computers);
-  }
-
-  /** The progress of a run on one computer. */
-  public RunProgress(
-      String runId,
-      int attempt,
-      Phase phase,
-      int epoch,
-      int epochs,
-      long iteration,
-      long totalIterations,
-      @Nullable Double loss,
-      @Nullable Double imagesPerSecond,
-      @Nullable RunWorkers workers,
-      @Nullable CodedReason workerLimit,
-      @Nullable EncodingProgress encoding,
-      @Nullable Double validationError,
-      @Nullable Integer threads) {
-    this(
-        runId,
-        attempt,
-        phase,
-        epoch,
-        epochs,
-        iteration,
-        totalIterations,
-        loss,
-        imagesPerSecond,
-        workers,
-        workerLimit,
-        encoding,
-        validationError,
-        threads,
-        List.of());
-  }
+    @Nullable Integer threads) {
 
   /** The progress of a run whose worker does not name its threads. */
   public RunProgress(
@@ -190,19 +147,14 @@ public record RunProgress(
 
   /** The same progress while the dataset is encoded. */
   public RunProgress withEncoding(EncodingProgress encoded) {
-    return with(encoded, threads, computers);
+    return with(encoded, threads);
   }
 
   public RunProgress withThreads(int count) {
-    return with(encoding, count, computers);
+    return with(encoding, count);
   }
 
-  public RunProgress withComputers(List<ComputerWork> work) {
-    return with(encoding, threads, work);
-  }
-
-  private RunProgress with(
-      @Nullable EncodingProgress encoded, @Nullable Integer count, List<ComputerWork> work) {
+  private RunProgress with(@Nullable EncodingProgress encoded, @Nullable Integer count) {
     return new RunProgress(
         runId,
         attempt,
@@ -217,8 +169,7 @@ public record RunProgress(
         workerLimit,
         encoded,
         validationError,
-        count,
-        work);
+        count);
   }
 
   public enum Phase {

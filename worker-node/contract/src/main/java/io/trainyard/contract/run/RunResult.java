@@ -10,6 +10,7 @@ import io.trainyard.contract.score.NumberErrors;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -268,12 +269,13 @@ public record RunResult(
    */
   @JsonProperty(access = JsonProperty.Access.READ_ONLY)
   public @Nullable Double estimatedSpeedUp() {
-    if (seconds.total() <= 0
-        || computers.stream().noneMatch(work -> work.savedSeconds() != null && work.share() > 0)) {
-      return null;
-    }
-    return Math.round(100 * Math.max(0, 1 + ComputerWork.savedBy(computers) / seconds.total()))
-        / 100.0;
+    double saved =
+        computers.stream()
+            .map(ComputerWork::savedSeconds)
+            .filter(Objects::nonNull)
+            .reduce(0.0, Double::sum);
+    double factor = Math.max(0, 1 + saved / seconds.total());
+    return saved == 0 || seconds.total() <= 0 ? null : Math.round(100 * factor) / 100.0;
   }
 
   /** Returns whether the worker could not grow the trees that the settings ask for. */

@@ -12,10 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param exchangeShare the fraction of time that the run's own worker spends on exchanging networks
  *     with the others, 0 to 1
  * @param limit what limits the run now; null if nothing does, and before 0.7.0
+ * @param computers what each has done so far, the run's own first; empty in metrics
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunWorkers(
-    int count, double exchangeShare, List<WorkerSpeed> speeds, @Nullable Bottleneck limit) {
+    int count,
+    double exchangeShare,
+    List<WorkerSpeed> speeds,
+    @Nullable Bottleneck limit,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ComputerWork> computers) {
   /** Workers of older versions train a network with more parameters alone. */
   public static final long MAX_PARAMETERS = 3_000_000;
 
@@ -24,14 +29,15 @@ public record RunWorkers(
 
   public RunWorkers {
     speeds = List.copyOf(speeds);
+    computers = computers == null ? List.of() : List.copyOf(computers);
   }
 
   /** Workers that nothing limits. */
   public RunWorkers(int count, double exchangeShare, List<WorkerSpeed> speeds) {
-    this(count, exchangeShare, speeds, null);
+    this(count, exchangeShare, speeds, null, List.of());
   }
 
   public RunWorkers withLimit(@Nullable Bottleneck bottleneck) {
-    return new RunWorkers(count, exchangeShare, speeds, bottleneck);
+    return new RunWorkers(count, exchangeShare, speeds, bottleneck, computers);
   }
 }

@@ -11,6 +11,8 @@ public interface ClusterResources {
 
   ClusterThreads threads();
 
+  FreeComputers freeComputers();
+
   /** Returns the runs that have succeeded on a dataset, the newest first. */
   Stream<Run> succeededOn(String datasetId);
 

@@ -21,7 +21,7 @@ public record ClusterThreads(int all, int free, int ofOneComputer) {
   public static ClusterThreads of(List<Heartbeat.OfWorker> workers) {
     Collection<List<Heartbeat.OfWorker>> groups =
         workers.stream().collect(groupingBy(ClusterThreads::sharers)).values();
-    int all = groups.stream().mapToInt(ClusterThreads::limit).sum();
+    int all = groups.stream().mapToInt(sharers -> limit(sharers.get(0))).sum();
     int free = groups.stream().mapToInt(ClusterThreads::freeShare).sum();
     int average = groups.isEmpty() ? 1 : all / groups.size();
     return new ClusterThreads(Math.max(1, all), Math.max(1, free), average);
@@ -38,12 +38,12 @@ public record ClusterThreads(int all, int free, int ofOneComputer) {
         .orElse("worker " + worker.owner().workerId());
   }
 
-  private static int limit(List<Heartbeat.OfWorker> sharers) {
-    return Optional.ofNullable(sharers.get(0).computer()).map(Computer::threads).orElse(1);
+  static int limit(Heartbeat.OfWorker worker) {
+    return Optional.ofNullable(worker.computer()).map(Computer::threads).orElse(1);
   }
 
   private static int freeShare(List<Heartbeat.OfWorker> sharers) {
     int busy = (int) sharers.stream().filter(worker -> worker.freeSlots() == 0).count();
-    return busy == sharers.size() ? 0 : Math.max(1, limit(sharers) / (busy + 1));
+    return busy == sharers.size() ? 0 : Math.max(1, limit(sharers.get(0)) / (busy + 1));
   }
 }

@@ -72,7 +72,8 @@ record FineTuningChoice(TrainingData data, ClusterResources cluster) {
 
   private CodedReason cost(Hyperparameters settings) {
     SplitEncoder encoder = data.splitEncoder(settings).orElseThrow();
-    long minutes = Math.round(TrainingTime.on(data, cluster).ofFineTuning(settings) / 60.0);
+    long minutes =
+        Math.round(TrainingTime.on(data, cluster).seconds(ModelType.MLP, settings) / 60.0);
     return CodedReason.of(
         ReasonCode.FINE_TUNING_MINUTES,
         Math.max(1, minutes),

@@ -17,9 +17,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Says that training on pictures with the default epochs takes minutes, and offers a quick run. */
-record LongRunNotice(TrainingData data, ClusterResources cluster) {
+/** Says how much free computers shorten a long run, and offers a quick run for pictures. */
+record LongRunNotice(TrainingData data, TrainingTime time, @Nullable Integer workers) {
   private static final int MIN_SECONDS = 90;
   private static final double QUICK_SHARE = 0.2;
 
@@ -27,6 +28,11 @@ record LongRunNotice(TrainingData data, ClusterResources cluster) {
    * @param chosen has the settings of the run, with which the workers must be able to train
    */
   Recommendation addTo(Recommendation chosen, GivenSettings given) {
+    var times = time.times(chosen.model(), chosen.hyperparameters(), workers);
+    return withQuickRun(times.comparison().map(chosen::because).orElse(chosen), given);
+  }
+
+  private Recommendation withQuickRun(Recommendation chosen, GivenSettings given) {
     Hyperparameters settings = chosen.hyperparameters();
     // The choice of an encoder already says how long encoding takes.
     if (given.has(HyperparameterCatalog.EPOCHS) || !learnsFromPixels(data, settings)) {
@@ -36,7 +42,7 @@ record LongRunNotice(TrainingData data, ClusterResources cluster) {
     if (seconds < MIN_SECONDS) {
       return chosen;
     }
-    Map<String, Object> changes = quickChanges(chosen, given, seconds);
+    Map<String, Object> changes = quickChanges(chosen, given);
     QuickRun quick = quickRun(chosen, given, changes);
     return new Recommendation(chosen.model(), settings, chosen.choice(), quick)
         .because(
@@ -54,7 +60,7 @@ record LongRunNotice(TrainingData data, ClusterResources cluster) {
   static boolean isQuick(TrainingData data, RunSpec run) {
     Hyperparameters own = run.hyperparameters();
     Hyperparameters usual = data.usualFor(run);
-    TrainingTime time = new TrainingTime(data, new ClusterThreads(1, 1, 1), List.of());
+    TrainingTime time = new TrainingTime(data, 1, FreeComputers.NONE, List.of());
     return learnsFromPixels(data, own)
         && own.epochs() < usual.epochs()
         && own.epochs() >= QUICK_SHARE / 2 * usual.epochs()
@@ -66,8 +72,7 @@ record LongRunNotice(TrainingData data, ClusterResources cluster) {
   }
 
   /** Returns the values that a user gives for a quick run: fewer epochs of a smaller network. */
-  private Map<String, Object> quickChanges(
-      Recommendation chosen, GivenSettings given, long seconds) {
+  private Map<String, Object> quickChanges(Recommendation chosen, GivenSettings given) {
     Map<String, Object> changes = new LinkedHashMap<>();
     Hyperparameters lighter = chosen.hyperparameters();
     if (!given.has(HyperparameterCatalog.LAYERS)
@@ -75,7 +80,9 @@ record LongRunNotice(TrainingData data, ClusterResources cluster) {
       changes.put(LayerText.KEY, LayerPreset.CONVNET_SMALL.key());
       lighter = lighter.with(HyperparameterCatalog.LAYERS, LayerPreset.CONVNET_SMALL.key());
     }
-    double epochs = lighter.epochs() * QUICK_SHARE * seconds / seconds(chosen.model(), lighter);
+    long full = time.alone().seconds(chosen.model(), chosen.hyperparameters());
+    double epochs =
+        lighter.epochs() * QUICK_SHARE * full / time.alone().seconds(chosen.model(), lighter);
     changes.put(HyperparameterCatalog.EPOCHS.key(), (int) Math.max(1, Math.round(epochs)));
     return changes;
   }
@@ -102,10 +109,10 @@ record LongRunNotice(TrainingData data, ClusterResources cluster) {
   }
 
   private long seconds(ModelType model, Hyperparameters settings) {
-    return TrainingTime.on(data, cluster).seconds(model, settings);
+    return time.times(model, settings, workers).seconds();
   }
 
-  private static int minutes(long seconds) {
+  static int minutes(long seconds) {
     return (int) Math.max(1, Math.round(seconds / 60.0));
   }
 }

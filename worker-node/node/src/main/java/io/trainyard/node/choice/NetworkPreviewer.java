@@ -18,7 +18,9 @@ public record NetworkPreviewer(TrainingData data, ClusterResources cluster) {
     } catch (TrainyardException refusal) {
       return refused(spec, refusal.problem());
     }
-    return describe(spec, TrainingTime.on(data, cluster).of(spec), null);
+    var times =
+        TrainingTime.on(data, cluster).times(spec.model(), spec.hyperparameters(), spec.workers());
+    return describe(spec, times.seconds(), null);
   }
 
   private NetworkPreview refused(RunSpec spec, Problem problem) {

@@ -26,15 +26,12 @@ public record RunSettings(ClusterResources cluster) {
     Recommendation best =
         new FoldChoice(data).addTo(chosen, GivenSettings.NONE, chosen.hyperparameters());
     List<ModelDefaultsView> models = ModelSuitability.of(data);
+    TrainingTime time = TrainingTime.on(data, cluster);
     if (models.get(0).hyperparameters() != null) {
-      best = new LongRunNotice(data, cluster).addTo(best, GivenSettings.NONE);
+      best = new LongRunNotice(data, time, null).addTo(best, GivenSettings.NONE);
     }
     return new DatasetDefaultsView(
-        data.view().id(),
-        models,
-        best,
-        TrainingTime.on(data, cluster).of(best, models),
-        SettingApplicability.of(data));
+        data.view().id(), models, best, time.of(best, models), SettingApplicability.of(data));
   }
 
   /**
@@ -83,7 +80,8 @@ public record RunSettings(ClusterResources cluster) {
 
   /** Adds the expected time and a quick run to the choice of a checked run, if it takes minutes. */
   public RunSpec withNoticeOfTime(RunSpec spec, GivenSettings given, TrainingData data) {
-    return explained(spec, run -> new LongRunNotice(data, cluster).addTo(run, given));
+    LongRunNotice notice = new LongRunNotice(data, TrainingTime.on(data, cluster), spec.workers());
+    return explained(spec, run -> notice.addTo(run, given));
   }
 
   /** A run has a choice only if there is something to say. */

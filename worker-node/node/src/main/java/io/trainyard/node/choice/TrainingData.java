@@ -14,12 +14,15 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TabularRecipe;
+import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.encoder.Embedding;
 import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.model.ModelKinds;
 import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.train.TrainingJob;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
@@ -141,6 +144,24 @@ public record TrainingData(
   public NetworkLayout layout(ModelType model, Hyperparameters settings) {
     ItemShape input = embedding(model, settings).map(Embedding::shape).orElse(shape());
     return NetworkLayout.of(model, input, view.classes(), manifest.preparation(), settings);
+  }
+
+  /** Returns a job for the rules that depend on its training items. It cannot be trained. */
+  TrainingJob sizedJob(ModelType model, Hyperparameters settings) {
+    SplitData items = new Counted(Math.max(1, view.trainingItems()));
+    return TrainingJob.of(layout(model, settings), settings, items, items, items);
+  }
+
+  private record Counted(long items) implements SplitData {
+    @Override
+    public BatchLoader shuffled(long seed, int epoch) {
+      return inOrder();
+    }
+
+    @Override
+    public BatchLoader inOrder() {
+      throw new IllegalStateException("an estimate must not read the items");
+    }
   }
 
   Optional<Embedding> embedding(ModelType model, Hyperparameters settings) {

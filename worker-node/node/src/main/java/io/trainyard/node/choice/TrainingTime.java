@@ -9,12 +9,14 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
-import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.RunResult;
 import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.kind.WholeTablePredictor;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.network.LayerMemory;
 import io.trainyard.engine.network.NetworkLayer;
+import io.trainyard.node.choice.SharingGain.Part;
+import io.trainyard.node.helper.WorkerLimit;
 import io.trainyard.node.run.Run;
 import java.util.EnumMap;
 import java.util.List;
@@ -22,14 +24,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one estimate of how long a run takes: from the speed of an earlier run with the same network,
  * or else from the operations that the network needs.
  *
+ * @param threads those of the computer that would take the run
  * @param earlier the runs that have succeeded on the dataset, the newest first
  */
-record TrainingTime(TrainingData data, ClusterThreads threads, List<Run> earlier) {
+record TrainingTime(TrainingData data, int threads, FreeComputers free, List<Run> earlier) {
   /** The additional hyperparameters that change how many items a run learns in a second. */
   private static final List<String> OF_SPEED =
       List.of(
@@ -75,8 +79,14 @@ record TrainingTime(TrainingData data, ClusterThreads threads, List<Run> earlier
   private static final double PASSES_OF_A_STEP = 2;
 
   static TrainingTime on(TrainingData data, ClusterResources cluster) {
-    return new TrainingTime(
-        data, cluster.threads(), cluster.succeededOn(data.view().id()).toList());
+    FreeComputers free = cluster.freeComputers();
+    int threads =
+        free.threads().isEmpty() ? cluster.threads().ofOneComputer() : free.threads().get(0);
+    return new TrainingTime(data, threads, free, cluster.succeededOn(data.view().id()).toList());
+  }
+
+  TrainingTime alone() {
+    return new TrainingTime(data, threads, FreeComputers.NONE, earlier);
   }
 
   ExpectedTimes of(Recommendation best, List<ModelDefaultsView> models) {
@@ -101,29 +111,33 @@ record TrainingTime(TrainingData data, ClusterThreads threads, List<Run> earlier
             .collect(
                 Collectors.toMap(
                     Encoder::key,
-                    encoder -> ofFineTuning(FineTuningRecipe.inPlaceOf(data.defaults(encoder))))));
-  }
-
-  long of(RunSpec run) {
-    Hyperparameters settings = run.hyperparameters();
-    return settings.fineTunes() ? ofFineTuning(settings) : seconds(run.model(), settings);
-  }
-
-  /** Does not count the embeddings of the frozen encoder. Helpers share only training items. */
-  long ofFineTuning(Hyperparameters settings) {
-    SplitEncoder encoder = data.splitEncoder(settings).orElseThrow();
-    double passes = 1 + encoder.tailFraction() * (PASSES_OF_A_STEP * settings.epochs() - 1);
-    long learned = data.view().trainingItems();
-    return 2 * OTHER_SECONDS
-        + Math.round(
-            passes
-                    * encoder
-                        .whole()
-                        .seconds(learned, Math.min(threads.all(), settings.batchSize() / 2))
-                + encoder.whole().seconds(data.view().items() - learned, threads.ofOneComputer()));
+                    encoder ->
+                        seconds(
+                            ModelType.MLP, FineTuningRecipe.inPlaceOf(data.defaults(encoder))))),
+        free.threads().size() > 1 ? alone().of(best, models) : null);
   }
 
   long seconds(ModelType model, Hyperparameters settings) {
+    return times(model, settings, null).seconds();
+  }
+
+  /** Returns the times alone and with the free computers, as far as {@code --workers} allows. */
+  SharingGain.Times times(ModelType model, Hyperparameters settings, @Nullable Integer workers) {
+    FreeComputers helping = Objects.equals(workers, 1) ? FreeComputers.NONE : free;
+    int maxWorkers =
+        helping.threads().size() < 2
+            ? 1
+            : WorkerLimit.of(workers, data.sizedJob(model, settings)).max();
+    DatasetView view = data.view();
+    long trainingBytes = view.storedBytes() * view.trainingItems() / Math.max(1, view.items());
+    return new SharingGain(helping).of(parts(model, settings, maxWorkers), trainingBytes);
+  }
+
+  /** The argument is the number of workers that can train one network together. */
+  private List<Part> parts(ModelType model, Hyperparameters settings, int maxWorkers) {
+    if (settings.fineTunes()) {
+      return ofFineTuning(settings, maxWorkers);
+    }
     double encoding =
         data.embedding(model, settings)
                 .filter(step -> !isEncoded(settings))
@@ -135,12 +149,28 @@ record TrainingTime(TrainingData data, ClusterThreads threads, List<Run> earlier
             .map(speed -> 1 / speed)
             .orElseGet(
                 () -> operationsPerItem(model, settings) / speedUp(settings.folds()) / OPERATIONS);
-    return OTHER_SECONDS
-        + Math.round(
-            encoding / threads.all() / OPERATIONS
-                + items(settings) * settings.epochs() * secondsPerItem
-                + treeSeconds(settings)
-                + pretrainedSeconds(settings) / threads.ofOneComputer());
+    double training = items(settings) * settings.epochs() * secondsPerItem;
+    // A fold is a job for one thread.
+    int foldComputers = (settings.folds() + threads - 1) / threads;
+    return List.of(
+        new Part(OTHER_SECONDS + pretrainedSeconds(settings) / threads, 1, 0),
+        new Part(encoding / threads / OPERATIONS, Integer.MAX_VALUE, SharingGain.JOB_EFFICIENCY),
+        new Part(treeSeconds(settings), foldComputers, SharingGain.JOB_EFFICIENCY),
+        settings.folds() > 1
+            ? new Part(training, foldComputers, SharingGain.JOB_EFFICIENCY)
+            : new Part(training, maxWorkers, SharingGain.TRAINING_EFFICIENCY));
+  }
+
+  /** Does not count the embeddings of the frozen encoder. Helpers share only training items. */
+  private List<Part> ofFineTuning(Hyperparameters settings, int maxWorkers) {
+    SplitEncoder encoder = data.splitEncoder(settings).orElseThrow();
+    double passes = 1 + encoder.tailFraction() * (PASSES_OF_A_STEP * settings.epochs() - 1);
+    long learned = data.view().trainingItems();
+    double pass = encoder.whole().seconds(learned, Math.min(threads, settings.batchSize() / 2));
+    double heldOut = encoder.whole().seconds(data.view().items() - learned, threads);
+    return List.of(
+        new Part(2 * OTHER_SECONDS + heldOut, 1, 0),
+        new Part(passes * pass, maxWorkers, SharingGain.TRAINING_EFFICIENCY));
   }
 
   /** The embeddings of an earlier run are stored. */
@@ -150,12 +180,14 @@ record TrainingTime(TrainingData data, ClusterThreads threads, List<Run> earlier
             .anyMatch(run -> Encoder.of(run.spec().hyperparameters()).equals(Encoder.of(settings)));
   }
 
-  /** A trial shares its computer with other trials, so it says little about a single run. */
+  /** A trial, or a run that had help, says little about a single run on one computer. */
   private Optional<Double> measuredSpeed(ModelType model, Hyperparameters settings) {
     return earlier.stream()
         .filter(run -> run.spec().model() == model && run.submission().trial() == null)
         .filter(run -> ofSpeed(run.spec().hyperparameters()).equals(ofSpeed(settings)))
-        .map(run -> Objects.requireNonNull(run.result()).imagesPerSecond())
+        .map(run -> Objects.requireNonNull(run.result()))
+        .filter(result -> result.computers().stream().skip(1).allMatch(work -> work.share() == 0))
+        .map(RunResult::imagesPerSecond)
         .filter(speed -> speed > 0)
         .findFirst();
   }
@@ -176,13 +208,13 @@ record TrainingTime(TrainingData data, ClusterThreads threads, List<Run> earlier
   private double treeSeconds(Hyperparameters settings) {
     double cells = items(settings) * data.kind().columns().size() * data.view().classes();
     double alone = settings.trees() ? Math.min(MAX_TREE_SECONDS, cells / TREE_CELLS) : 0;
-    return alone / Math.min(threads.all(), settings.folds());
+    return alone / Math.min(threads, settings.folds());
   }
 
-  /** Folds train side by side on any computer; one network uses the threads of one computer. */
+  /** Folds train side by side, each on a thread; one network uses all threads. */
   private double speedUp(int folds) {
-    double ofOneNetwork = 1 / (SERIAL_SHARE + (1 - SERIAL_SHARE) / threads.ofOneComputer());
-    return Math.max(ofOneNetwork, Math.min(threads.all(), folds));
+    double ofOneNetwork = 1 / (SERIAL_SHARE + (1 - SERIAL_SHARE) / threads);
+    return Math.max(ofOneNetwork, Math.min(threads, folds));
   }
 
   /** Counts the items of one epoch. With folds, all networks but one train on each item. */

@@ -4,6 +4,7 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.encoder.EncoderView;
 import io.trainyard.node.choice.ClusterResources;
 import io.trainyard.node.choice.ClusterThreads;
+import io.trainyard.node.choice.FreeComputers;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Encoders;
@@ -23,6 +24,11 @@ public record CurrentResources(
   @Override
   public ClusterThreads threads() {
     return ClusterThreads.of(registry.up());
+  }
+
+  @Override
+  public FreeComputers freeComputers() {
+    return FreeComputers.of(registry.up());
   }
 
   @Override

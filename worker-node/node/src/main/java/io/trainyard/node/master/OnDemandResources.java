@@ -3,6 +3,7 @@ package io.trainyard.node.master;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.node.choice.ClusterResources;
 import io.trainyard.node.choice.ClusterThreads;
+import io.trainyard.node.choice.FreeComputers;
 import io.trainyard.node.run.Run;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,6 +25,11 @@ public record OnDemandResources(ClusterResources current, int limit) implements 
   @Override
   public ClusterThreads threads() {
     return current.workers() == 0 ? new ClusterThreads(limit, limit, limit) : current.threads();
+  }
+
+  @Override
+  public FreeComputers freeComputers() {
+    return FreeComputers.NONE;
   }
 
   @Override

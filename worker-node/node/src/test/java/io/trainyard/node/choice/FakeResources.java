@@ -14,6 +14,7 @@ public final class FakeResources implements ClusterResources {
   public final Set<Encoder> stored = EnumSet.noneOf(Encoder.class);
   public final List<Run> succeeded = new ArrayList<>();
   public boolean offline;
+  public FreeComputers free = FreeComputers.NONE;
   int workers = 2;
   ClusterThreads threads = new ClusterThreads(2, 2, 2);
 
@@ -29,6 +30,11 @@ public final class FakeResources implements ClusterResources {
   @Override
   public ClusterThreads threads() {
     return threads;
+  }
+
+  @Override
+  public FreeComputers freeComputers() {
+    return free;
   }
 
   @Override

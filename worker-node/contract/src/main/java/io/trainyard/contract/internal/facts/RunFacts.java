@@ -155,8 +155,8 @@ public record RunFacts(
         fact("workers", workers.of(run)),
         fact("threads", progress == null ? null : progress.threads(), String::valueOf),
         fact("computers", String.join("\n", computers.work(ComputerSentences.computersOf(run)))),
-        fact("limit", computers.limit(progress).orElse(null)),
-        fact("speedUp", computers.speedUp(run.result()).orElse(null)));
+        fact("limit", computers.limit(run).orElse(null)),
+        fact("speedUp", computers.speedUp(run).orElse(null)));
   }
 
   /** Words the value of a hyperparameter: "0.001", "64, 32" or "on". */

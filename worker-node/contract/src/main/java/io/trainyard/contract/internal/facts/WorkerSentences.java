@@ -40,7 +40,10 @@ public record WorkerSentences(Sentences sentences, List<String> lostWorkers) {
     RunProgress progress = run.progress();
     if (result != null && result.workers() != null) {
       return changes(result.workers());
-    } else if (progress != null && progress.workers() != null && !run.state().isTerminal()) {
+    } else if (progress != null
+        && progress.workers() != null
+        && progress.workers().count() > 1
+        && !run.state().isTerminal()) {
       return of(progress.workers(), run.hyperparameters().folds());
     }
     return Objects.toString(run.workers(), null);

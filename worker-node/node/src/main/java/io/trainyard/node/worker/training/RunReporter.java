@@ -50,13 +50,11 @@ final class RunReporter {
   private long metricSequence;
   private boolean adaptiveNoteLogged;
   private Instant lastPointTime = Instant.MIN;
-  private @Nullable RunWorkers workers;
+  private RunWorkers workers = new RunWorkers(1, 0, List.of());
   private @Nullable RunWorkers unsentWorkers;
   private volatile RunProgress progress;
   private volatile @Nullable Score score;
-
-  private Supplier<List<ComputerWork>> computerSource = List::of;
-  private volatile List<ComputerWork> computers = List.of();
+  private Supplier<List<ComputerWork>> computers = List::of;
 
   RunReporter(
       AttemptSpec attemptSpec,
@@ -84,12 +82,7 @@ final class RunReporter {
   }
 
   RunProgress progress() {
-    return progress.withThreads(ComputeThreads.shared().allowed()).withComputers(computers);
-  }
-
-  /** Shows in the progress what each computer has done. Only the training thread asks for it. */
-  void showComputers(Supplier<List<ComputerWork>> source) {
-    computerSource = source;
+    return progress.withThreads(ComputeThreads.shared().allowed());
   }
 
   /** Returns the validation score of the last epoch, or null before the first validation. */
@@ -135,7 +128,6 @@ final class RunReporter {
       long totalIterations,
       @Nullable Double loss,
       @Nullable Double imagesPerSecond) {
-    computers = computerSource.get();
     progress =
         new RunProgress(
             attemptSpec.runId(),
@@ -148,17 +140,31 @@ final class RunReporter {
             loss,
             imagesPerSecond,
             phase == RunProgress.Phase.TRAINING || phase == RunProgress.Phase.VALIDATING
-                ? workers
+                ? shownWorkers()
                 : null,
             /* workerLimit= */ null,
             /* encoding= */ null,
             Score.errorOf(score));
   }
 
+  /** Adds what each computer has done to the progress. Only the training thread asks for it. */
+  void showComputers(Supplier<List<ComputerWork>> source) {
+    computers = source;
+  }
+
+  /** An owner that is alone says so only if others wait for their data or are not used. */
+  private @Nullable RunWorkers shownWorkers() {
+    List<ComputerWork> work = computers.get();
+    boolean unused = work.stream().anyMatch(computer -> computer.released() != null);
+    return workers.count() > 1 || workers.limit() != null || unused
+        ? new RunWorkers(
+            workers.count(), workers.exchangeShare(), workers.speeds(), workers.limit(), work)
+        : null;
+  }
+
   /** Records the throughput of each worker, for the next progress and the next metric. */
   void workersMeasured(RunWorkers measured) {
-    // While the first helpers wait for their data, the owner is still alone.
-    workers = measured.count() == 1 && measured.limit() == null ? null : measured;
+    workers = measured;
     unsentWorkers = measured.count() == 1 ? null : measured;
   }
 
@@ -187,7 +193,6 @@ final class RunReporter {
         report.itemsPerSecond());
     Instant trainedAt = clock.instant().minus(report.age());
     lastPointTime = trainedAt.isAfter(lastPointTime) ? trainedAt : lastPointTime;
-    RunWorkers measured = workers;
     metrics.accept(
         new Metric.Iteration(
             attemptSpec.runId(),
@@ -201,7 +206,7 @@ final class RunReporter {
             report.loss(),
             report.itemsPerSecond(),
             lastPointTime,
-            measured == null || measured.count() == 1 ? null : measured.count(),
+            workers.count() == 1 ? null : workers.count(),
             rounded(Score.accuracyOf(report.score())),
             load.measure(nanoTime.getAsLong()),
             unsentWorkers,
