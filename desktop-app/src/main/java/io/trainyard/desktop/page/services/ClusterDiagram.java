@@ -90,7 +90,10 @@ final class ClusterDiagram extends Pane {
     }
     box.getChildren().add(LabelFactory.wrapped(String.join(" · ", service.facts()), "caption"));
     Tooltip.install(
-        box, new Tooltip(service.address() + "\n" + String.join("\n", service.facts())));
+        box,
+        new Tooltip(
+            String.join(
+                "\n", service.name(), service.address(), String.join("\n", service.facts()))));
     return box;
   }
 
@@ -160,7 +163,10 @@ final class ClusterDiagram extends Pane {
     for (int i = 0; i + 1 < rows.size(); i++) {
       for (VBox above : rows.get(i)) {
         for (VBox below : rows.get(i + 1)) {
-          place((CubicCurve) connections.getChildren().get(next++), above, below);
+          CubicCurve curve = (CubicCurve) connections.getChildren().get(next++);
+          place(curve, above, below);
+          // Wires to further lines would run behind the boxes of the first.
+          curve.setVisible(below.getLayoutY() == rows.get(i + 1).get(0).getLayoutY());
         }
       }
     }

@@ -31,6 +31,7 @@ import org.kordamp.ikonli.material2.Material2AL;
 /** One computer: what it has, what it does, and what it has contributed. */
 final class ComputerTile extends VBox {
   private static final double WIDTH = 300;
+  private static final double COMPACT_WIDTH = 270;
   private static final int MAX_CHOICES = 16;
 
   private final Translations texts;
@@ -77,12 +78,11 @@ final class ComputerTile extends VBox {
             buttons);
     getStyleClass().addAll("service-node", "pickable");
     setId("computer-" + name);
-    Nodes.fixWidth(this, WIDTH);
     ClickableNode.makeClickable(this, texts.get("computers.load.title", name), showLoad);
   }
 
-  /** Only its own user can limit or pause a computer. */
-  void show(ComputerView computer, boolean own, ClusterSnapshot snapshot) {
+  /** Only its own user can limit or pause a computer. A compact tile, one of many, has no past. */
+  void show(ComputerView computer, boolean own, boolean compact, ClusterSnapshot snapshot) {
     boolean lost = computer.state().equals("LOST");
     String run =
         Optional.ofNullable(computer.runId()).flatMap(snapshot::run).map(RunTexts::name).orElse("");
@@ -98,9 +98,10 @@ final class ComputerTile extends VBox {
                     + Objects.requireNonNullElse(computer.idleReason(), computer.state()),
                 run)
             .orElse(""));
+    Nodes.fixWidth(this, compact ? COMPACT_WIDTH : WIDTH);
     facts.setText(facts(computer));
     contribution.setText(
-        computer.helpedRuns() == 0
+        compact || computer.helpedRuns() == 0
             ? ""
             : texts.get(
                 "computers.helped",

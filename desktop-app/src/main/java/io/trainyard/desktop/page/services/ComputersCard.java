@@ -30,6 +30,8 @@ import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
 /** The computers of the cluster, and the buttons that add one, join and leave. */
 final class ComputersCard extends TitledCard {
+  private static final int MAX_FULL_TILES = 6;
+
   private final PageContext context;
   private final Translations texts;
   private final LocalComputer local;
@@ -165,7 +167,7 @@ final class ComputersCard extends TitledCard {
           .computeIfAbsent(
               computer.name(),
               name -> new ComputerTile(texts, name, actions, () -> showLoad.accept(name)))
-          .show(computer, own, context.snapshot());
+          .show(computer, own, names.size() > MAX_FULL_TILES, context.snapshot());
     }
 
     Nodes.setIfChanged(tiles.getChildren(), names.stream().map(byName::get).toList());

@@ -18,11 +18,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.control.Label;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TimelineCardTest {
   private static final String EVENTS = "/api/v1/cluster/events";
+
+  private static final Function<String, Object> NO_EVENTS = query -> new EventList(List.of());
 
   private final RunView run =
       SampleRuns.run(
@@ -49,22 +54,60 @@ class TimelineCardTest {
     assertThat(card.lookupAll(".time-event")).isEmpty();
   }
 
+  @Test
+  void showsEachShareTheLimitAndWhyComputersAreNotUsed() throws Exception {
+    SampleRoom room = new SampleRoom(10);
+
+    assertThat(texts(draw(room.running(), room.timeline(run.submittedAt()), NO_EVENTS)))
+        .containsSequence("desk", "16 %")
+        .containsSequence("pc-03", "4 %")
+        .contains("Limited now by one slow computer, pc-03.")
+        .anyMatch(text -> text.startsWith("pc-10 and pc-11 are not used: more computers"));
+  }
+
+  @Test
+  void thirtyLanesAreNoHigherThanTenAndEndWithTheSpeedUp() throws Exception {
+    SampleRoom ten = new SampleRoom(10);
+    SampleRoom thirty = new SampleRoom(30);
+    TimelineCard small = draw(ten.ended(), ten.timeline(run.submittedAt()), NO_EVENTS);
+    TimelineCard large = draw(thirty.ended(), thirty.timeline(run.submittedAt()), NO_EVENTS);
+
+    assertThat(texts(large))
+        .contains("pc-29", "About 5.0 times as fast as desk alone (estimated).");
+    assertThat(large.prefHeight(1000)).isEqualTo(small.prefHeight(1000));
+  }
+
+  private static List<String> texts(Node node) {
+    return node instanceof Label label
+        ? List.of(label.getText())
+        : node instanceof Parent parent
+            ? parent.getChildrenUnmodifiable().stream()
+                .flatMap(child -> texts(child).stream())
+                .toList()
+            : List.of();
+  }
+
   private TimelineCard draw(Function<String, Object> events) throws Exception {
-    WindowThread.start();
     List<RunTimeline.Slice> minute =
         List.of(
             new RunTimeline.Slice(run.submittedAt(), run.submittedAt().plusSeconds(60), 0.8, 0.1));
     RunTimeline two =
         new RunTimeline(
             List.of(new Lane("desk", "worker-1", minute), new Lane("laptop", "worker-2", minute)));
+    return draw(run, two, events);
+  }
+
+  private TimelineCard draw(RunView shown, RunTimeline lanes, Function<String, Object> events)
+      throws Exception {
+    WindowThread.start();
     FakeWindow window = new FakeWindow();
     try (TestMaster master =
-        new TestMaster().on("/api/v1/runs/a/timeline", two).onQuery(EVENTS, events)) {
+        new TestMaster().on("/api/v1/runs/a/timeline", lanes).onQuery(EVENTS, events)) {
       return WindowThread.get(
           () -> {
             TimelineCard card =
                 new TimelineCard(window.context(new FakeConnection(master.client()), folder));
-            card.show(run);
+            card.show(shown);
             window.tasks().doAll();
             return card;
           });

@@ -11,6 +11,7 @@ import io.trainyard.localcluster.supervise.LocalClusterPhase;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MasterReportTest {
@@ -51,7 +52,23 @@ class MasterReportTest {
     assertThat(report.problems()).containsExactly("The cluster is DOWN:", "  kafka: why");
   }
 
+  @Test
+  void manyWorkersShareALine() {
+    MasterReport report =
+        report(
+            Health.State.UP,
+            IntStream.range(0, 13).mapToObj(i -> helper("w" + i, i < 9 ? "UP" : "LOST")).toList());
+
+    assertThat(report.activities())
+        .containsExactly("  Each of w0, w1, w2 and 6 others helps with mnist-cnn-3");
+    assertThat(report.problems()).hasSize(2);
+  }
+
   private static MasterReport report(Health.State kafka) {
+    return report(kafka, List.of(helper("worker-1", "LOST"), helper("worker-2", "UP")));
+  }
+
+  private static MasterReport report(Health.State kafka, List<WorkerView> workers) {
     Health health =
         new Health(
             kafka,
@@ -60,7 +77,6 @@ class MasterReportTest {
             "1",
             1,
             List.of(new Health.Dependency("kafka", kafka, null, "why")));
-    List<WorkerView> workers = List.of(helper("worker-1", "LOST"), helper("worker-2", "UP"));
     return new MasterReport(
         new ClusterView(kafka.name(), "1", health, workers, List.of(), 0, 1),
         Map.of("3f2a", "mnist-cnn-3"),

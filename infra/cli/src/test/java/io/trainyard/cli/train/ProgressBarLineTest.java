@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.cli.ExampleRuns;
 import io.trainyard.client.stream.StreamEvent;
+import io.trainyard.contract.run.Bottleneck;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.contract.telemetry.Metric;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,16 @@ class ProgressBarLineTest {
         .endsWith("5,230 items/s on 3 workers");
     assertThat(ProgressBarLine.of(two.after(withWorkers(null, null)), 160, false))
         .endsWith("5,230 items/s");
+  }
+
+  @Test
+  void showsTheLimitOfTenWorkersInPlaceOfTheirSpeeds() {
+    List<WorkerSpeed> speeds = Collections.nCopies(10, new WorkerSpeed("a", 523));
+    RunWorkers workers = new RunWorkers(10, 0.2, speeds).withLimit(Bottleneck.link());
+    FollowedRunState ten = HALF.after(withWorkers(10, workers));
+
+    assertThat(ProgressBarLine.of(ten, 160, false)).endsWith("on 10 workers  (20 % exchanging)");
+    assertThat(ProgressBarLine.of(ten, 100, false)).contains("limited by the link");
   }
 
   private static StreamEvent withWorkers(@Nullable Integer count, @Nullable RunWorkers workers) {

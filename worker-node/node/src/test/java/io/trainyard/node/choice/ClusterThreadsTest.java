@@ -32,6 +32,22 @@ class ClusterThreadsTest {
     assertThat(of()).isEqualTo(new ClusterThreads(1, 1, 1));
   }
 
+  @Test
+  void aComputerIsFreeOnlyIfAllItsWorkersAreAndTheOneWithTheDataComesFirst() {
+    Computer desk = new Computer("desk", 4, 1, null, 2);
+    Computer laptop = new Computer("laptop", 4, 1, null, 4, null, new Computer.Work(1, 0, 0, 30.0));
+    List<Heartbeat.OfWorker> workers =
+        List.of(
+            worker("laptop-worker-1", laptop, 1),
+            worker("worker-1", desk, 1),
+            worker("lab-worker-1", LAB, 1),
+            worker("lab-worker-2", LAB, 0));
+
+    assertThat(FreeComputers.of(workers)).isEqualTo(new FreeComputers(List.of(2, 4), 30));
+    assertThat(FreeComputers.of(workers.subList(1, 3)))
+        .isEqualTo(new FreeComputers(List.of(2, 12), 100));
+  }
+
   private static ClusterThreads of(Heartbeat.OfWorker... workers) {
     return ClusterThreads.of(List.of(workers));
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.journal.JournalEvent.Succeeded;
+import io.trainyard.contract.run.ComputerWork;
 import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -48,7 +49,21 @@ class TrainingTimeTest {
         .isGreaterThan(120);
   }
 
-  private static FakeResources after(Hyperparameters settings) {
+  @Test
+  void aRunThatHadHelpDoesNotGiveTheSpeedOfOneComputer() {
+    TrainingData drawings = ExampleData.drawings(70_000);
+    Hyperparameters usual = Hyperparameters.defaultsOf(ModelType.MLP);
+    FakeResources helped =
+        after(
+            usual,
+            new ComputerWork("desk", 0.5, null, null, null),
+            new ComputerWork("laptop", 0.5, 9.0, null, null));
+
+    assertThat(TrainingTime.on(drawings, helped).seconds(ModelType.MLP, usual))
+        .isEqualTo(TrainingTime.on(drawings, new FakeResources()).seconds(ModelType.MLP, usual));
+  }
+
+  private static FakeResources after(Hyperparameters settings, ComputerWork... computers) {
     RunScenario scenario = new RunScenario();
     var owner = scenario.worker("worker-1");
     RunSpec spec = new RunSpec(ModelType.MLP, "own", settings, null, List.of());
@@ -56,7 +71,7 @@ class TrainingTimeTest {
         .then(Submitted.of("a", spec, "hash"))
         .opened("a", 1)
         .claimed("a", owner)
-        .then(new Succeeded("a", 1, owner, RunScenario.result()));
+        .then(new Succeeded("a", 1, owner, RunScenario.result().withComputers(List.of(computers))));
     FakeResources cluster = new FakeResources();
     cluster.succeeded.add(scenario.run("a"));
     return cluster;

@@ -10,7 +10,10 @@ import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.facts.RunFacts.Group;
 import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.contract.run.Bottleneck;
 import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.run.ComputerWork;
+import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
@@ -20,8 +23,12 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RunFactsTest {
   private static final Sentences GERMAN = Sentences.forWindow(Locale.GERMAN);
@@ -123,20 +130,100 @@ class RunFactsTest {
         .contains("Progress: training, epoch 1/2, iteration 3/4,000, 1,500 items/s");
   }
 
+  @Test
+  void describesTenComputersInAFewLines() throws IOException {
+    List<WorkerSpeed> speeds =
+        IntStream.range(0, 4).mapToObj(i -> new WorkerSpeed("w" + i, 250 + i)).toList();
+    running(new RunWorkers(4, 0.06, speeds, Bottleneck.slowComputer("pc3"), room(100)));
+
+    assertThat(lines(Group.WORKERS, Sentences.PLAIN))
+        .contains(
+            "Workers: 4 (250 to 253 items/s each); 6 % of the time goes into exchanging weights",
+            """
+            Computers: Shares of the work: pc0 25 %, pc1 25 %, pc2 25 %, pc3 25 %.
+            pc5, pc6, pc7 and 2 others are not used: more computers would make this run no faster, or less accurate.
+            pc4 does not help: its link has 1.6 Mbit/s.""",
+            "Bottleneck: Limited now by one slow computer, pc3.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "LINK, , Limited now by the link.",
+    "DATA, , Limited now by the data that helpers still wait for.",
+    "HEAT, pc2, Limited now by HEAT pc2.",
+    ", , 'Neither the link, a slow computer nor the data limits the run now.'"
+  })
+  void namesWhatLimitsTheRun(@Nullable String code, @Nullable String computer, String sentence)
+      throws IOException {
+    running(
+        new RunWorkers(
+            4, 0, List.of(), code == null ? null : new Bottleneck(code, computer), room(1)));
+
+    assertThat(lines(Group.WORKERS, Sentences.PLAIN)).contains("Bottleneck: " + sentence);
+  }
+
+  @Test
+  void claimsNothingAboutARunWhoseLimitIsNotMeasured() throws IOException {
+    runningOn("a", "b");
+
+    assertThat(lines(Group.WORKERS, Sentences.PLAIN))
+        .noneMatch(line -> line.startsWith("Bottleneck"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "140, 5.2, About 5.2 times as fast as pc0 alone, 'Etwa 5,2-mal so schnell wie pc0 allein'",
+    "-10, 0.7, No faster than pc0 alone, Nicht schneller als pc0 allein"
+  })
+  void estimatesTheSpeedUpFromTheSavings(
+      double savedByEach, double factor, String english, String german) throws IOException {
+    run.withObject("/result")
+        .putPOJO("computers", room(savedByEach))
+        .putPOJO("seconds", new PhaseTimes(4, 90, 3, 2, 1));
+    RunView view = Json.read(Json.bytes(run), RunView.class);
+
+    assertThat(lines(Group.WORKERS, Sentences.PLAIN))
+        .contains("Speed-up: " + english + " (estimated).");
+    assertThat(lines(Group.WORKERS, GERMAN))
+        .contains("Beschleunigung: " + german + " (geschätzt).");
+    assertThat(Json.tree(Json.bytes(view)).at("/result/estimatedSpeedUp").asDouble())
+        .isEqualTo(factor);
+    assertThat(Json.read(Json.bytes(view), RunView.class)).isEqualTo(view);
+  }
+
+  @Test
+  void summarisesManyChangesOfTheWorkers() throws IOException {
+    run.withObject("/result")
+        .putPOJO(
+            "workers",
+            IntStream.of(1, 2, 5, 8, 10, 9)
+                .mapToObj(count -> new WorkerCountChange(count, count))
+                .toList());
+
+    assertThat(lines(Group.WORKERS, Sentences.PLAIN))
+        .contains("Workers: up to 10, and 9 at the end");
+  }
+
+  /** Four of ten computers work, and each of the three helpers has saved this many seconds. */
+  private static List<ComputerWork> room(double saved) {
+    return IntStream.range(0, 10)
+        .mapToObj(
+            i ->
+                i < 4
+                    ? new ComputerWork("pc" + i, 0.25, i == 0 ? null : saved, null, null)
+                    : new ComputerWork(
+                        "pc" + i, 0, null, 1.6, i == 4 ? "SLOW_LINK" : "ENOUGH_COMPUTERS"))
+        .toList();
+  }
+
   private RunProgress runningOn(String... workers) {
     List<WorkerSpeed> speeds = Stream.of(workers).map(name -> new WorkerSpeed(name, 250)).toList();
+    return running(new RunWorkers(2, 0.06, speeds));
+  }
+
+  private RunProgress running(RunWorkers workers) {
     RunProgress progress =
-        new RunProgress(
-            "r",
-            1,
-            RunProgress.Phase.TRAINING,
-            1,
-            2,
-            3,
-            4000,
-            null,
-            1500.0,
-            new RunWorkers(2, 0.06, speeds));
+        new RunProgress("r", 1, RunProgress.Phase.TRAINING, 1, 2, 3, 4000, null, 1500.0, workers);
     run.put("state", "RUNNING").putPOJO("progress", progress).remove("result");
     return progress;
   }

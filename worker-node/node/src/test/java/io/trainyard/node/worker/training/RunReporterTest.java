@@ -2,6 +2,8 @@ package io.trainyard.node.worker.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.run.Bottleneck;
+import io.trainyard.contract.run.ComputerWork;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.WorkerSpeed;
 import io.trainyard.contract.score.ScoreMetric;
@@ -108,6 +110,40 @@ class RunReporterTest {
     assertThat(metrics)
         .extracting(Metric.Iteration::contributions)
         .containsExactly(null, two, null);
+  }
+
+  @Test
+  void onlyTheProgressHasTheComputers() {
+    List<ComputerWork> work = List.of(new ComputerWork("laptop", 0.4, 2.0, null, null));
+    RunWorkers two = new RunWorkers(2, 0.06, List.of()).withLimit(Bottleneck.link());
+    reporter.showComputers(() -> work);
+    report(1, 0.5);
+    assertThat(reporter.progress().workers()).isNull();
+
+    reporter.workersMeasured(two);
+    report(2, 0.5);
+
+    assertThat(reporter.progress().workers())
+        .isEqualTo(new RunWorkers(2, 0.06, List.of(), Bottleneck.link(), work));
+    assertThat(metrics.get(1).contributions()).isEqualTo(two);
+  }
+
+  @Test
+  void anOwnerThatIsAloneSaysWhyInItsProgress() {
+    RunWorkers waiting = new RunWorkers(1, 0, List.of()).withLimit(Bottleneck.data());
+    reporter.workersMeasured(waiting);
+    report(1, 0.5);
+    assertThat(reporter.progress().workers()).isEqualTo(waiting);
+
+    List<ComputerWork> unused = List.of(new ComputerWork("laptop", 0, null, null, "SHORT_RUN"));
+    reporter.showComputers(() -> unused);
+    reporter.workersMeasured(waiting.withLimit(null));
+    report(2, 0.5);
+
+    assertThat(reporter.progress().workers())
+        .isEqualTo(new RunWorkers(1, 0, List.of(), null, unused));
+    assertThat(metrics).extracting(Metric.Iteration::workers).containsOnlyNulls();
+    assertThat(metrics).extracting(Metric.Iteration::contributions).containsOnlyNulls();
   }
 
   private void report(long iteration, double accuracy) {
