@@ -27,8 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 class TimelineCardTest {
   private static final String EVENTS = "/api/v1/cluster/events";
 
-  private static final Function<String, Object> NO_EVENTS = query -> new EventList(List.of());
-
   private final RunView run =
       SampleRuns.run(
           "a",
@@ -58,7 +56,12 @@ class TimelineCardTest {
   void showsEachShareTheLimitAndWhyComputersAreNotUsed() throws Exception {
     SampleRoom room = new SampleRoom(10);
 
-    assertThat(texts(draw(room.running(), room.timeline(run.submittedAt()), NO_EVENTS)))
+    assertThat(
+            texts(
+                draw(
+                    room.running(),
+                    room.timeline(run.submittedAt()),
+                    query -> new EventList(List.of()))))
         .containsSequence("desk", "16 %")
         .containsSequence("pc-03", "4 %")
         .contains("Limited now by one slow computer, pc-03.")
@@ -69,8 +72,10 @@ class TimelineCardTest {
   void thirtyLanesAreNoHigherThanTenAndEndWithTheSpeedUp() throws Exception {
     SampleRoom ten = new SampleRoom(10);
     SampleRoom thirty = new SampleRoom(30);
-    TimelineCard small = draw(ten.ended(), ten.timeline(run.submittedAt()), NO_EVENTS);
-    TimelineCard large = draw(thirty.ended(), thirty.timeline(run.submittedAt()), NO_EVENTS);
+    TimelineCard small =
+        draw(ten.ended(), ten.timeline(run.submittedAt()), query -> new EventList(List.of()));
+    TimelineCard large =
+        draw(thirty.ended(), thirty.timeline(run.submittedAt()), query -> new EventList(List.of()));
 
     assertThat(texts(large))
         .contains("pc-29", "About 5.0 times as fast as desk alone (estimated).");
