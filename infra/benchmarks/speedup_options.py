@@ -53,6 +53,8 @@ def _problem(options: argparse.Namespace) -> str | None:
         )
     if options.churn and any(1 < count < LEAVERS + 2 for count in options.computers):
         return f"--churn needs at least {LEAVERS + 2} computers"
+    if "search" in options.cases and options.stop_after != float("inf"):
+        return "--stop-after cannot extrapolate a search"
     if options.baseline and len(options.cases) > 1:
         return "--baseline is that of one case"
     if options.svg and (len(options.cases) > 1 or len(options.links) > 1):
