@@ -45,7 +45,7 @@ class Work:
             learner.network.fit_whitening(self.data.training.images)
         if way in ("allreduce", "PowerSGD"):
             parallel = nn.parallel.DistributedDataParallel(
-                learner.network, bucket_cap_mb=100, broadcast_buffers=False
+                learner.network, bucket_cap_mb=100, forward_sync_buffers=False
             )
             if way == "PowerSGD":
                 state = powerSGD_hook.PowerSGDState(None, start_powerSGD_iter=2)
