@@ -20,7 +20,8 @@ from slow_clock import SlowClock
 SIMULATED_CORES = 2
 MIN_RETRANSMISSION_MILLIS = 200
 # Without quotas, guests that start would starve the services, time out, and connect again.
-SERVICES_WEIGHT = 16
+SERVICES_WEIGHT = 64
+COMPUTER_WEIGHT = 8
 
 
 def run(command: str) -> None:
@@ -122,7 +123,7 @@ def simulated(homes: Path, count: int) -> Iterator[Room]:
 def _add(number: int, name: str, homes: Path, clock: SlowClock, cleanup: ExitStack) -> Computer:
     run(f"ip netns add {name}")
     cleanup.callback(run, f"ip netns delete {name}")
-    quota = services = Quota(name, 2)
+    quota = services = Quota(name, COMPUTER_WEIGHT)
     cleanup.callback(quota.remove)
     if number == 1:
         services = Quota(f"{name}-services", SERVICES_WEIGHT)
