@@ -72,7 +72,7 @@ public final class Pace {
     double speed = worker.items == 0 ? FIRST_SPEED : worker.speed() / max(Worker::speed);
     double stepItems = rules.stepItems(count);
     // Networks drift apart fastest early in a training.
-    double early = Math.max(ScalingRules.MIN_STEPS, mergedItems / 3.0 / count / stepItems);
+    double early = Math.max(rules.minSteps(count), mergedItems / 3.0 / count / stepItems);
     double steps = Math.min(early, stretch * rules.preferredSteps(count));
     int items = (int) Math.max(rules.minStepItems(), speed * steps * stepItems);
     int ownSteps = (int) Math.max(1, Math.min(Math.round(steps), items / rules.minStepItems()));

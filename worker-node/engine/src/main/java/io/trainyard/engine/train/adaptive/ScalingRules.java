@@ -1,5 +1,6 @@
 package io.trainyard.engine.train.adaptive;
 
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -13,14 +14,15 @@ import io.trainyard.engine.train.TrainingJob;
  *
  * @param minStepItems the fewest items of a step; the gradient of fewer is mostly noise
  * @param cheapItems whether a step's time depends so little on its items that it should be large
+ * @param momentumSteps over about how many steps the optimizer averages its gradients
  * @param runItems the items of all epochs
  */
 public record ScalingRules(
-    int batchSize, int minStepItems, boolean cheapItems, long epochItems, long runItems) {
+    int batchSize, int minStepItems, boolean cheapItems, int momentumSteps, long epochItems, long runItems) {
   /** Each worker pays for a whole optimizer step, so steps shrink slower than workers grow. */
   private static final double STEP_ITEMS_POWER = 0.6;
 
-  private static final double RATE_POWER = 0.4;
+  private static final double RATE_POWER = 0.45;
 
   /** More workers drift further apart, so they need more rounds. More than these gain nothing. */
   private static final double PREFERRED_ROUNDS_PER_WORKER = 30;
@@ -28,8 +30,10 @@ public record ScalingRules(
   /** With fewer rounds, the model would lose more than about a point of accuracy. */
   private static final double MIN_ROUNDS_PER_WORKER = 12;
 
-  /** A helper makes the first step of a task while the messages travel. */
-  static final int MIN_STEPS = 2;
+  /** Muon's momentum decays faster than that of Adam and SGD. */
+  private static final int MUON_STEPS = 3;
+
+  private static final int MOMENTUM_STEPS = 10;
 
   private static final int MAX_PREFERRED_STEPS = 20;
   private static final int MAX_STEPS = 200;
@@ -44,6 +48,7 @@ public record ScalingRules(
         batchSize,
         Math.min(batchSize, minItems),
         layout.model() == ModelType.MLP && layout.classifiesPictures() && !settings.fineTunes(),
+        settings.get(HyperparameterCatalog.OPTIMIZER, layout.model()).equals("muon") ? MUON_STEPS : MOMENTUM_STEPS,
         items,
         items * settings.epochs());
   }
@@ -59,6 +64,14 @@ public record ScalingRules(
     return Math.pow(workers, RATE_POWER);
   }
 
+  /**
+   * Momentum that outlasts a task repeats stale gradients. Together with the delay of the others'
+   * results, that would make the parameters oscillate.
+   */
+  double minSteps(double workers) {
+    return Math.max(2, momentumSteps * (1 - 1 / workers));
+  }
+
   double preferredSteps(double workers) {
     return Math.min(MAX_PREFERRED_STEPS, steps(workers, PREFERRED_ROUNDS_PER_WORKER));
   }
@@ -69,18 +82,18 @@ public record ScalingRules(
   }
 
   private double steps(double workers, double roundsPerWorker) {
-    return Math.max(MIN_STEPS, roundItems(workers, roundsPerWorker) / stepItems(workers) / workers);
+    return Math.max(minSteps(workers), roundItems(workers, roundsPerWorker) / stepItems(workers) / workers);
   }
 
   private double roundItems(double workers, double roundsPerWorker) {
-    return Math.min(epochItems / 2.0, runItems / (workers * roundsPerWorker));
+    return Math.min(epochItems / 2.0, runItems / (Math.max(1, workers - 1) * roundsPerWorker));
   }
 
   /** Returns the most workers for which the run has enough rounds of the shortest length. */
   public int maxWorkers() {
     int workers = 1;
     while (roundItems(workers + 1, MIN_ROUNDS_PER_WORKER)
-        >= MIN_STEPS * (workers + 1) * stepItems(workers + 1)) {
+        >= minSteps(workers + 1) * (workers + 1) * stepItems(workers + 1)) {
       workers++;
     }
     return workers;
