@@ -1,5 +1,7 @@
 package io.trainyard.engine.train.adaptive;
 
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.data.item.ItemSelector;
 import io.trainyard.data.item.parts.ItemParts;
 import io.trainyard.engine.archive.FloatArray;
@@ -67,9 +69,13 @@ public final class AdaptiveTrainer implements AutoCloseable {
     this.server = new ParameterServer(network, this::rateAfterItems);
   }
 
-  private double rateAfterItems(double items) {
-    long last = job.iterationsPerEpoch() * tracker.hyperparameters().epochs() - 1;
-    return tracker.learningRateAt(Math.min(last, tracker.position() + (long) (items / batchSize)));
+  private double rateAfterItems(double items, double factor) {
+    Hyperparameters settings = tracker.hyperparameters();
+    long all = job.iterationsPerEpoch() * settings.epochs();
+    long position = Math.min(all - 1, tracker.position() + (long) (items / batchSize));
+    boolean decays = !settings.get(HyperparameterCatalog.SCHEDULE, job.layout().model()).equals("constant");
+    return tracker.learningRateAt(position)
+        * (decays ? factor : ScalingRules.settled(factor, 1 - (double) position / all));
   }
 
   /** Serves the helpers, and returns whether the next round is shared with them. */

@@ -8,7 +8,7 @@ import io.trainyard.engine.model.Network;
 import io.trainyard.engine.train.parallel.ShardMetrics;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.DoubleUnaryOperator;
+import java.util.function.DoubleBinaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,15 +19,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ParameterServer {
   private final Network network;
-  private final DoubleUnaryOperator rateAfterItems;
+  private final DoubleBinaryOperator rateAfterItems;
   private final BatchAssembler trained = new BatchAssembler();
   private @Nullable FloatArray parameters;
   private long assignedItems;
 
   /**
-   * @param rateAfterItems gives the run's learning rate so many items after its last counted batch
+   * @param rateAfterItems gives the learning rate so many items after the last counted batch, for a
+ * {@link Pace.TaskSize#rateFactor}
    */
-  ParameterServer(Network network, DoubleUnaryOperator rateAfterItems) {
+  ParameterServer(Network network, DoubleBinaryOperator rateAfterItems) {
     this.network = network;
     this.rateAfterItems = rateAfterItems;
   }
@@ -58,8 +59,7 @@ public final class ParameterServer {
   List<Double> learningRates(Pace.TaskSize size, int tasksBefore) {
     return IntStream.range(0, size.steps())
         .mapToDouble(step -> size.roundItems() * (tasksBefore + (double) step / size.steps()))
-        .mapToObj(
-            ahead -> size.rateFactor() * rateAfterItems.applyAsDouble(trained.items() + ahead))
+        .mapToObj(ahead -> rateAfterItems.applyAsDouble(trained.items() + ahead, size.rateFactor()))
         .toList();
   }
 

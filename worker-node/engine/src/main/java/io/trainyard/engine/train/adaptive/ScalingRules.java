@@ -13,16 +13,49 @@ import io.trainyard.engine.train.TrainingJob;
  * measurements behind the constants.
  *
  * @param minStepItems the fewest items of a step; the gradient of fewer is mostly noise
- * @param cheapItems whether a step's time depends so little on its items that it should be large
- * @param momentumSteps over about how many steps the optimizer averages its gradients
  * @param runItems the items of all epochs
  */
-public record ScalingRules(
-    int batchSize, int minStepItems, boolean cheapItems, int momentumSteps, long epochItems, long runItems) {
-  /** Each worker pays for a whole optimizer step, so steps shrink slower than workers grow. */
-  private static final double STEP_ITEMS_POWER = 0.6;
+public record ScalingRules(int batchSize, int minStepItems, Steps steps, long epochItems, long runItems) {
+  /**
+   * How the steps of a kind of training scale. Each worker pays for a whole optimizer step, so steps
+   * shrink slower than the number of workers grows. Each worker then makes fewer steps than one
+   * computer would, and they must be longer.
+   */
+  public enum Steps {
+    MUON(1, 0.6, 0.45, 3),
+    ADAM(1, 0.6, 0.45, 10),
 
-  private static final double RATE_POWER = 0.45;
+    /** Half of the step time of an MLP on pictures does not depend on the number of items. */
+    LARGE_ADAM(2, 0.6, 0.45, 10),
+
+    /** SGD does not normalize its steps, and could diverge at a higher rate. */
+    SGD(1, 1, 0, 10);
+
+    private final double itemsFactor;
+    private final double itemsPower;
+    private final double ratePower;
+
+    /** Over about how many steps the optimizer averages its gradients. */
+    private final int momentumSteps;
+
+    Steps(double itemsFactor, double itemsPower, double ratePower, int momentumSteps) {
+      this.itemsFactor = itemsFactor;
+      this.itemsPower = itemsPower;
+      this.ratePower = ratePower;
+      this.momentumSteps = momentumSteps;
+    }
+
+    private static Steps of(NetworkLayout layout, Hyperparameters settings) {
+      return switch (settings.get(HyperparameterCatalog.OPTIMIZER, layout.model())) {
+        case "muon" -> MUON;
+        case "adam", "adamw" ->
+            layout.model() == ModelType.MLP && layout.classifiesPictures() && !settings.fineTunes()
+                ? LARGE_ADAM
+                : ADAM;
+        default -> SGD;
+      };
+    }
+  }
 
   /** More workers drift further apart, so they need more rounds. More than these gain nothing. */
   private static final double PREFERRED_ROUNDS_PER_WORKER = 30;
@@ -30,11 +63,7 @@ public record ScalingRules(
   /** With fewer rounds, the model would lose more than about a point of accuracy. */
   private static final double MIN_ROUNDS_PER_WORKER = 12;
 
-  /** Muon's momentum decays faster than that of Adam and SGD. */
-  private static final int MUON_STEPS = 3;
-
-  private static final int MOMENTUM_STEPS = 10;
-
+  private static final double SETTLING_FRACTION = 0.2;
   private static final int MAX_PREFERRED_STEPS = 20;
   private static final int MAX_STEPS = 200;
 
@@ -47,21 +76,29 @@ public record ScalingRules(
     return new ScalingRules(
         batchSize,
         Math.min(batchSize, minItems),
-        layout.model() == ModelType.MLP && layout.classifiesPictures() && !settings.fineTunes(),
-        settings.get(HyperparameterCatalog.OPTIMIZER, layout.model()).equals("muon") ? MUON_STEPS : MOMENTUM_STEPS,
+        Steps.of(layout, settings),
         items,
         items * settings.epochs());
   }
 
   /** Returns the items of a step of the fastest worker. */
   double stepItems(double workers) {
-    double items = (cheapItems ? 2 : 1) * batchSize / Math.pow(workers, STEP_ITEMS_POWER);
+    double items = steps.itemsFactor * batchSize / Math.pow(workers, steps.itemsPower);
     return Math.max(minStepItems, Math.min(batchSize, items));
   }
 
-  /** A worker makes fewer steps than a single computer would, so they must be longer. */
   double rateFactor(double workers) {
-    return Math.pow(workers, RATE_POWER);
+    return Math.pow(workers, steps.ratePower);
+  }
+
+  /**
+   * Lowers the factor towards the end of a run whose rate does not decay by itself, because stale
+   * results keep the parameters from settling. It ends at its reciprocal.
+   *
+   * @param left the fraction of the run that is still to come
+   */
+  static double settled(double rateFactor, double left) {
+    return Math.pow(rateFactor, Math.min(1, 2 * left / SETTLING_FRACTION - 1));
   }
 
   /**
@@ -69,19 +106,19 @@ public record ScalingRules(
    * results, that would make the parameters oscillate.
    */
   double minSteps(double workers) {
-    return Math.max(2, momentumSteps * (1 - 1 / workers));
+    return Math.max(2, steps.momentumSteps * (1 - 1 / workers));
   }
 
   double preferredSteps(double workers) {
-    return Math.min(MAX_PREFERRED_STEPS, steps(workers, PREFERRED_ROUNDS_PER_WORKER));
+    return Math.min(MAX_PREFERRED_STEPS, taskSteps(workers, PREFERRED_ROUNDS_PER_WORKER));
   }
 
   /** Returns the most steps of a task, for a link that cannot carry shorter ones. */
   double maxSteps(double workers) {
-    return Math.min(MAX_STEPS, steps(workers, MIN_ROUNDS_PER_WORKER));
+    return Math.min(MAX_STEPS, taskSteps(workers, MIN_ROUNDS_PER_WORKER));
   }
 
-  private double steps(double workers, double roundsPerWorker) {
+  private double taskSteps(double workers, double roundsPerWorker) {
     return Math.max(minSteps(workers), roundItems(workers, roundsPerWorker) / stepItems(workers) / workers);
   }
 
