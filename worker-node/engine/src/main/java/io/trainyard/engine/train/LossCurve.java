@@ -26,9 +26,13 @@ public final class LossCurve {
   /** A long training has at least this many points, even if they then come faster. */
   private static final int MIN_POINTS_OF_LONG_TRAINING = 500;
 
+  private static final double SMOOTHING = 0.8;
+
   private final long iterationsPerEpoch;
   private final boolean endsWithSmallBatch;
   private double roundEnd;
+  private double recentSeconds;
+  private double recentItems;
   private double secondsPerItem;
   private long remainingItems;
   private int iterations;
@@ -62,8 +66,19 @@ public final class LossCurve {
 
   /** Spreads the time since the previous round over the batches, which are to be added next. */
   public void roundEnded(List<BatchMetrics> batches, double now) {
+    roundEnded(batches, now, false);
+  }
+
+  /**
+   * @param irregular whether helpers' results fall into rounds by chance, so that only the mean of
+   *     several rounds shows the speed
+   */
+  void roundEnded(List<BatchMetrics> batches, double now, boolean irregular) {
+    double kept = irregular ? SMOOTHING : 0;
     remainingItems = batches.stream().mapToLong(BatchMetrics::items).sum();
-    secondsPerItem = Math.max(0, now - roundEnd) / remainingItems;
+    recentSeconds = kept * recentSeconds + Math.max(0, now - roundEnd);
+    recentItems = kept * recentItems + remainingItems;
+    secondsPerItem = recentSeconds / recentItems;
     roundEnd = now;
   }
 

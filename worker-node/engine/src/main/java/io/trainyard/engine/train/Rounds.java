@@ -96,7 +96,11 @@ final class Rounds implements AutoCloseable {
 
   /** Returns whether helpers train on while the owner validates. */
   boolean continuesDuringValidation() {
-    return !tracker.isInLastPlannedEpoch() && adaptive.filter(AdaptiveTrainer::isInUse).isPresent();
+    return !tracker.isInLastPlannedEpoch() && isAdaptive();
+  }
+
+  boolean isAdaptive() {
+    return adaptive.filter(AdaptiveTrainer::isInUse).isPresent();
   }
 
   void serveDuringValidation() {

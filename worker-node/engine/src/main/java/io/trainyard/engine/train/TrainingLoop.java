@@ -217,7 +217,7 @@ public final class TrainingLoop implements RunningTraining {
     if (trained.isEmpty()) {
       return Optional.of(stopped());
     }
-    curve.roundEnded(trained.get(), epochWatch.seconds());
+    curve.roundEnded(trained.get(), epochWatch.seconds(), rounds.isAdaptive());
     for (BatchMetrics batch : trained.get()) {
       Optional<TrainingOutcome> diverged = divergence.checkLoss(batch.loss());
       if (diverged.isEmpty()) {

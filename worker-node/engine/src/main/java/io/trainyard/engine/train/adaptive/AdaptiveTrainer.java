@@ -1,7 +1,7 @@
 package io.trainyard.engine.train.adaptive;
 
-import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.ItemSelector;
 import io.trainyard.data.item.parts.ItemParts;
 import io.trainyard.engine.archive.FloatArray;
@@ -73,7 +73,8 @@ public final class AdaptiveTrainer implements AutoCloseable {
     Hyperparameters settings = tracker.hyperparameters();
     long all = job.iterationsPerEpoch() * settings.epochs();
     long position = Math.min(all - 1, tracker.position() + (long) (items / batchSize));
-    boolean decays = !settings.get(HyperparameterCatalog.SCHEDULE, job.layout().model()).equals("constant");
+    boolean decays =
+        !settings.get(HyperparameterCatalog.SCHEDULE, job.layout().model()).equals("constant");
     return tracker.learningRateAt(position)
         * (decays ? factor : ScalingRules.settled(factor, 1 - (double) position / all));
   }
@@ -110,7 +111,8 @@ public final class AdaptiveTrainer implements AutoCloseable {
   }
 
   /**
-   * Trains until at least one batch is complete, and returns up to {@code maxBatches} of them.
+   * Trains a task, or more if no batch is complete yet, and returns up to {@code maxBatches} of the
+   * batches that all workers have completed.
    *
    * @return empty if stopped
    */
@@ -119,7 +121,9 @@ public final class AdaptiveTrainer implements AutoCloseable {
     long iteration = network.iteration();
     double rate = network.learningRate();
     List<BatchMetrics> batches = new ArrayList<>();
-    takeBatches(batches, maxBatches);
+    if (server.trained().items() >= maxBatches * batchSize) {
+      takeBatches(batches, maxBatches);
+    }
     while (batches.isEmpty() && trainTask(stopped)) {
       takeBatches(batches, maxBatches);
     }

@@ -26,7 +26,7 @@ public final class ParameterServer {
 
   /**
    * @param rateAfterItems gives the learning rate so many items after the last counted batch, for a
- * {@link Pace.TaskSize#rateFactor}
+   *     {@link Pace.TaskSize#rateFactor}
    */
   ParameterServer(Network network, DoubleBinaryOperator rateAfterItems) {
     this.network = network;

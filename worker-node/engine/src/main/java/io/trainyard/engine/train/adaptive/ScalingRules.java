@@ -1,7 +1,7 @@
 package io.trainyard.engine.train.adaptive;
 
-import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.internal.layers.LayerSpec;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.engine.model.NetworkLayout;
@@ -15,11 +15,12 @@ import io.trainyard.engine.train.TrainingJob;
  * @param minStepItems the fewest items of a step; the gradient of fewer is mostly noise
  * @param runItems the items of all epochs
  */
-public record ScalingRules(int batchSize, int minStepItems, Steps steps, long epochItems, long runItems) {
+public record ScalingRules(
+    int batchSize, int minStepItems, Steps steps, long epochItems, long runItems) {
   /**
-   * How the steps of a kind of training scale. Each worker pays for a whole optimizer step, so steps
-   * shrink slower than the number of workers grows. Each worker then makes fewer steps than one
-   * computer would, and they must be longer.
+   * How the steps of a kind of training scale. Each worker pays for a whole optimizer step, so
+   * steps shrink slower than the number of workers grows. Each worker then makes fewer steps than
+   * one computer would, and they must be longer.
    */
   public enum Steps {
     MUON(1, 0.6, 0.45, 3),
@@ -119,7 +120,8 @@ public record ScalingRules(int batchSize, int minStepItems, Steps steps, long ep
   }
 
   private double taskSteps(double workers, double roundsPerWorker) {
-    return Math.max(minSteps(workers), roundItems(workers, roundsPerWorker) / stepItems(workers) / workers);
+    return Math.max(
+        minSteps(workers), roundItems(workers, roundsPerWorker) / stepItems(workers) / workers);
   }
 
   private double roundItems(double workers, double roundsPerWorker) {
