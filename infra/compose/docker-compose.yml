@@ -357,7 +357,8 @@ services:
     <<: *node
     profiles: [share]
     networks: [inside, default]
-    mem_limit: 640m
+    # Each joined computer needs about 70 threads and 12 MB.
+    mem_limit: 1g
     entrypoint:
       ["java", "-Xms16m", "-Xmx256m", "-Xss256k", "-XX:MaxDirectMemorySize=128m", "-XX:+UseSerialGC",
        "-XX:+ExitOnOutOfMemoryError", "-Dsun.net.inetaddr.ttl=5", "-Dlogback.configurationFile=supervisor-logback.xml",

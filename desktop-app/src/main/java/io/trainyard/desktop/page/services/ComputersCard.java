@@ -142,7 +142,9 @@ final class ComputersCard extends TitledCard {
     }
     if (!now.equals(open)) {
       open = now;
-      openRows.getChildren().setAll(now.stream().map(this::row).toList());
+      // The newest is first, below its text.
+      openRows.getChildren().clear();
+      now.forEach(one -> openRows.getChildren().add(0, row(one)));
     }
   }
 
@@ -152,7 +154,9 @@ final class ComputersCard extends TitledCard {
     String state = texts.get("computers.open.state", one.placesLeft(), one.places(), until);
     Runnable revoke = () -> actions.revoke(one.id(), this::pollInvitations);
     Button button = Buttons.small(texts.get("computers.revoke"), revoke);
-    return LabelFactory.line(12, LabelFactory.strong(title), LabelFactory.muted(state), button);
+    Label name = LabelFactory.strong(title);
+    name.setMinWidth(160);
+    return LabelFactory.line(12, name, LabelFactory.muted(state), LabelFactory.spacer(), button);
   }
 
   /** Tiles stay in place, so that they keep the focus and an open menu. */
