@@ -230,13 +230,13 @@ class RunPageTest {
   void restoresTheChartOptions() throws Exception {
     boolean before = onWindow(() -> logarithm(page).isSelected());
     assertThat(before).isFalse();
-
     boolean after =
         onWindow(
             () -> {
               logarithm(page).fire();
               page.onHidden();
               RunPage next = new RunPage(context, opened::add);
+              new Scene((Parent) next.node()).getRoot().applyCss(); // Fills its scroll panes.
               boolean selected = logarithm(next).isSelected();
               next.close();
               return selected;
