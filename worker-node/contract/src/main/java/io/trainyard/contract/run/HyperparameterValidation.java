@@ -88,9 +88,12 @@ final class HyperparameterValidation {
    * the model type's defaults, so that equal settings are stored in one way.
    */
   static Map<String, Object> chosen(
-      Map<String, Object> given, Map<String, Object> defaults, ModelType model) {
+      Map<String, Object> given,
+      Map<String, Object> defaults,
+      ModelType model,
+      @Nullable Integer workers) {
     LayerSettings.requireOneWay(given);
-    Map<String, Object> chosen = LayerSettings.merged(defaults, given);
+    Map<String, Object> chosen = LayerSettings.merged(LayerSettings.unmarked(defaults), given);
     for (HyperparameterDefinition<?> known : HyperparameterCatalog.additional()) {
       Object value = chosen.get(known.key());
       Optional<?> usual = known.defaultOf(model);
@@ -106,6 +109,9 @@ final class HyperparameterValidation {
     }
     if (LayerSettings.lacksOutputDropout(chosen)) {
       chosen.put(LayerSettings.OUTPUT_DROPOUT, true);
+    }
+    if (LayerSettings.lacksScaledRounds(chosen, workers)) {
+      chosen.put(LayerSettings.SCALED_ROUNDS, true);
     }
     return chosen;
   }

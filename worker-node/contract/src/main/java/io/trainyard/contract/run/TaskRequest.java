@@ -121,7 +121,7 @@ public record TaskRequest(
             batchSize == null ? defaults.batchSize() : batchSize,
             learningRate == null ? defaults.learningRate() : learningRate,
             seed == null ? defaults.seed() : seed,
-            HyperparameterValidation.chosen(additional, defaults.additional(), model));
+            HyperparameterValidation.chosen(additional, defaults.additional(), model, workers));
     String wanted = datasetOrDefault();
     String label =
         name == null ? null : RunFieldLimits.line("name", name, RunFieldLimits.MAX_NAME_LENGTH);

@@ -5,7 +5,7 @@ import io.trainyard.engine.model.Network;
 import io.trainyard.engine.probe.ProbeSchedule;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import io.trainyard.engine.train.parallel.Round;
-import io.trainyard.engine.train.parallel.RoundLength;
+import io.trainyard.engine.train.parallel.RoundScaling;
 import io.trainyard.engine.train.parallel.WorkerCountHistory;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -15,9 +15,6 @@ import java.util.stream.LongStream;
  * rate of each iteration. Without helpers, every round is one batch. Not thread-safe.
  */
 final class RoundSchedule {
-  /** The steps of a fine-tuning are slow. */
-  private static final int FINE_TUNING_ITERATIONS = 8;
-
   private final TrainingJob job;
   private final ProgressTracker tracker;
   private final WorkerCountHistory workers;
@@ -38,18 +35,19 @@ final class RoundSchedule {
 
   Round next() {
     int shards = workers.chooseForNextRound(tracker.iteration());
-    int length =
-        job.hyperparameters().fineTunes() && shards > 1
-            ? FINE_TUNING_ITERATIONS
-            : RoundLength.of(job.layout(), job.hyperparameters().batchSize(), shards);
+    RoundScaling scaling = scaling(shards);
     long position = tracker.position();
     long perEpoch = job.iterationsPerEpoch();
     List<Double> learningRates =
-        LongStream.range(position, position + Math.min(maxRoundIterations(), length))
-            .mapToObj(tracker::learningRateAt)
+        LongStream.range(position, position + Math.min(maxRoundIterations(), scaling.iterations()))
+            .mapToObj(at -> scaling.rateFactor() * tracker.learningRateAt(at))
             .toList();
     return new Round(
         Math.toIntExact(position / perEpoch + 1), position % perEpoch, shards, learningRates);
+  }
+
+  RoundScaling scaling(int shards) {
+    return RoundScaling.of(job.layout(), job.hyperparameters(), shards);
   }
 
   /** Returns whether the layers are measured in the next round. Ask once for each round. */

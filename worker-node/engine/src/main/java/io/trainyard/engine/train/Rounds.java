@@ -75,7 +75,8 @@ final class Rounds implements AutoCloseable {
     Round round = schedule.next();
     measureIfDue(round.iterations());
     double before = busySeconds();
-    Optional<List<BatchMetrics>> trained = roundTrainer.train(round, stopped);
+    float outerRate = schedule.scaling(round.shardCount()).outerRate();
+    Optional<List<BatchMetrics>> trained = roundTrainer.train(round, outerRate, stopped);
     long nanos = Math.round((busySeconds() - before) * 1e9);
     helpers.ifPresent(free -> free.wholeBatchTrained(nanos, /* shared= */ false));
     return trained;

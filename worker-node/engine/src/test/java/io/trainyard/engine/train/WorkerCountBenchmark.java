@@ -1,52 +1,55 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.train.parallel.HelperWorkers;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 
 /**
- * Compares the test scores of 1, 2 and 4 workers with three seeds each; run it by hand. One thread
- * trains all shards, which gives the bits of a cluster. The arguments are {@code MODEL DATASET
- * [EPOCHS [BATCH [RATE]]]}; see {@link BenchmarkDataset#read} for the dataset.
+ * Compares the test scores of several numbers of workers; run it by hand. One thread trains all
+ * shards, which gives the bits of a cluster. The arguments are {@code MODEL DATASET [REQUEST]}: see
+ * {@link BenchmarkDataset#read} for the dataset, and the request is the JSON of a {@link
+ * TaskRequest}. The defaults of {@code -Dworkers} and {@code -Dseeds} are 1,2,4,10 and 3.
  */
 final class WorkerCountBenchmark {
-  private static final int[] WORKERS = {1, 2, 4};
-  private static final int SEEDS = 3;
-
   private WorkerCountBenchmark() {}
 
   public static void main(String[] args) throws IOException {
     if (args.length < 2) {
-      throw new IllegalArgumentException("usage: MODEL DATASET [EPOCHS [BATCH [RATE]]]");
+      throw new IllegalArgumentException("usage: MODEL DATASET [REQUEST]");
     }
     ModelType model = ModelType.valueOf(args[0].toUpperCase(Locale.ROOT));
     BenchmarkDataset data = BenchmarkDataset.read(args[1]);
+    TaskRequest request =
+        args.length > 2
+            ? Json.read(args[2].getBytes(StandardCharsets.UTF_8), TaskRequest.class)
+            : TaskRequest.DEFAULTS;
     System.out.println(
-        model + ", " + data.training().items() + " items, " + settings(model, args, 1));
-    System.out.println("| workers | seed 1 | seed 2 | seed 3 | mean | highest - lowest |");
-    System.out.println("|---|---|---|---|---|---|");
-    for (int workers : WORKERS) {
-      double[] scores = new double[SEEDS];
-      for (int i = 0; i < SEEDS; i++) {
-        scores[i] = testScore(model, data, settings(model, args, i + 1), workers);
+        model
+            + ", "
+            + data.training().items()
+            + " items, "
+            + request.toSpec(model).hyperparameters());
+    System.out.println("| workers | each seed | mean | highest - lowest |");
+    System.out.println("|---|---|---|---|");
+    for (String count : System.getProperty("workers", "1,2,4,10").split(",", -1)) {
+      int workers = Integer.parseInt(count);
+      double[] scores = new double[Integer.getInteger("seeds", 3)];
+      for (int i = 0; i < scores.length; i++) {
+        RunSpec run = request.withSeed(i + 1L).withWorkers(workers).toSpec(model);
+        scores[i] = testScore(model, data, run.hyperparameters(), workers);
       }
       print(workers, scores);
     }
-  }
-
-  private static Hyperparameters settings(ModelType model, String[] args, long seed) {
-    Hyperparameters usual = Hyperparameters.defaultsOf(model);
-    return new Hyperparameters(
-        args.length > 2 ? Integer.parseInt(args[2]) : usual.epochs(),
-        args.length > 3 ? Integer.parseInt(args[3]) : usual.batchSize(),
-        args.length > 4 ? Double.parseDouble(args[4]) : usual.learningRate(),
-        seed);
   }
 
   /** Returns NaN if the training has diverged. */
@@ -71,11 +74,9 @@ final class WorkerCountBenchmark {
     DoubleSummaryStatistics all = Arrays.stream(scores).summaryStatistics();
     System.out.printf(
         Locale.ROOT,
-        "| %d | %.4f | %.4f | %.4f | %.4f | %.4f |%n",
+        "| %d | %s | %.4f | %.4f |%n",
         workers,
-        scores[0],
-        scores[1],
-        scores[2],
+        Arrays.toString(scores),
         all.getAverage(),
         all.getMax() - all.getMin());
   }

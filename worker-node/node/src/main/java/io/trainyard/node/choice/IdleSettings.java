@@ -22,14 +22,18 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds the given settings that are allowed, but cannot have an effect in a run. */
+/**
+ * Finds the given settings that are allowed, but cannot have an effect in a run, or can harm it.
+ */
 public record IdleSettings(RunSpec run, Collection<String> given, TrainingData data) {
   /** The run must have passed {@link DatasetCompatibility}. */
   public List<CodedReason> warnings() {
     NetworkLayout layout = data.layout(run.model(), run.hyperparameters());
-    return Stream.of(SettingNote.values())
-        .filter(note -> applies(note, layout))
-        .map(SettingNote::reason)
+    Stream<CodedReason> idle =
+        Stream.of(SettingNote.values())
+            .filter(note -> applies(note, layout))
+            .map(SettingNote::reason);
+    return Stream.concat(idle, FixedWorkersWarning.of(run, data.view().trainingItems()).stream())
         .toList();
   }
 

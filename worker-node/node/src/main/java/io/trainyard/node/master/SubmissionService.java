@@ -4,11 +4,13 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ContinueRequest;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.Lineage.Kind;
 import io.trainyard.contract.run.ModelType;
@@ -30,6 +32,7 @@ import io.trainyard.node.service.Datasets;
 import io.trainyard.node.time.MonotonicTimer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -125,9 +128,19 @@ public final class SubmissionService {
     if (model == null) {
       return List.of(ModelType.AUTO, request);
     }
-    RunSpec spec = request.toSpec(model);
+    RunSpec spec = unmarked(request.toSpec(model));
     Integer priority = request.priority();
     return priority == null || priority == 0 ? spec : List.of(spec, priority);
+  }
+
+  /** An earlier version has hashed the same request without the marks. */
+  private static RunSpec unmarked(RunSpec spec) {
+    Hyperparameters all = spec.hyperparameters();
+    Map<String, Object> rest = LayerSettings.unmarked(all.additional());
+    var settings =
+        new Hyperparameters(all.epochs(), all.batchSize(), all.learningRate(), all.seed(), rest);
+    return new RunSpec(
+        spec.model(), spec.dataset(), settings, spec.name(), spec.tags(), spec.workers());
   }
 
   Run retry(String parentId, @Nullable String idempotencyKey) {

@@ -137,7 +137,8 @@ public record Run(
   /** Returns the oldest format whose workers and imports know its settings; 0 if all do. */
   public int formatOfSettings() {
     Map<String, Object> settings = spec().hyperparameters().additional();
-    if (settings.containsKey(LayerSettings.OUTPUT_DROPOUT)) {
+    if (settings.containsKey(LayerSettings.OUTPUT_DROPOUT)
+        || settings.containsKey(LayerSettings.SCALED_ROUNDS)) {
       return 7;
     }
     if (spec().predictsBoxes() != null

@@ -61,7 +61,7 @@ final class SimulatedRounds {
     network.set(from.value(), from.iteration(), from.learningRate());
     try {
       return learner
-          .train(round, stopped)
+          .train(round, /* outerRate= */ 1, stopped)
           .map(learned -> from.learned(network, learned.size(), workers.changes()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

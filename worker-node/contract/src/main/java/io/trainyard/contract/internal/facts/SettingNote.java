@@ -23,6 +23,10 @@ public enum SettingNote {
   MIRROR_KEPT,
   /** The dropout that a clone inherits had no effect in its parent. */
   DROPOUT_BEGINS,
+  /** The run is too short for its fixed workers (their number, the most that it suits). */
+  MANY_WORKERS,
+  /** Muon trains on fixed workers by the method of 0.6.0. */
+  UNSCALED_ROUNDS,
   /** This and the following ones name a setting that has no effect. */
   IDLE_DROPOUT,
   IDLE_GRADIENT,

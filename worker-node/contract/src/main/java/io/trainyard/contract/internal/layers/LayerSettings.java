@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rule that a run's hidden layers come either from {@code layers}, or from {@code units} and
@@ -22,6 +23,12 @@ public final class LayerSettings {
    * Version 0.6.0 ignored such a dropout, and its runs must resume as they began.
    */
   public static final String OUTPUT_DROPOUT = "outputDropout";
+
+  /**
+   * The key that marks a run whose rounds follow its fixed number of workers. Runs of earlier
+   * versions lack it, and must resume as they began.
+   */
+  public static final String SCALED_ROUNDS = "scaledRounds";
 
   private static final List<String> SIZES = List.of("units", "filters");
 
@@ -79,10 +86,20 @@ public final class LayerSettings {
                     : layer instanceof LayerSpec.Dense || layer instanceof LayerSpec.Lstm);
   }
 
-  /** Returns the values without the mark, which is no setting of a user. */
+  /** Returns whether a run shards its batches for Muon, but has no {@link #SCALED_ROUNDS}. */
+  public static boolean lacksScaledRounds(Map<String, ?> values, @Nullable Integer workers) {
+    return workers != null
+        && workers > 1
+        && "muon".equals(values.get(HyperparameterCatalog.OPTIMIZER.key()))
+        && !(values.get(HyperparameterCatalog.FOLDS.key()) instanceof Long folds && folds > 1)
+        && !values.containsKey(SCALED_ROUNDS);
+  }
+
+  /** Returns the values without the marks, which are no settings of a user. */
   public static Map<String, Object> unmarked(Map<String, Object> values) {
     Map<String, Object> rest = new LinkedHashMap<>(values);
     rest.remove(OUTPUT_DROPOUT);
+    rest.remove(SCALED_ROUNDS);
     return rest;
   }
 

@@ -49,6 +49,17 @@ public record AveragedState(NetworkState state, List<OptimizerStep.Group> groups
     copy(from, length, (buffer, index, at, count) -> buffer.put(index, block, at, count));
   }
 
+  /** Scales the change of the trained parameters. Running statistics keep their average. */
+  void scaleChangeSince(NetworkState start, float factor) {
+    FloatBuffer before = start.parameters().buffer();
+    FloatBuffer now = state.parameters().buffer();
+    for (OptimizerStep.Group group : groups) {
+      for (int i = group.first(); i < group.end(); i++) {
+        now.put(i, before.get(i) + factor * (now.get(i) - before.get(i)));
+      }
+    }
+  }
+
   private void copy(int from, int length, Copy copy) {
     int parameterCount = state.parameters().length();
     if (from < parameterCount) {

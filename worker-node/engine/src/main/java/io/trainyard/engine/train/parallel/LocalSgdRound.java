@@ -68,21 +68,27 @@ final class LocalSgdRound {
    *
    * @param helperCount the number of helpers, which train shards 1 to {@code helperCount}
    * @param sendingNanos how long it took to send them their shards
+   * @param outerRate see {@link RoundScaling#outerRate}
    * @return false if the training was stopped
    */
-  boolean train(int helperCount, long sendingNanos) throws IOException {
+  boolean train(int helperCount, long sendingNanos, float outerRate) throws IOException {
     owner.averager().reset();
     boolean complete = averageInFixedOrder(helperCount, sendingNanos);
     if (complete) {
-      applyAverage();
+      applyAverage(outerRate);
     }
     return complete;
   }
 
-  private void applyAverage() {
+  private void applyAverage(float outerRate) {
     AveragedState averaged = owner.trainer().averagedState();
     NetworkState live = averaged.state();
     owner.averager().writeTo(averaged);
+    // A factor of 1 would still round. The first round's change includes the initialization from
+    // the data, which must not be scaled.
+    if (outerRate != 1 && owner.start().iteration() > 0) {
+      averaged.scaleChangeSince(owner.start(), outerRate);
+    }
     int iteration = owner.start().iteration() + round.iterations();
     owner
         .network()

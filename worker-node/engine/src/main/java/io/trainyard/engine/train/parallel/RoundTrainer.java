@@ -50,16 +50,17 @@ public final class RoundTrainer implements AutoCloseable {
   /**
    * Trains on a round and leaves the resulting parameters in the network.
    *
+   * @param outerRate see {@link RoundScaling#outerRate}
    * @param stopped asked before each step except the first
    * @return the metrics of each batch; empty if stopped. The network is then as before the round.
    */
-  public Optional<List<BatchMetrics>> train(Round round, BooleanSupplier stopped)
+  public Optional<List<BatchMetrics>> train(Round round, float outerRate, BooleanSupplier stopped)
       throws IOException {
     double baseRate = network.learningRate();
     try {
       return round.shardCount() == 1
           ? trainAlone(round, stopped)
-          : trainWithHelpers(round, stopped);
+          : trainWithHelpers(round, outerRate, stopped);
     } finally {
       network.setLearningRate(baseRate);
     }
@@ -70,8 +71,8 @@ public final class RoundTrainer implements AutoCloseable {
     return shardTrainer.train(round, 0, stopped).map(metrics -> batches(round, List.of(metrics)));
   }
 
-  private Optional<List<BatchMetrics>> trainWithHelpers(Round round, BooleanSupplier stopped)
-      throws IOException {
+  private Optional<List<BatchMetrics>> trainWithHelpers(
+      Round round, float outerRate, BooleanSupplier stopped) throws IOException {
     long started = ticker.getAsLong();
     Buffers roundBuffers = copyStart();
     long sending = ticker.getAsLong();
@@ -84,7 +85,7 @@ public final class RoundTrainer implements AutoCloseable {
             helpers,
             stopped,
             ticker);
-    if (!localSgd.train(taken, ticker.getAsLong() - sending)) {
+    if (!localSgd.train(taken, ticker.getAsLong() - sending, outerRate)) {
       network.restore(roundBuffers.start());
       return Optional.empty();
     }

@@ -4,7 +4,7 @@
  *
  * <p>The owner of a run cuts each epoch into {@link Round}s of the {@link RoundLength}. In a round,
  * every worker starts from the same parameters and trains on its own shard of the items. The owner
- * then averages the parameters.
+ * then averages the parameters. {@link RoundScaling} adapts Muon's rounds to the number of workers.
  *
  * <ul>
  *   <li>{@link RoundTrainer} is the entry point, and {@link LocalSgdRound} runs one round with

@@ -37,6 +37,16 @@ class AveragedStateTest {
     assertThat(adam.state().optimizerState().toArray()).containsExactly(-12, -13, 22, 23, -16, 26);
   }
 
+  @Test
+  void theOuterRateScalesOnlyTheChangeOfTrainedParameters() {
+    FloatArray before = FloatArray.of(new float[] {0, 1, 5, 0, 0, 6});
+
+    adam.scaleChangeSince(new NetworkState(before, FloatArray.of(new float[6]), 1, 0), 1.5f);
+
+    assertThat(adam.state().parameters().toArray()).containsExactly(1, 2.5f, 2, 4, 5, 6);
+    assertThat(adam.state().optimizerState().toArray()).containsExactly(12, 13, 22, 23, 16, 26);
+  }
+
   private static AveragedState stateWith(float... moments) {
     FloatArray parameters = FloatArray.of(new float[] {1, 2, 3, 4, 5, 6});
     return new AveragedState(new NetworkState(parameters, FloatArray.of(moments), 1, 0), GROUPS);

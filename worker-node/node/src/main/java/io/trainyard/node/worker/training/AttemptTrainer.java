@@ -1,5 +1,6 @@
 package io.trainyard.node.worker.training;
 
+import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
@@ -106,6 +107,12 @@ record AttemptTrainer(
               + " of "
               + requested
               + " workers: each needs an item of a batch, and room in Redis for its network");
+    }
+    // A resumed run of an earlier version got no such warning when it was submitted.
+    if (LayerSettings.lacksScaledRounds(
+        job.hyperparameters().additional(), limit.fixed() ? limit.max() : null)) {
+      reporter.warn(
+          "keeps the method of 0.6.0, by which Muon loses accuracy on several workers; a clone uses the current one");
     }
     return limit;
   }

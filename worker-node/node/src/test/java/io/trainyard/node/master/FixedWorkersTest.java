@@ -1,0 +1,144 @@
+package io.trainyard.node.master;
+
+import static io.trainyard.contract.run.ModelType.CNN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.internal.facts.SettingNote;
+import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.contract.journal.JournalEvent.CancelRequested;
+import io.trainyard.contract.journal.JournalEvent.Submitted;
+import io.trainyard.contract.run.CloneRequest;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelChoice;
+import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.node.choice.FakeResources;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.search.RunIds;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the master records and says about a run with {@code --workers}. */
+class FixedWorkersTest {
+  private final InMemoryJournal journal = new InMemoryJournal();
+  private final InMemoryDatasets datasets = new InMemoryDatasets();
+  private final SubmissionService submissions =
+      new SubmissionService(journal, datasets, new FakeResources().settings(), new ManualTimer());
+
+  @BeforeEach
+  void storeColourPictures() {
+    datasets.itemShape = List.of(24, 24, 3);
+    datasets.itemsInManifest = 1_000;
+    datasets.idByName.put("badges", "badges");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "'workers':2 | true",
+        "'workers':1 | false",
+        "'seed':1 | false",
+        "'workers':2,'optimizer':'adam' | false",
+        "'workers':2,'folds':3 | false",
+        "'workers':1,'scaledRounds':true | false"
+      })
+  void onlyMuonOnSeveralWorkersIsMarkedAndKeptFromOlderWorkers(String fields, boolean marked)
+      throws IOException {
+    Run run = submit(fields);
+
+    assertThat(isMarked(run)).isEqualTo(marked);
+    assertThat(run.formatOfSettings()).isEqualTo(marked ? 7 : 6);
+  }
+
+  @Test
+  void aCloneLosesTheMarkWithItsCause() throws IOException {
+    Run parent = submit("'workers':2");
+
+    assertThat(isMarked(cloneOf(parent, "{'seed':3}"))).isTrue();
+    assertThat(isMarked(cloneOf(parent, "{'optimizer':'adam'}"))).isFalse();
+  }
+
+  @Test
+  void aRetryOfAReleasedRunKeepsItsMethodAndSaysSo() throws IOException {
+    Run parent = journal.scenario.then(Submitted.of("old", released(), "hash")).run("old");
+    journal.scenario.then(new CancelRequested("old"));
+
+    Run retry = submissions.retry("old", null);
+    Run clone = cloneOf(parent, "{}");
+
+    assertThat(isMarked(retry)).isFalse();
+    assertThat(notes(retry)).containsExactly(SettingNote.UNSCALED_ROUNDS.reason());
+    assertThat(isMarked(clone)).isTrue();
+    assertThat(notes(clone)).isEmpty();
+  }
+
+  @Test
+  void aRequestThatIsRepeatedAfterAnUpgradeFindsItsRun() throws IOException {
+    String id = RunIds.ofKey("key");
+    journal.scenario.then(Submitted.of(id, released(), RunIds.hash(Json.bytes(released()))));
+    String fields = "'epochs':1,'batchSize':8,'learningRate':0.01,'seed':1,'optimizer':'muon'";
+
+    assertThat(submissions.submit(CNN, request(fields + ",'workers':2"), "key").runId())
+        .isEqualTo(id);
+  }
+
+  /** An epoch has 10 iterations. */
+  @ParameterizedTest
+  @CsvSource({"10, 100, 1,", "10, 99, 1, 9", "4, 40, 1,", "3, 1, 1, 2", "2, 1, 1,", "10, 1, 3,"})
+  void warnsIfTheRunIsTooShortForItsWorkers(
+      int workers, int epochs, int folds, @Nullable Integer most) throws IOException {
+    Run run =
+        submit(
+            "'batchSize':100,'workers':%d,'epochs':%d,'folds':%d"
+                .formatted(workers, epochs, folds));
+
+    assertThat(notes(run))
+        .map(note -> SettingNote.text(note, Sentences.PLAIN).orElseThrow())
+        .hasSize(most == null ? 0 : 1)
+        .allSatisfy(
+            text -> assertThat(text).contains(workers + " workers can", "at most " + most + " "));
+  }
+
+  private static RunSpec released() {
+    var stored = new Hyperparameters(1, 8, 0.01, 1, Map.of("optimizer", "muon"));
+    return new RunSpec(CNN, "badges", stored, null, List.of(), 2);
+  }
+
+  private Run submit(String fields) throws IOException {
+    return journal.scenario.run(submissions.submit(CNN, request(fields), null).runId());
+  }
+
+  private Run cloneOf(Run parent, String changes) throws IOException {
+    return submissions.cloneRun(parent.id(), read(changes, CloneRequest.class), null);
+  }
+
+  private static TaskRequest request(String fields) throws IOException {
+    return read("{'dataset':'badges'," + fields + "}", TaskRequest.class);
+  }
+
+  private static <T> T read(String json, Class<T> type) throws IOException {
+    return Json.read(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8), type);
+  }
+
+  private static boolean isMarked(Run run) {
+    return run.spec().hyperparameters().additional().containsKey("scaledRounds");
+  }
+
+  private static List<CodedReason> notes(Run run) {
+    ModelChoice choice = run.spec().choice();
+    return choice == null
+        ? List.of()
+        : choice.codedReasons().stream().filter(SettingNote::isNote).toList();
+  }
+}
