@@ -1,5 +1,6 @@
 package io.trainyard.engine.assessment;
 
+import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.HeldOutPrediction;

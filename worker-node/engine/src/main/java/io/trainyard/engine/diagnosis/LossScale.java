@@ -4,7 +4,7 @@ import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.BatchLoader;
 import io.trainyard.engine.targets.Target;
-import io.trainyard.engine.train.ClassWeights;
+import io.trainyard.engine.model.ClassWeights;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.Arrays;

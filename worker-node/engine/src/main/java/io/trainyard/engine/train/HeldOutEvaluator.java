@@ -1,7 +1,7 @@
 package io.trainyard.engine.train;
 
 import io.trainyard.data.item.Split;
-import io.trainyard.engine.assessment.KnownPredictions;
+import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.HeldOutPrediction;

@@ -2,7 +2,7 @@ package io.trainyard.engine.train;
 
 import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.assessment.KnownPredictions;
+import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.train.TrainingListener.Warning;
 import io.trainyard.engine.train.adaptive.AdaptiveHelpers;

@@ -3,7 +3,7 @@ package io.trainyard.engine.train;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.SplitData;
-import io.trainyard.engine.assessment.KnownPredictions;
+import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.EvaluationResult;

@@ -1,5 +1,6 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.engine.model.ClassWeights;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 

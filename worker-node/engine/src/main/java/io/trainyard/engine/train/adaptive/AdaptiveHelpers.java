@@ -2,7 +2,7 @@ package io.trainyard.engine.train.adaptive;
 
 import io.trainyard.data.item.parts.PartSpan;
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.assessment.KnownPredictions;
+import io.trainyard.engine.model.KnownPredictions;
 import java.util.List;
 
 /**

@@ -8,7 +8,7 @@ import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.Evaluator;
 import io.trainyard.engine.targets.HeldOutPrediction;
 import io.trainyard.engine.targets.Target;
-import io.trainyard.engine.train.ClassWeights;
+import io.trainyard.engine.model.ClassWeights;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.trees.BlendedTrees;

@@ -4,7 +4,7 @@ import io.trainyard.data.item.SeedMixer;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.threads.ComputeThreads;
 import io.trainyard.engine.model.NetworkLayout;
-import io.trainyard.engine.train.ClassWeights;
+import io.trainyard.engine.model.ClassWeights;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.folds.Fold;
 import io.trainyard.engine.trees.TreeEnsemble;

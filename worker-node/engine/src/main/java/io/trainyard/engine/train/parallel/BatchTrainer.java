@@ -11,7 +11,7 @@ import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.probe.LayerProbe;
 import io.trainyard.engine.probe.ProbeSize;
-import io.trainyard.engine.train.ClassWeights;
+import io.trainyard.engine.model.ClassWeights;
 import io.trainyard.engine.train.PhaseTimer;
 import io.trainyard.engine.train.TrainingPhase;
 import java.io.IOException;

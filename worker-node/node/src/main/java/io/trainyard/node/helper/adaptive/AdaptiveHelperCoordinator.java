@@ -3,7 +3,7 @@ package io.trainyard.node.helper.adaptive;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.data.item.parts.PartSpan;
 import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.engine.assessment.KnownPredictions;
+import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.adaptive.AdaptiveHelpers;
 import io.trainyard.engine.train.adaptive.LocalTask;

@@ -3,7 +3,7 @@ package io.trainyard.node.helper.adaptive;
 import io.trainyard.data.item.parts.ItemParts;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.assessment.Assessor;
-import io.trainyard.engine.assessment.KnownPredictions;
+import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.detection.DetectionTarget;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.node.helper.ExchangeArray;

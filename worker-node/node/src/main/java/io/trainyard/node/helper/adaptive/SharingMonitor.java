@@ -35,7 +35,7 @@ final class SharingMonitor {
   private final Consumer<RunWorkers> listener;
   private final Set<String> fetching = new HashSet<>();
   private long reportedAt;
-  private int reportedCount = 1;
+  private boolean reportedHelpers;
   private long uncrowdedAt;
 
   SharingMonitor(Pace pace, WorkLedger ledger, Consumer<RunWorkers> listener, long now) {
@@ -64,16 +64,16 @@ final class SharingMonitor {
       return;
     }
     List<String> measured = measured(all);
-    if (!measured.isEmpty() || reportedCount > 1) {
+    if (!all.isEmpty() || reportedHelpers) {
       reportedAt = now;
-      reportedCount = 1 + measured.size();
+      reportedHelpers = !all.isEmpty();
       List<WorkerSpeed> speeds =
           Stream.concat(Stream.of(ledger.owner()), measured.stream())
               .sorted()
               .map(worker -> new WorkerSpeed(worker, pace.itemsPerSecondOf(worker)))
               .toList();
       listener.accept(
-          new RunWorkers(reportedCount, pace.lossOf(ledger.owner()), speeds, bottleneck(all)));
+          new RunWorkers(speeds.size(), pace.lossOf(ledger.owner()), speeds, bottleneck(all)));
     }
   }
 

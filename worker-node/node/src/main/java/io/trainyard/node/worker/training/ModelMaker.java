@@ -1,6 +1,6 @@
 package io.trainyard.node.worker.training;
 
-import io.trainyard.engine.assessment.KnownPredictions;
+import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.train.TrainingJob;

@@ -1,4 +1,4 @@
-package io.trainyard.engine.assessment;
+package io.trainyard.engine.model;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.trainyard.engine.train;
+package io.trainyard.engine.model;
 
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
