@@ -5,7 +5,6 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.SplitData;
-import io.trainyard.engine.model.NetworkLayout;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;

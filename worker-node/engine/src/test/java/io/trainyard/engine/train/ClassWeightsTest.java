@@ -1,6 +1,5 @@
 package io.trainyard.engine.train;
 
-import io.trainyard.engine.model.ClassWeights;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -9,6 +8,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.model.ClassWeights;
 import io.trainyard.engine.model.NetworkLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -66,14 +66,23 @@ public final class Pace {
     this.rules = rules;
   }
 
+  /** Counts items that the owner has trained on alone, also in earlier attempts. */
+  public void addSolo(long items) {
+    mergedItems += items;
+  }
+
+  /** Returns whether the training has come far enough for so many workers. */
+  public boolean hasRoomFor(int workerCount) {
+    return mergedItems >= rules.itemsBefore(workerCount);
+  }
+
   public TaskSize sizeFor(String name) {
     Worker worker = workers.computeIfAbsent(name, id -> newWorker());
     double count = effectiveWorkers();
     double speed = worker.items == 0 ? FIRST_SPEED : worker.speed() / max(Worker::speed);
     double stepItems = rules.stepItems(count);
-    // Networks drift apart fastest early in a training.
-    double early = Math.max(rules.minSteps(count), mergedItems / 3.0 / count / stepItems);
-    double steps = Math.min(early, stretch * rules.preferredSteps(count));
+    double steps =
+        Math.min(rules.earlySteps(count, mergedItems), stretch * rules.preferredSteps(count));
     int items = (int) Math.max(rules.minStepItems(), speed * steps * stepItems);
     int ownSteps = (int) Math.max(1, Math.min(Math.round(steps), items / rules.minStepItems()));
     return new TaskSize(

@@ -72,6 +72,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
     this.ledger = ledger;
     this.nanoTime = nanoTime;
     this.pace = new Pace(rules);
+    pace.addSolo(job.startProgress().iteration() * rules.batchSize());
     this.gains = new HelperGains(rules.batchSize(), ledger);
     this.monitor = new SharingMonitor(pace, ledger, listener, nanoTime.getAsLong());
   }
@@ -86,6 +87,9 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
       }
       handle(envelope.get(), server);
     }
+    roster.all().stream()
+        .filter(helper -> helper.openTasks() == 0)
+        .forEach(helper -> start(helper, server));
     long now = nanoTime.getAsLong();
     monitor.oneTooMany(roster.all(), now).ifPresent(worker -> releaseUseless(worker, now));
     monitor.reportIfDue(roster.all(), now);
@@ -97,7 +101,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
       roster
           .accept(offer, nanoTime.getAsLong())
           .filter(helper -> helper.openTasks() == 0)
-          .ifPresent(helper -> answer(helper, server, /* awaited= */ false));
+          .ifPresent(helper -> connection.send(helper.worker(), partsToHold(helper)));
     } else if (envelope.message() instanceof HelperMessage.TaskResult result) {
       QuantizedDelta delta = new QuantizedDelta(envelope.payload());
       roster.find(result.worker()).ifPresent(helper -> merge(helper, result, delta, server));
@@ -129,7 +133,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
     if (gains.isUseless(worker) && !monitor.isFetching(worker)) {
       releaseUseless(worker, now);
     } else {
-      answer(helper, server, /* awaited= */ true);
+      send(helper, nextTasks(helper, server), server);
     }
   }
 
@@ -139,26 +143,32 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
         worker, waits ? HelperReleaseReason.SLOW_LINK : HelperReleaseReason.NO_GAIN, now);
   }
 
-  /**
-   * Sends new tasks, or only which parts to fetch if the helper lacks data for any.
-   *
-   * @param awaited whether the helper needs new parameters before it can report again
-   */
-  private void answer(RecruitedHelper helper, ParameterServer server, boolean awaited) {
-    String worker = helper.worker();
-    HelperMessage.HoldParts hold =
-        parts().update(helper, expectedShare(worker), monitor.isLinkFree());
-    monitor.setFetching(worker, !helper.holding().parts().containsAll(hold.parts()));
-    List<LocalTask> tasks = nextTasks(helper, server);
+  /** Gives tasks to a helper without any, if it has the data and the run has room for it. */
+  private void start(RecruitedHelper helper, ParameterServer server) {
+    if (!helper.holding().parts().isEmpty() && pace.hasRoomFor(roster.training().size() + 2)) {
+      List<LocalTask> tasks = nextTasks(helper, server);
+      if (!tasks.isEmpty()) {
+        send(helper, tasks, server);
+      }
+    }
+  }
+
+  /** A helper that lacks data gets no task, but it needs new parameters to report its last one. */
+  private void send(RecruitedHelper helper, List<LocalTask> tasks, ParameterServer server) {
     if (tasks.isEmpty()) {
-      gains.remove(worker);
+      gains.remove(helper.worker());
     }
-    if (tasks.isEmpty() && !awaited) {
-      connection.send(worker, hold);
-    } else {
-      int bits = roster.all().size() >= HELPERS_FOR_FEW_BITS || pace.isStretched() ? 2 : 4;
-      connection.send(worker, helper.assign(tasks, hold, server, bits, nanoTime.getAsLong()));
-    }
+    int bits = roster.all().size() >= HELPERS_FOR_FEW_BITS || pace.isStretched() ? 2 : 4;
+    connection.send(
+        helper.worker(),
+        helper.assign(tasks, partsToHold(helper), server, bits, nanoTime.getAsLong()));
+  }
+
+  private HelperMessage.HoldParts partsToHold(RecruitedHelper helper) {
+    HelperMessage.HoldParts hold =
+        parts().update(helper, expectedShare(helper.worker()), monitor.isLinkFree());
+    monitor.setFetching(helper.worker(), !helper.holding().parts().containsAll(hold.parts()));
+    return hold;
   }
 
   private List<LocalTask> nextTasks(RecruitedHelper helper, ParameterServer server) {
@@ -217,6 +227,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
   public void wholeBatchTrained(long nanos, boolean shared) {
     gains.addWholeBatch(nanos);
     if (!shared) {
+      pace.addSolo(job.hyperparameters().batchSize());
       ledger.addWork(ledger.owner(), (double) nanos);
     }
   }
