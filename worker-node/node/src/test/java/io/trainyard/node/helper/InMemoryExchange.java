@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** An exchange for one thread, on a clock that waiting advances. */
-final class InMemoryExchange implements WorkerExchange {
+public final class InMemoryExchange implements WorkerExchange {
   final AtomicLong clock = new AtomicLong();
   final Map<String, byte[]> values = new HashMap<>();
   private final Map<String, Deque<byte[]>> lists = new HashMap<>();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The training thread of a simulated process, for production code that blocks. It is a real thread,
  * but it runs only while the simulation waits for it. So a seed always gives the same events.
  */
-final class VirtualThread implements Executor {
+public final class VirtualThread implements Executor {
   private static final ExecutorService THREADS =
       Executors.newCachedThreadPool(
           task -> {
@@ -37,7 +37,7 @@ final class VirtualThread implements Executor {
     private static final long serialVersionUID = 1L;
   }
 
-  VirtualThread(VirtualProcess process) {
+  public VirtualThread(VirtualProcess process) {
     this.process = process;
     process.onKill(this::end);
   }
@@ -95,12 +95,12 @@ final class VirtualThread implements Executor {
   }
 
   /** Blocks this thread in virtual time. */
-  void sleep(Duration time) {
+  public void sleep(Duration time) {
     sleep(time, false);
   }
 
   /** Blocks this thread until {@link #wake}, but not longer than the given time. */
-  void await(Duration time) {
+  public void await(Duration time) {
     sleep(time, true);
   }
 
@@ -116,7 +116,7 @@ final class VirtualThread implements Executor {
   }
 
   /** Ends {@link #await}, if this thread is in it. */
-  void wake() {
+  public void wake() {
     if (awaiting) {
       long wait = waits;
       process.run(() -> endWait(wait));
@@ -130,7 +130,7 @@ final class VirtualThread implements Executor {
   }
 
   /** Ends the calling thread if its process was killed. */
-  void requireProcess() {
+  public void requireProcess() {
     if (!process.isAlive()) {
       throw new ProcessKilledError();
     }

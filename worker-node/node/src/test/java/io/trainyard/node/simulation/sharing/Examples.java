@@ -1,0 +1,64 @@
+package io.trainyard.node.simulation.sharing;
+
+import java.util.ArrayList;
+import java.nio.ByteBuffer;
+import io.trainyard.data.item.Chunk;
+import io.trainyard.data.item.ChunkCodec;
+import io.trainyard.data.item.InMemorySplitData;
+import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.LabelCodec;
+import java.util.List;
+import io.trainyard.contract.dataset.NumberFormat;
+import java.util.Random;
+import io.trainyard.data.item.TextSlots;
+
+/** Items of 12 random bytes in three classes, which the first byte determines. */
+final class Examples {
+  static final ItemShape SHAPE = ItemShape.of(12);
+  static final int CLASSES = 3;
+
+  private static final ChunkCodec CODEC =
+      new ChunkCodec(SHAPE, NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(CLASSES));
+
+  private Examples() {}
+
+  static InMemorySplitData mixed(int count, int partSize) {
+    return of(count, partSize, (index, random) -> random.nextInt(256));
+  }
+
+  static InMemorySplitData sortedByClass(int count, int partSize) {
+    return of(count, partSize, (index, random) -> index * CLASSES / count * 86 + random.nextInt(84));
+  }
+
+  /** The classes are far apart, so the loss goes to zero. */
+  static InMemorySplitData separable(int count, int partSize) {
+    return of(count, partSize, (index, random) -> random.nextInt(CLASSES) * 127);
+  }
+
+  /** Nine of ten items have the first class. */
+  static InMemorySplitData imbalanced(int count, int partSize) {
+    return of(count, partSize, (index, random) -> random.nextInt(index % 7 == 0 ? 256 : 85));
+  }
+
+  @FunctionalInterface
+  private interface FirstByte {
+    int of(int index, Random random);
+  }
+
+  private static InMemorySplitData of(int count, int partSize, FirstByte firstByte) {
+    Random random = new Random(count);
+    List<Chunk> chunks = new ArrayList<>();
+    byte[] item = new byte[SHAPE.size()];
+    for (int first = 0; first < count; first += partSize) {
+      ByteBuffer raw =
+          ByteBuffer.allocate(Math.min(partSize, count - first) * (Short.BYTES + item.length));
+      for (int index = first; raw.hasRemaining(); index++) {
+        random.nextBytes(item);
+        item[0] = (byte) firstByte.of(index, random);
+        raw.putShort((short) ((item[0] & 0xFF) * CLASSES / 256)).put(item);
+      }
+      chunks.add(CODEC.unpack(raw.array()));
+    }
+    return new InMemorySplitData(chunks);
+  }
+}
