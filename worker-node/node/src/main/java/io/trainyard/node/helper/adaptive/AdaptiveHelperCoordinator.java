@@ -159,9 +159,8 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
       gains.remove(helper.worker());
     }
     int bits = roster.all().size() >= HELPERS_FOR_FEW_BITS || pace.isStretched() ? 2 : 4;
-    connection.send(
-        helper.worker(),
-        helper.assign(tasks, partsToHold(helper), server, bits, nanoTime.getAsLong()));
+    connection.send(helper.worker(), helper.assign(tasks, partsToHold(helper), server, bits));
+    helper.sent(nanoTime.getAsLong());
   }
 
   private HelperMessage.HoldParts partsToHold(RecruitedHelper helper) {

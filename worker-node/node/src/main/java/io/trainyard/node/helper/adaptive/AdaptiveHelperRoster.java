@@ -57,11 +57,8 @@ final class AdaptiveHelperRoster {
   /** Recruits the worker, unless the run has enough helpers or the worker's backoff is not over. */
   Optional<RecruitedHelper> accept(HelperMessage.Available offer, long now) {
     String worker = offer.worker();
-    // Such a helper has restarted, or has missed a message.
-    if (find(worker)
-        .filter(known -> known.openTasks() > 0)
-        .filter(known -> !offer.ready() || known.idleNanos(now) > SILENCE_NANOS)
-        .isPresent()) {
+    // Such a helper has restarted.
+    if (!offer.ready() && find(worker).filter(RecruitedHelper::hasReplica).isPresent()) {
       remove(worker);
     }
     if (!helpers.containsKey(worker) && !mayJoin(worker, now)) {
@@ -91,7 +88,7 @@ final class AdaptiveHelperRoster {
     for (RecruitedHelper helper : all()) {
       if (helper.isLate(now)) {
         release(helper.worker(), HelperReleaseReason.LATE, now);
-      } else if (helper.openTasks() == 0 && helper.idleNanos(now) > SILENCE_NANOS) {
+      } else if (helper.openTasks() == 0 && helper.silentNanos(now) > SILENCE_NANOS) {
         remove(helper.worker());
       }
     }

@@ -26,10 +26,14 @@ final class RecruitedHelper {
   /** The first delta is the whole network, whose error would take many rounds to correct. */
   private static final int FIRST_BITS = 8;
 
-  /** A result is late after this many times the helper's last round, plus the margin. */
+  /** A result is late after this many times the expected time, plus the margin. */
   private static final int TIMEOUT_FACTOR = 3;
 
   private static final long TIMEOUT_MARGIN = Duration.ofSeconds(3).toNanos();
+
+  /** A helper that still offers its help this long after a task was sent has not received it. */
+  private static final long MAX_DELIVERY_NANOS = Duration.ofSeconds(10).toNanos();
+
   private static final long FIRST_TIMEOUT = Duration.ofMinutes(1).toNanos();
 
   private final String worker;
@@ -44,6 +48,7 @@ final class RecruitedHelper {
   private long sentAt;
   private long heardAt;
   private long timeout = FIRST_TIMEOUT;
+  private long itemNanos;
 
   RecruitedHelper(String worker, long now) {
     this.worker = worker;
@@ -81,8 +86,7 @@ final class RecruitedHelper {
       List<LocalTask> tasks,
       HelperMessage.HoldParts hold,
       ParameterServer server,
-      int bits,
-      long now) {
+      int bits) {
     FloatArray shared = server.parameters();
     boolean reset = replica == null;
     if (replica == null) {
@@ -92,11 +96,19 @@ final class RecruitedHelper {
     QuantizedDelta delta = QuantizedDelta.between(replica, shared, reset ? FIRST_BITS : bits);
     delta.addTo(replica, 1);
     open.addAll(tasks);
-    sentAt = now;
     float[] classWeights = reset ? server.classWeights().orElse(null) : null;
     return new MessageEnvelope(
         new HelperMessage.TrainTasks(++sequence, reset, classWeights, tasks, hold, bits),
         delta.bytes());
+  }
+
+  /** Starts the timeout. On a slow link, the sending itself may have taken long. */
+  void sent(long now) {
+    sentAt = now;
+  }
+
+  boolean hasReplica() {
+    return replica != null;
   }
 
   /** Closes the oldest task, unless the result is a repeated or an obsolete one. */
@@ -107,16 +119,19 @@ final class RecruitedHelper {
     heard(result.holding(), now);
     megabits = result.megabits() == null ? megabits : result.megabits();
     timeout = TIMEOUT_FACTOR * (now - sentAt) + TIMEOUT_MARGIN;
+    itemNanos = result.report().busyNanos() / open.element().items();
     return Optional.of(open.remove());
   }
 
+  /** The last result may have been ready before it was due, so the task's own time is added. */
   boolean isLate(long now) {
-    return !open.isEmpty() && now - sentAt > timeout;
+    return !open.isEmpty()
+        && (now - sentAt > timeout + TIMEOUT_FACTOR * itemNanos * open.element().items()
+            || heardAt - sentAt > MAX_DELIVERY_NANOS);
   }
 
-  /** Returns for how long the owner has neither heard of this helper nor sent it a task. */
-  long idleNanos(long now) {
-    return open.isEmpty() ? now - heardAt : now - sentAt;
+  long silentNanos(long now) {
+    return now - heardAt;
   }
 
   void freeReplica() {
