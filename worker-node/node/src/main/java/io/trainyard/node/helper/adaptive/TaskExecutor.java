@@ -40,6 +40,9 @@ public final class TaskExecutor implements AutoCloseable {
    */
   private static final float KEPT_FRACTION = 0.25f;
 
+  /** A single long wait means that the owner was busy, and says nothing about the link. */
+  private static final int MAX_WAIT_GROWTH = 2;
+
   private final PartDataset data;
   private final Network network;
   private final TaskTrainer trainer;
@@ -65,6 +68,7 @@ public final class TaskExecutor implements AutoCloseable {
   private @Nullable Finished finished;
 
   private long reportedAt;
+  private long lostNanos;
   private @Nullable Long lastTaskEndedAt;
   private @Nullable Double megabits;
 
@@ -184,7 +188,7 @@ public final class TaskExecutor implements AutoCloseable {
   public void trainNext(BooleanSupplier stopped) throws IOException {
     LocalTask task = tasks.element();
     long startedAt = nanoTime.getAsLong();
-    long lostNanos = lastTaskEndedAt == null ? 0 : startedAt - lastTaskEndedAt;
+    long waitedNanos = lastTaskEndedAt == null ? 0 : startedAt - lastTaskEndedAt;
     // A task from before this helper has restarted may need parts that it no longer has.
     Optional<ShardMetrics> metrics =
         partsOfTasks().allMatch(holding().parts()::contains)
@@ -197,6 +201,7 @@ public final class TaskExecutor implements AutoCloseable {
     tasks.remove();
     long endedAt = nanoTime.getAsLong();
     lastTaskEndedAt = endedAt;
+    lostNanos = Math.min(waitedNanos, MAX_WAIT_GROWTH * (endedAt - startedAt + lostNanos));
     finished =
         new Finished(metrics.get(), new Pace.Report(task.items(), endedAt - startedAt, lostNanos));
     reportIfAllowed();
