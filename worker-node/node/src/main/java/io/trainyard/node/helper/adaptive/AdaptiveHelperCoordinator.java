@@ -47,7 +47,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
   private final Pace pace;
   private final HelperGains gains;
   private final SharingMonitor monitor;
-  private final ResultCheck check = new ResultCheck();
+  private final ResultCheck check;
 
   /** This examines the data, so it is created only for a run that gets a helper. */
   private @Nullable PartAssignment parts;
@@ -71,6 +71,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
     this.predictions = predictions;
     this.ledger = ledger;
     this.nanoTime = nanoTime;
+    this.check = new ResultCheck(job.layout().target().baselineLoss());
     this.pace = new Pace(rules);
     pace.addSolo(job.startProgress().iteration() * rules.batchSize());
     this.gains = new HelperGains(rules.batchSize(), ledger);

@@ -30,6 +30,13 @@ final class ResultCheck {
 
   private final Deque<AdaptiveHelpers.OwnResult> own = new ArrayDeque<>();
 
+  /** Stands for the owner's loss until its first task ends, which a helper may outrun. */
+  private final double baselineLoss;
+
+  ResultCheck(double baselineLoss) {
+    this.baselineLoss = baselineLoss;
+  }
+
   void addOwn(AdaptiveHelpers.OwnResult result) {
     own.add(result);
     if (own.size() > OWN_RESULTS) {
@@ -49,8 +56,7 @@ final class ResultCheck {
     if (!Double.isFinite(norm) || !Double.isFinite(metrics.meanLoss())) {
       return Optional.of(HelperReleaseReason.NOT_FINITE);
     }
-    double usualLoss =
-        own.isEmpty() ? metrics.meanLoss() : largest(AdaptiveHelpers.OwnResult::meanLoss);
+    double usualLoss = own.isEmpty() ? baselineLoss : largest(AdaptiveHelpers.OwnResult::meanLoss);
     double tolerance = LOSS_TOLERANCE * Math.max(1, STEADY_ITEMS / task.items());
     if (metrics.meanLoss() > MAX_LOSS_RATIO * usualLoss + tolerance) {
       return Optional.of(HelperReleaseReason.HIGH_LOSS);
