@@ -22,7 +22,7 @@ public final class PartSchedule {
   /** A helper fetches a further part when all of its parts are so many passes ahead of the mean. */
   private static final double LEAD_TO_FETCH = 0.5;
 
-  /** With this lead it waits for that part, because it would overfit those that it has. */
+  /** It waits for that part if a task would lead by more, because it would overfit its own. */
   private static final double MAX_LEAD = 1.5;
 
   /** A helper with this fraction of a part too little leaves the rest to the owner. */
@@ -36,6 +36,7 @@ public final class PartSchedule {
   private final long[] used;
   private long usedInAll;
   private final Map<String, List<Integer>> assigned = new HashMap<>();
+  private final Map<String, Long> taskItems = new HashMap<>();
 
   /**
    * What a helper has in memory.
@@ -65,10 +66,10 @@ public final class PartSchedule {
    * @param share its fraction of the run's work
    */
   public List<Integer> assign(String worker, Holding holding, double share) {
-    List<Integer> own = assigned.computeIfAbsent(worker, id -> new ArrayList<>());
+    List<Integer> own = assigned.computeIfAbsent(worker, id -> trainingParts(holding));
     long pending = own.stream().filter(part -> !holding.parts().contains(part)).count();
-    if (pending == 0 && !own.isEmpty() && lead(own) > LEAD_TO_FETCH) {
-      addLeastUsed(own, holding.capacity());
+    if (pending == 0 && !own.isEmpty() && (lead(own) > LEAD_TO_FETCH || lacksItems(worker, own))) {
+      addLeastUsed(worker, own, holding.capacity());
     }
     double fair = Math.min(holding.capacity(), Math.ceil(share * parts.count() - SHORTFALL));
     for (int room = MAX_PENDING - (int) pending; room > 0; room--) {
@@ -80,9 +81,15 @@ public final class PartSchedule {
     return List.copyOf(own);
   }
 
+  /** A helper that returns after a failure keeps what it has. */
+  private List<Integer> trainingParts(Holding holding) {
+    return new ArrayList<>(holding.parts().stream().filter(part -> part < parts.count()).toList());
+  }
+
   /** The parts of a helper that has left go to the others. */
   public void remove(String worker) {
     assigned.remove(worker);
+    taskItems.remove(worker);
   }
 
   /** Takes a helper's next items, or none if it must wait for more parts. */
@@ -91,7 +98,9 @@ public final class PartSchedule {
         assigned.getOrDefault(worker, List.of()).stream()
             .filter(holding.parts()::contains)
             .toList();
-    boolean waits = ready.size() < Math.max(1, neededParts(holding) - 1) || lead(ready) > MAX_LEAD;
+    // A helper with little room can never have more at hand, as one of its parts is on the way.
+    taskItems.put(worker, Math.min(items, Math.max(1L, holding.capacity() - 1) * parts.size()));
+    boolean waits = ready.size() < Math.max(1, neededParts(holding) - 1) || lacksItems(worker, ready);
     return waits ? List.of() : take(ready, items);
   }
 
@@ -118,14 +127,26 @@ public final class PartSchedule {
     return spans;
   }
 
+  /** Returns whether a task of this helper would take these parts beyond {@link #MAX_LEAD}. */
+  private boolean lacksItems(String worker, List<Integer> own) {
+    double limit = (double) usedInAll / parts.items() + MAX_LEAD;
+    double items =
+        own.stream().mapToDouble(part -> Math.max(0, limit - passes(part)) * parts.sizeOf(part)).sum();
+    return own.size() < parts.count() && items < taskItems.getOrDefault(worker, 0L);
+  }
+
   private int neededParts(Holding holding) {
     return Math.min(minParts, holding.capacity());
   }
 
-  /** A helper without room gives up its most used part. */
-  private void addLeastUsed(List<Integer> own, int capacity) {
+  /**
+   * A helper without room gives up its most used part. The hash keeps it from collecting
+   * neighbouring parts, which have the same class in sorted data.
+   */
+  private void addLeastUsed(String worker, List<Integer> own, int capacity) {
     Optional<Integer> next =
-        othersThan(own).min(Comparator.comparing(part -> passes(part) + holders(part)));
+        othersThan(own).min(Comparator.comparing((Integer part) -> Math.round(passes(part)) + holders(part))
+            .thenComparing(part -> SeedMixer.mix(worker.hashCode(), part)));
     if (next.isPresent() && own.size() >= capacity) {
       own.remove(Collections.max(own, Comparator.comparing(this::passes)));
     }

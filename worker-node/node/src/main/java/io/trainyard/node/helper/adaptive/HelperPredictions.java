@@ -103,7 +103,9 @@ public final class HelperPredictions implements KnownPredictions, AutoCloseable 
   }
 
   int testItems() {
-    return (int) Math.min(wanted.testItems(), MAX_FLOATS / wanted.outputSize());
+    // The only chunk of a training split may be smaller than those of the test split.
+    int inParts = wanted.firstTested() == partSize() ? partSize() : Integer.MAX_VALUE;
+    return (int) Math.min(wanted.testItems(), Math.min(inParts, MAX_FLOATS / wanted.outputSize()));
   }
 
   /**
