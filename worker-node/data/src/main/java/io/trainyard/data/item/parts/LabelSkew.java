@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
@@ -39,9 +40,11 @@ public final class LabelSkew {
       throws IOException {
     long size = parts.sizeOf(part);
     int count = (int) Math.min(SAMPLE_ITEMS, size);
+    // Even distances would meet only one of several classes that take turns.
+    SplittableRandom random = new SplittableRandom(part);
     int[] indices =
         IntStream.range(0, count)
-            .map(i -> parts.firstOf(part) + (int) (i * size / count))
+            .map(i -> parts.firstOf(part) + (int) ((i * size + random.nextLong(size)) / count))
             .toArray();
     // A batch without features reads only the labels.
     Batch batch = new Batch(count, new int[0]);

@@ -83,7 +83,7 @@ public final class PartSchedule {
 
   /** A helper that returns after a failure keeps what it has. */
   private List<Integer> trainingParts(Holding holding) {
-    return new ArrayList<>(holding.parts().stream().filter(part -> part < parts.count()).toList());
+    return new ArrayList<>(holding.parts().stream().filter(part -> part < parts.count()).limit(holding.capacity()).toList());
   }
 
   /** The parts of a helper that has left go to the others. */

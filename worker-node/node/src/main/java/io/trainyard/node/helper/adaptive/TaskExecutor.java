@@ -46,6 +46,7 @@ public final class TaskExecutor implements AutoCloseable {
   private final PartDataset data;
   private final Network network;
   private final TaskTrainer trainer;
+  private final int partSize;
   private final String workerId;
   private final WorkerExchange exchange;
   private final ExchangeKeys keys;
@@ -86,6 +87,7 @@ public final class TaskExecutor implements AutoCloseable {
     ItemParts parts = new ItemParts(data.items(), partSize);
     this.trainer = new TaskTrainer(network, data.store(), parts, new PhaseTimer(nanoTime));
     this.replica = FloatArray.allocate(Math.toIntExact(network.parameterCount()));
+    this.partSize = partSize;
     this.workerId = workerId;
     this.exchange = exchange;
     this.keys = new ExchangeKeys(run.runId(), run.attempt());
@@ -238,6 +240,10 @@ public final class TaskExecutor implements AutoCloseable {
         data.predictor().map(factory -> factory.apply(network)).orElse(trainer::predict);
     for (int i = 0; i < request.ranges().size() && !stopped.getAsBoolean(); i++) {
       HelperMessage.ItemRange range = request.ranges().get(i);
+      // The owner may not know yet that this helper has freed the part.
+      if (data.predictor().isEmpty() && !holding().parts().contains(range.first() / partSize)) {
+        continue;
+      }
       float[] outputs = predictor.predict(range.first(), range.count());
       ByteBuffer bytes = ByteBuffer.allocate(outputs.length * Float.BYTES);
       bytes.asFloatBuffer().put(outputs);
