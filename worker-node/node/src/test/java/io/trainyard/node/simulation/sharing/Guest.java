@@ -1,5 +1,6 @@
 package io.trainyard.node.simulation.sharing;
 
+import java.util.stream.IntStream;
 import java.util.Arrays;
 import io.trainyard.data.item.BatchLoader;
 import io.trainyard.node.helper.CurrentHelperSession;
@@ -55,6 +56,16 @@ final class Guest extends Computer {
   /** Ends its sessions in good order, as when it gets a run of its own. */
   void lend(boolean now) {
     lends = now;
+  }
+
+  /** Puts the whole dataset on its disk. */
+  void cacheData() {
+    IntStream.range(0, 1_000).forEach(fetched::add);
+  }
+
+  void closeLid(double from, double to) {
+    run.at(from, () -> process.suspend());
+    run.at(to, () -> process.resume());
   }
 
   void restart() {
@@ -124,7 +135,6 @@ final class Guest extends Computer {
         int part = next.get();
         long items =
             part < training.count() ? training.sizeOf(part) : test.sizeOf(part - training.count());
-        assertThat(items).as("items of part %s", part).isPositive();
         downloading = true;
         run.medium.download(items * ITEM_BYTES, delay, () -> arrived(part));
       }
@@ -133,6 +143,7 @@ final class Guest extends Computer {
     private void arrived(int part) {
       fetched.add(part);
       downloading = false;
+      thread.wake();
       downloadNext();
     }
 

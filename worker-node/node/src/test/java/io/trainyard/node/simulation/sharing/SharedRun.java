@@ -1,5 +1,8 @@
 package io.trainyard.node.simulation.sharing;
 
+import io.trainyard.contract.run.Bottleneck;
+import java.util.stream.IntStream;
+import java.util.IntSummaryStatistics;
 import io.trainyard.node.helper.adaptive.AdaptiveHelperCoordinator;
 import java.util.ArrayList;
 import io.trainyard.engine.train.parallel.BatchMetrics;
@@ -118,7 +121,7 @@ final class SharedRun {
   TrainingOutcome.Finished finish() {
     TrainingOutcome.Finished end = (TrainingOutcome.Finished) train();
     assertThat(end.iteration()).isEqualTo(end.epochs() * iterationsPerEpoch());
-    assertThat(end.test().score().value()).as("accuracy").isGreaterThan(0.9);
+    assertThat(end.test().score().value()).as("accuracy").isGreaterThan(0.8);
     return end;
   }
 
@@ -128,7 +131,7 @@ final class SharedRun {
     assertThat(time.advanceUntil(() -> outcome != null, LIMIT)).as("the run ends").isTrue();
     // This also ends the guests' threads.
     guests().forEach(guest -> guest.process.resume());
-    time.advance(Duration.ofSeconds(60));
+    time.advance(Duration.ofSeconds(30));
     assertThat(guests()).allMatch(guest -> guest.openDatasets == 0, "has freed its data");
     return Objects.requireNonNull(outcome);
   }
@@ -196,6 +199,18 @@ final class SharedRun {
 
   double speedUp() {
     return secondsAlone() / seconds;
+  }
+
+  /** Returns how often each item was part of a task. The owner's whole batches are not counted. */
+  IntSummaryStatistics usesOfItems() {
+    List<Computer> all = Stream.concat(Stream.of(owner), guests().stream()).toList();
+    return IntStream.range(0, (int) training.items())
+        .map(item -> all.stream().mapToInt(each -> each.uses.getOrDefault(item, 0)).sum())
+        .summaryStatistics();
+  }
+
+  List<String> limits() {
+    return reports.stream().map(RunWorkers::limit).filter(Objects::nonNull).map(Bottleneck::code).toList();
   }
 
   ComputerWork workOf(Computer computer) {

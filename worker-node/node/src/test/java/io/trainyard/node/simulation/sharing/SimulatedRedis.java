@@ -23,6 +23,10 @@ final class SimulatedRedis {
   private static final int PAYLOAD_SCALE = 300;
 
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(5);
+
+  /** Idle helpers ask ten times a second. One long wait, which an event ends, is faster to simulate. */
+  private static final Duration IDLE_WAIT = Duration.ofSeconds(1);
+
   private static final int LONGEST_DELAY_MILLIS = 8_000;
 
   private final VirtualTime time;
@@ -126,7 +130,7 @@ final class SimulatedRedis {
     public Optional<byte[]> pop(String list, Duration patience) {
       requireRedis();
       if (list(list).isEmpty() && !patience.isZero()) {
-        thread.await(patience);
+        thread.await(IDLE_WAIT);
       }
       Optional<byte[]> packet = Optional.ofNullable(list(list).poll());
       packet.ifPresent(check::received);
