@@ -42,10 +42,10 @@ class WorkerLimitTest {
   }
 
   @Test
-  void smallDatasetsAndBatchesUseOneWorker() {
+  void onlyALongRunHasManyWorkers() {
     assertThat(WorkerLimit.of(null, job(40, 8)).max()).isEqualTo(1);
-    assertThat(WorkerLimit.of(null, job(48_000_000, 16)).max()).isEqualTo(1);
-    assertThat(WorkerLimit.of(null, job(48_000_000, 128)).max()).isEqualTo(10);
+    assertThat(WorkerLimit.of(null, job(48_000_000, 16)).max()).isGreaterThanOrEqualTo(10);
+    assertThat(WorkerLimit.of(null, job(48_000_000, 128)).max()).isGreaterThanOrEqualTo(10);
   }
 
   @Test

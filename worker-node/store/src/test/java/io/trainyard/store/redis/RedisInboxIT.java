@@ -1,16 +1,17 @@
 package io.trainyard.store.redis;
 
-import java.time.Duration;
-import io.trainyard.store.cache.ExchangeException;
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.trainyard.store.cache.Inbox;
-import io.trainyard.store.testing.RealServices;
-import io.trainyard.store.testing.RealServicesExtension;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import io.trainyard.store.cache.ExchangeException;
+import io.trainyard.store.cache.Inbox;
+import io.trainyard.store.testing.RealServices;
+import io.trainyard.store.testing.RealServicesExtension;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(RealServicesExtension.class)
 @Tag("long")
@@ -61,7 +62,9 @@ class RedisInboxIT {
       try {
         await()
             .untilAsserted(
-                () -> assertThatThrownBy(() -> inbox.poll(Duration.ZERO)).isInstanceOf(ExchangeException.class));
+                () ->
+                    assertThatThrownBy(() -> inbox.poll(Duration.ZERO))
+                        .isInstanceOf(ExchangeException.class));
         assertThatThrownBy(() -> inbox.poll(Duration.ZERO)).isInstanceOf(ExchangeException.class);
       } finally {
         services.startRedis();
@@ -74,7 +77,8 @@ class RedisInboxIT {
 
   private static void awaitBlockedClients(RealServices services, boolean any) {
     services.inRedis(
-        redis -> await().until(() -> redis.sync().info("clients").contains("blocked_clients:0") != any));
+        redis ->
+            await().until(() -> redis.sync().info("clients").contains("blocked_clients:0") != any));
   }
 
   private static RedisExchange exchange(RealServices services) {

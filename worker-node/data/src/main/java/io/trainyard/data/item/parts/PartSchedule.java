@@ -83,7 +83,11 @@ public final class PartSchedule {
 
   /** A helper that returns after a failure keeps what it has. */
   private List<Integer> trainingParts(Holding holding) {
-    return new ArrayList<>(holding.parts().stream().filter(part -> part < parts.count()).limit(holding.capacity()).toList());
+    return new ArrayList<>(
+        holding.parts().stream()
+            .filter(part -> part < parts.count())
+            .limit(holding.capacity())
+            .toList());
   }
 
   /** The parts of a helper that has left go to the others. */
@@ -100,7 +104,8 @@ public final class PartSchedule {
             .toList();
     // A helper with little room can never have more at hand, as one of its parts is on the way.
     taskItems.put(worker, Math.min(items, Math.max(1L, holding.capacity() - 1) * parts.size()));
-    boolean waits = ready.size() < Math.max(1, neededParts(holding) - 1) || lacksItems(worker, ready);
+    boolean waits =
+        ready.size() < Math.max(1, neededParts(holding) - 1) || lacksItems(worker, ready);
     return waits ? List.of() : take(ready, items);
   }
 
@@ -131,7 +136,9 @@ public final class PartSchedule {
   private boolean lacksItems(String worker, List<Integer> own) {
     double limit = (double) usedInAll / parts.items() + MAX_LEAD;
     double items =
-        own.stream().mapToDouble(part -> Math.max(0, limit - passes(part)) * parts.sizeOf(part)).sum();
+        own.stream()
+            .mapToDouble(part -> Math.max(0, limit - passes(part)) * parts.sizeOf(part))
+            .sum();
     return own.size() < parts.count() && items < taskItems.getOrDefault(worker, 0L);
   }
 
@@ -145,8 +152,10 @@ public final class PartSchedule {
    */
   private void addLeastUsed(String worker, List<Integer> own, int capacity) {
     Optional<Integer> next =
-        othersThan(own).min(Comparator.comparing((Integer part) -> Math.round(passes(part)) + holders(part))
-            .thenComparing(part -> SeedMixer.mix(worker.hashCode(), part)));
+        othersThan(own)
+            .min(
+                Comparator.comparing((Integer part) -> Math.round(passes(part)) + holders(part))
+                    .thenComparing(part -> SeedMixer.mix(worker.hashCode(), part)));
     if (next.isPresent() && own.size() >= capacity) {
       own.remove(Collections.max(own, Comparator.comparing(this::passes)));
     }

@@ -1,20 +1,21 @@
 package io.trainyard.data.item.parts;
 
-import java.nio.ByteBuffer;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.data.item.ChunkCodec;
-import java.io.IOException;
 import io.trainyard.data.item.InMemorySplitData;
-import java.util.function.IntToDoubleFunction;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
-import java.util.List;
-import io.trainyard.contract.dataset.NumberFormat;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Random;
-import org.junit.jupiter.api.Test;
 import io.trainyard.data.item.TextSlots;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Random;
+import java.util.function.IntToDoubleFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class LabelSkewTest {
   private static final int ITEMS = 10_000;
@@ -69,7 +70,8 @@ class LabelSkewTest {
   private static boolean isSkewed(int items, int partSize, IntToDoubleFunction label)
       throws IOException {
     ChunkCodec codec =
-        new ChunkCodec(ItemShape.of(1), NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.Floats(1));
+        new ChunkCodec(
+            ItemShape.of(1), NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.Floats(1));
     ByteBuffer raw = ByteBuffer.allocate(items * (Double.BYTES + 1));
     for (int index = 0; index < items; index++) {
       raw.putDouble(label.applyAsDouble(index)).put((byte) 0);

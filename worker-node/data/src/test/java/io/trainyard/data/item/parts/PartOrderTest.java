@@ -1,11 +1,12 @@
 package io.trainyard.data.item.parts;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.Arrays;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class PartOrderTest {
   private static final ItemParts PARTS = new ItemParts(250, 100);
@@ -48,7 +49,8 @@ class PartOrderTest {
   void theSpansOfATaskAreMixed() {
     int[] indices = order.indicesOf(List.of(new PartSpan(0, 0, 100), new PartSpan(1, 0, 100)));
 
-    assertThat(Arrays.stream(indices, 0, 100).filter(index -> index < 100).count()).isBetween(35L, 65L);
+    assertThat(Arrays.stream(indices, 0, 100).filter(index -> index < 100).count())
+        .isBetween(35L, 65L);
   }
 
   @Test

@@ -1,5 +1,8 @@
 package io.trainyard.data.item.parts;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.data.item.parts.PartSchedule.Holding;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -7,8 +10,6 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.trainyard.data.item.parts.PartSchedule.Holding;
 
 class PartScheduleTest {
   private static final int ROOMY = 1_000;
@@ -37,7 +38,8 @@ class PartScheduleTest {
 
   @Test
   void aHelperThatReturnsKeepsItsTrainingParts() {
-    assertThat(schedule.assign("a", new Holding(List.of(3, 5, 8, 12), ROOMY), 0.25)).containsExactly(3, 5, 8);
+    assertThat(schedule.assign("a", new Holding(List.of(3, 5, 8, 12), ROOMY), 0.25))
+        .containsExactly(3, 5, 8);
   }
 
   @Test
@@ -62,7 +64,9 @@ class PartScheduleTest {
     Holding held = new Holding(fetchAll("a", 0.5), ROOMY);
     assertThat(schedule.take("a", held, 600)).hasSize(6);
 
-    assertThat(schedule.take(600)).extracting(PartSpan::part).doesNotContainAnyElementsOf(held.parts());
+    assertThat(schedule.take(600))
+        .extracting(PartSpan::part)
+        .doesNotContainAnyElementsOf(held.parts());
   }
 
   @Test
@@ -101,7 +105,8 @@ class PartScheduleTest {
         spans = dealt.take(name, before, items);
         holdings.put(name, withOneMore(before, wanted));
         assertThat(wanted).hasSizeLessThanOrEqualTo(capacity).doesNotHaveDuplicates();
-        assertThat(spans).allMatch(span -> before.parts().contains(span.part()) && wanted.contains(span.part()));
+        assertThat(spans)
+            .allMatch(span -> before.parts().contains(span.part()) && wanted.contains(span.part()));
         ofHelpers += spans.isEmpty() ? 0 : items;
       }
       assertThat(spans.stream().mapToInt(PartSpan::count).sum()).isIn(0, items);

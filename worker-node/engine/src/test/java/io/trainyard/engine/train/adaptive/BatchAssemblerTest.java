@@ -1,14 +1,15 @@
 package io.trainyard.engine.train.adaptive;
 
-import java.util.Arrays;
-import io.trainyard.engine.train.parallel.BatchMetrics;
-import java.util.Random;
-import io.trainyard.contract.score.Score;
-import io.trainyard.contract.score.ScoreMetric;
-import io.trainyard.engine.train.parallel.ShardMetrics;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.engine.train.parallel.BatchMetrics;
+import io.trainyard.engine.train.parallel.ShardMetrics;
+import java.util.Arrays;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
 
 class BatchAssemblerTest {
   private final BatchAssembler assembler = new BatchAssembler();

@@ -1,15 +1,16 @@
 package io.trainyard.engine.train.adaptive;
 
-import java.util.Arrays;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.trainyard.engine.archive.FloatArray;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Random;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.trainyard.engine.archive.FloatArray;
+import java.util.Arrays;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class QuantizedDeltaTest {
   private final Random random = new Random(1);
@@ -35,7 +36,8 @@ class QuantizedDeltaTest {
   @ValueSource(ints = {2, 4, 8})
   void errorFeedbackConvergesForAnyLengthScaleAndSparsity(int bits) {
     for (int trial = 0; trial < 30; trial++) {
-      float[] values = gaussian(1 + random.nextInt(200), Math.pow(10, random.nextInt(16) - 10)).toArray();
+      float[] values =
+          gaussian(1 + random.nextInt(200), Math.pow(10, random.nextInt(16) - 10)).toArray();
       int period = 1 + random.nextInt(70);
       for (int i = 0; i < values.length; i++) {
         values[i] *= i % period == 0 ? 1 : 0;
@@ -84,7 +86,8 @@ class QuantizedDeltaTest {
       float[] values = gaussian(130, 1).toArray();
       values[random.nextInt(values.length)] = bad;
 
-      assertThat(QuantizedDelta.between(FloatArray.zeros(130), FloatArray.of(values), bits).norm()).isNaN();
+      assertThat(QuantizedDelta.between(FloatArray.zeros(130), FloatArray.of(values), bits).norm())
+          .isNaN();
     }
   }
 
@@ -92,7 +95,8 @@ class QuantizedDeltaTest {
   void aFactorScalesWhatIsAdded() {
     FloatArray sum = FloatArray.of(new float[] {10, 10});
 
-    QuantizedDelta.between(FloatArray.zeros(2), FloatArray.of(new float[] {2, -4}), 8).addTo(sum, -0.5f);
+    QuantizedDelta.between(FloatArray.zeros(2), FloatArray.of(new float[] {2, -4}), 8)
+        .addTo(sum, -0.5f);
 
     assertThat(sum.toArray()).containsExactly(new float[] {9, 12}, within(0.02f));
   }

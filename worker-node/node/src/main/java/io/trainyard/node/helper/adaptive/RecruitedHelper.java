@@ -83,10 +83,7 @@ final class RecruitedHelper {
    * quantization error of one message is part of the next (error feedback).
    */
   MessageEnvelope assign(
-      List<LocalTask> tasks,
-      HelperMessage.HoldParts hold,
-      ParameterServer server,
-      int bits) {
+      List<LocalTask> tasks, HelperMessage.HoldParts hold, ParameterServer server, int bits) {
     FloatArray shared = server.parameters();
     boolean reset = replica == null;
     if (replica == null) {

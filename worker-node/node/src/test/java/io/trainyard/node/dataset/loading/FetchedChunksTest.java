@@ -1,28 +1,29 @@
 package io.trainyard.node.dataset.loading;
 
-import org.junit.jupiter.api.AfterEach;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.trainyard.contract.dataset.NumberFormat;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ChunkSource;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.stream.IntStream;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
-import java.util.List;
-import io.trainyard.contract.dataset.NumberFormat;
-import io.trainyard.data.item.parts.PartSchedule;
-import java.util.concurrent.Semaphore;
 import io.trainyard.data.item.Split;
-import org.junit.jupiter.api.Test;
 import io.trainyard.data.item.TextSlots;
-import io.trainyard.contract.error.TrainyardException;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
+import io.trainyard.data.item.parts.PartSchedule;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 class FetchedChunksTest {
   private static final int TRAINING_CHUNKS = 3;
@@ -89,7 +90,9 @@ class FetchedChunksTest {
   }
 
   private void awaitHolding(Integer... held) {
-    await().pollInterval(Duration.ofMillis(5)).until(() -> parts.holding().parts().equals(List.of(held)));
+    await()
+        .pollInterval(Duration.ofMillis(5))
+        .until(() -> parts.holding().parts().equals(List.of(held)));
   }
 
   /** Chunks of two items, whose class is their index, plus 10 in the test split. */
@@ -113,7 +116,8 @@ class FetchedChunksTest {
         throw new IOException("no answer");
       }
       byte first = (byte) (2 * index + (split == Split.TEST ? 10 : 0));
-      return new ChunkCodec(ItemShape.of(1), NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(20))
+      return new ChunkCodec(
+              ItemShape.of(1), NumberFormat.BYTE, TextSlots.NONE, new LabelCodec.ClassIndex(20))
           .unpack(new byte[] {0, first, 0, 0, (byte) (first + 1), 0});
     }
   }

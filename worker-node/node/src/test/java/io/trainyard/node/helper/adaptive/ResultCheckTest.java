@@ -1,21 +1,22 @@
 package io.trainyard.node.helper.adaptive;
 
-import io.trainyard.engine.train.adaptive.AdaptiveHelpers;
-import java.util.Arrays;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.trainyard.engine.archive.FloatArray;
-import io.trainyard.node.helper.ledger.HelperReleaseReason;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.trainyard.engine.train.adaptive.LocalTask;
-import org.jspecify.annotations.Nullable;
-import io.trainyard.engine.train.adaptive.Pace;
-import org.junit.jupiter.params.ParameterizedTest;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.trainyard.data.item.parts.PartSpan;
+import io.trainyard.engine.archive.FloatArray;
+import io.trainyard.engine.train.adaptive.AdaptiveHelpers;
+import io.trainyard.engine.train.adaptive.LocalTask;
+import io.trainyard.engine.train.adaptive.Pace;
 import io.trainyard.engine.train.adaptive.QuantizedDelta;
 import io.trainyard.engine.train.parallel.ShardMetrics;
+import io.trainyard.node.helper.ledger.HelperReleaseReason;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ResultCheckTest {
   /** Parameters with the norm 48. */
@@ -68,7 +69,8 @@ class ResultCheckTest {
 
   @Test
   void aResultWithoutItsDeltaOrWithOtherStepsIsIncomplete() {
-    assertThat(reason(512, new QuantizedDelta(new byte[0]), 1)).isEqualTo(HelperReleaseReason.INCOMPLETE);
+    assertThat(reason(512, new QuantizedDelta(new byte[0]), 1))
+        .isEqualTo(HelperReleaseReason.INCOMPLETE);
     assertThat(reason(512, delta(1), 1, 1)).isEqualTo(HelperReleaseReason.INCOMPLETE);
   }
 

@@ -1,20 +1,20 @@
 package io.trainyard.node.simulation.sharing;
 
-import java.util.Arrays;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.BatchLoader;
-import java.time.Duration;
-import java.util.HashMap;
-import java.io.IOException;
 import io.trainyard.data.item.InMemorySplitData;
-import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
 import io.trainyard.data.item.ItemSelector;
-import java.util.Map;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.node.simulation.VirtualProcess;
 import io.trainyard.node.simulation.VirtualThread;
 import io.trainyard.node.simulation.VirtualTime;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /** A simulated computer, whose time passes while it reads the items of a step. */
 class Computer {

@@ -1,16 +1,16 @@
 package io.trainyard.node.simulation.sharing;
 
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
+import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
-import java.util.List;
-import io.trainyard.contract.dataset.NumberFormat;
-import java.util.Random;
 import io.trainyard.data.item.TextSlots;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
 
 /** Items of 12 random bytes in three classes, which the first byte determines. */
 final class Examples {
@@ -27,7 +27,8 @@ final class Examples {
   }
 
   static InMemorySplitData sortedByClass(int count, int partSize) {
-    return of(count, partSize, (index, random) -> index * CLASSES / count * 86 + random.nextInt(84));
+    return of(
+        count, partSize, (index, random) -> index * CLASSES / count * 86 + random.nextInt(84));
   }
 
   /** The classes are far apart, so the loss goes to zero. */

@@ -1,26 +1,25 @@
 package io.trainyard.node.simulation.sharing;
 
-import java.util.stream.IntStream;
-import java.util.Arrays;
 import io.trainyard.data.item.BatchLoader;
-import io.trainyard.node.helper.CurrentHelperSession;
-import java.time.Duration;
-import io.trainyard.node.helper.HelperSession;
 import io.trainyard.data.item.parts.ItemParts;
-import java.util.List;
-import io.trainyard.node.helper.MessageEnvelope;
-import io.trainyard.engine.model.Network;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.trainyard.node.helper.adaptive.PartDataset;
 import io.trainyard.data.item.parts.PartSchedule;
 import io.trainyard.data.item.parts.PartStore;
+import io.trainyard.engine.model.Network;
+import io.trainyard.node.helper.CurrentHelperSession;
+import io.trainyard.node.helper.HelperSession;
+import io.trainyard.node.helper.MessageEnvelope;
 import io.trainyard.node.helper.RunToHelp;
+import io.trainyard.node.helper.adaptive.PartDataset;
+import io.trainyard.node.simulation.VirtualProcess;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import io.trainyard.node.simulation.VirtualProcess;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** An idle computer, which helps with the run through real {@link HelperSession}s. */
 final class Guest extends Computer {

@@ -1,11 +1,15 @@
 package io.trainyard.node.simulation.sharing;
 
-import java.time.Duration;
 import io.trainyard.node.simulation.VirtualTime;
+import java.time.Duration;
 
-/** A link that carries one packet at a time, for all guests and in both directions, as Wi-Fi does. */
+/**
+ * A link that carries one packet at a time, for all guests and in both directions, as Wi-Fi does.
+ */
 final class Medium {
-  /** A download shares the link with the messages, because it waits for each packet of this size. */
+  /**
+   * A download shares the link with the messages, because it waits for each packet of this size.
+   */
   private static final int PACKET_BYTES = 64_000;
 
   private final VirtualTime time;

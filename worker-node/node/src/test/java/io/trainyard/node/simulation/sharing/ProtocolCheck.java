@@ -1,20 +1,21 @@
 package io.trainyard.node.simulation.sharing;
 
-import io.trainyard.engine.train.adaptive.AdaptiveHelpers;
-import java.util.Arrays;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.trainyard.engine.archive.FloatArray;
-import java.util.HashMap;
-import io.trainyard.node.helper.HelperMessage;
-import java.util.IdentityHashMap;
-import java.util.Map;
-import io.trainyard.node.helper.MessageEnvelope;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
+import io.trainyard.engine.train.adaptive.AdaptiveHelpers;
 import io.trainyard.engine.train.adaptive.ParameterServer;
 import io.trainyard.engine.train.adaptive.QuantizedDelta;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.trainyard.node.helper.HelperMessage;
+import io.trainyard.node.helper.MessageEnvelope;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads all messages of a {@link SharedRun}, and checks two invariants. The owner and a helper take

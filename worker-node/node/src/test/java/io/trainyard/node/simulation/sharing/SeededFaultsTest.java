@@ -1,14 +1,15 @@
 package io.trainyard.node.simulation.sharing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Shared runs with random faults, under the invariants of {@link ProtocolCheck} and {@link
@@ -27,9 +28,14 @@ class SeededFaultsTest {
             .toList();
 
     if (ONE == null) {
-      assertThat(runs).as("a result has arrived twice").anyMatch(run -> run.check.ignoredResults > 0);
-      assertThat(runs).as("an owner has lost work").anyMatch(run -> run.countedItems > 4 * run.training.items());
-      assertThat(runs).anyMatch(run -> run.log.stream().anyMatch(line -> line.endsWith("helps again")));
+      assertThat(runs)
+          .as("a result has arrived twice")
+          .anyMatch(run -> run.check.ignoredResults > 0);
+      assertThat(runs)
+          .as("an owner has lost work")
+          .anyMatch(run -> run.countedItems > 4 * run.training.items());
+      assertThat(runs)
+          .anyMatch(run -> run.log.stream().anyMatch(line -> line.endsWith("helps again")));
     }
   }
 

@@ -1,19 +1,20 @@
 package io.trainyard.node.simulation.sharing;
 
-import java.util.ArrayList;
-import org.junit.jupiter.params.provider.EnumSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.trainyard.engine.train.EpochReport;
 import io.trainyard.engine.train.HyperparameterRequest;
+import io.trainyard.engine.train.SteerableHyperparameter;
+import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.engine.train.TrainingPhase;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.trainyard.engine.train.SteerableHyperparameter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.trainyard.engine.train.TrainingOutcome;
-import io.trainyard.engine.train.TrainingPhase;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Steering, stopping and resuming a run while guests train. */
 @Tag("long")
@@ -34,14 +35,18 @@ class SharedControlTest {
         };
 
     assertThat(run.finish().epochs()).isEqualTo(4);
-    assertThat(guests.get(0).trainedItems - trainedBefore.get(0)).isGreaterThan(run.training.items() / 3);
+    assertThat(guests.get(0).trainedItems - trainedBefore.get(0))
+        .isGreaterThan(run.training.items() / 3);
     assertThat(run.log).isEmpty();
   }
 
   @Test
   void fewerEpochsEndTheRunAfterTheCurrentOne() {
     run.afterEpoch =
-        epoch -> run.at(run.seconds + (epoch == 2 ? 3 : 1_000), () -> steer(SteerableHyperparameter.EPOCHS, 1));
+        epoch ->
+            run.at(
+                run.seconds + (epoch == 2 ? 3 : 1_000),
+                () -> steer(SteerableHyperparameter.EPOCHS, 1));
 
     assertThat(run.finish().epochs()).isEqualTo(3);
   }

@@ -1,17 +1,18 @@
 package io.trainyard.node.simulation.sharing;
 
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.run.WorkerCountChange;
+import io.trainyard.engine.train.TrainingOutcome;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.trainyard.engine.train.TrainingOutcome;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.trainyard.contract.run.WorkerCountChange;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Which data guests fetch, and that every kind of dataset is learned. */
 @Tag("long")
@@ -92,7 +93,8 @@ class SharedDataTest {
     float[] weights = run.finish().network().classWeights().orElseThrow();
 
     assertThat(weights[1]).isGreaterThan(5 * weights[0]);
-    assertThat(Objects.requireNonNull(guest.network).classWeights().orElseThrow()).isEqualTo(weights);
+    assertThat(Objects.requireNonNull(guest.network).classWeights().orElseThrow())
+        .isEqualTo(weights);
     assertThat(run.log).isEmpty();
   }
 

@@ -1,20 +1,21 @@
 package io.trainyard.node.simulation.sharing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.run.WorkerCountChange;
+import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.node.helper.HelperMessage;
+import io.trainyard.node.helper.MessageEnvelope;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.nio.ByteBuffer;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.trainyard.node.helper.HelperMessage;
 import java.util.List;
 import java.util.Map;
-import io.trainyard.node.helper.MessageEnvelope;
 import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.trainyard.engine.train.TrainingOutcome;
-import io.trainyard.contract.run.WorkerCountChange;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A lost or faulty guest costs no result, and a healthy one is never taken for faulty. */
 class SharedFaultsTest {
@@ -54,7 +55,9 @@ class SharedFaultsTest {
     run.finish();
 
     for (int outage = 0; outage < 10; outage++) {
-      assertThat(trained.get(2 * outage + 1) - trained.get(2 * outage)).as("after outage %s", outage).isGreaterThan(1_000);
+      assertThat(trained.get(2 * outage + 1) - trained.get(2 * outage))
+          .as("after outage %s", outage)
+          .isGreaterThan(1_000);
     }
   }
 

@@ -1,26 +1,27 @@
 package io.trainyard.node.simulation.sharing;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import io.trainyard.data.item.Batch;
-import io.trainyard.data.item.BatchLoader;
-import java.nio.ByteBuffer;
-import java.time.Duration;
-import io.trainyard.node.helper.HelperMessage;
-import java.io.IOException;
-import java.util.List;
-import io.trainyard.node.helper.MessageEnvelope;
-import io.trainyard.engine.model.Network;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.trainyard.data.item.SplitData;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import io.trainyard.engine.train.TrainingOutcome;
-import io.trainyard.engine.train.TrainingPhase;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+
+import io.trainyard.data.item.Batch;
+import io.trainyard.data.item.BatchLoader;
+import io.trainyard.data.item.SplitData;
+import io.trainyard.engine.model.Network;
+import io.trainyard.engine.train.TrainingOutcome;
+import io.trainyard.engine.train.TrainingPhase;
+import io.trainyard.node.helper.HelperMessage;
+import io.trainyard.node.helper.MessageEnvelope;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Guests predict items of the test and the assessment, and the owner relies on none of them. */
 @Tag("long")
@@ -49,7 +50,8 @@ class SharedPredictionsTest {
   private void compareKnownPredictions(float[] own, List<Integer> known) {
     for (int item = 0; item < run.training.items(); item++) {
       for (float[] outputs : run.predictions().of(item, 1).orElse(List.of())) {
-        assertThat(outputs).containsExactly(Arrays.copyOfRange(own, 3 * item, 3 * item + 3), within(1e-5f));
+        assertThat(outputs)
+            .containsExactly(Arrays.copyOfRange(own, 3 * item, 3 * item + 3), within(1e-5f));
         known.add(item);
       }
     }

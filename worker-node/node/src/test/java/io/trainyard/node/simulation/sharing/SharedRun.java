@@ -1,51 +1,54 @@
 package io.trainyard.node.simulation.sharing;
 
-import io.trainyard.contract.run.Bottleneck;
-import java.util.stream.IntStream;
-import java.util.IntSummaryStatistics;
-import io.trainyard.node.helper.adaptive.AdaptiveHelperCoordinator;
-import java.util.ArrayList;
-import io.trainyard.engine.train.parallel.BatchMetrics;
-import io.trainyard.contract.run.ComputerWork;
-import java.util.function.Consumer;
-import java.time.Duration;
-import io.trainyard.engine.train.EpochReport;
-import io.trainyard.node.helper.ExchangeKeys;
-import io.trainyard.node.helper.adaptive.HelperPredictions;
-import io.trainyard.engine.train.parallel.HelperWorkers;
-import io.trainyard.engine.train.HyperparameterRequest;
-import io.trainyard.contract.run.Hyperparameters;
-import java.io.IOException;
-import io.trainyard.data.item.InMemorySplitData;
-import java.util.function.IntConsumer;
-import java.util.List;
-import java.util.Map;
-import io.trainyard.contract.run.ModelType;
-import io.trainyard.engine.model.NetworkLayout;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.trainyard.contract.network.NetworkSample;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
+import io.trainyard.contract.run.Bottleneck;
+import io.trainyard.contract.run.ComputerWork;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
-import io.trainyard.node.helper.RunToHelp;
 import io.trainyard.contract.run.RunWorkers;
-import io.trainyard.engine.train.RunningTraining;
+import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.SplitData;
-import java.util.stream.Stream;
+import io.trainyard.engine.model.NetworkLayout;
+import io.trainyard.engine.train.EpochReport;
+import io.trainyard.engine.train.HyperparameterRequest;
+import io.trainyard.engine.train.RunningTraining;
 import io.trainyard.engine.train.Trainer;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.engine.train.TrainingListener;
 import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.engine.train.TrainingPhase;
 import io.trainyard.engine.train.TrainingSnapshot;
-import java.util.TreeMap;
-import java.io.UncheckedIOException;
-import io.trainyard.node.simulation.VirtualTime;
+import io.trainyard.engine.train.parallel.BatchMetrics;
+import io.trainyard.engine.train.parallel.HelperWorkers;
+import io.trainyard.node.helper.ExchangeKeys;
+import io.trainyard.node.helper.RunToHelp;
+import io.trainyard.node.helper.adaptive.AdaptiveHelperCoordinator;
+import io.trainyard.node.helper.adaptive.HelperPredictions;
 import io.trainyard.node.helper.ledger.WorkLedger;
+import io.trainyard.node.simulation.VirtualTime;
 import io.trainyard.store.cache.WorkerExchange;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** A run with its owner and its guests. A test changes the fields, and then calls {@link #finish}. */
+/**
+ * A run with its owner and its guests. A test changes the fields, and then calls {@link #finish}.
+ */
 final class SharedRun {
   static final int PART_SIZE = 200;
 
@@ -166,7 +169,8 @@ final class SharedRun {
 
   private TrainingOutcome runAttempt(TrainingJob job, ExchangeKeys keys, WorkerExchange exchange)
       throws IOException {
-    predictions = new HelperPredictions(exchange, keys, HelperPredictions.Wanted.of(job), time::now);
+    predictions =
+        new HelperPredictions(exchange, keys, HelperPredictions.Wanted.of(job), time::now);
     try (AdaptiveHelperCoordinator helpers =
         new AdaptiveHelperCoordinator(
             exchange, keys, job, maxWorkers, predictions, ledger, reports::add, time::now)) {
@@ -210,7 +214,11 @@ final class SharedRun {
   }
 
   List<String> limits() {
-    return reports.stream().map(RunWorkers::limit).filter(Objects::nonNull).map(Bottleneck::code).toList();
+    return reports.stream()
+        .map(RunWorkers::limit)
+        .filter(Objects::nonNull)
+        .map(Bottleneck::code)
+        .toList();
   }
 
   ComputerWork workOf(Computer computer) {

@@ -1,18 +1,19 @@
 package io.trainyard.node.simulation.sharing;
 
-import io.trainyard.contract.run.Bottleneck;
-import io.trainyard.contract.run.ComputerWork;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Duration;
-import java.util.Objects;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import io.trainyard.engine.train.TrainingOutcome;
-import io.trainyard.contract.run.WorkerCountChange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.trainyard.contract.run.Bottleneck;
+import io.trainyard.contract.run.ComputerWork;
+import io.trainyard.contract.run.WorkerCountChange;
+import io.trainyard.engine.train.TrainingOutcome;
+import java.time.Duration;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How much guests shorten a run, when they are released, and what the run says about it. */
 @Tag("long")
@@ -30,7 +31,10 @@ class SharedSpeedTest {
     TrainingOutcome.Finished end = run.finish();
 
     assertThat(run.speedUp()).isGreaterThan(speedUp);
-    assertThat(end.workers()).extracting(WorkerCountChange::workers).isSorted().endsWith(1 + guests);
+    assertThat(end.workers())
+        .extracting(WorkerCountChange::workers)
+        .isSorted()
+        .endsWith(1 + guests);
     assertThat(run.countedItems).isEqualTo(end.epochs() * run.training.items());
     assertThat(run.log).isEmpty();
     assertThat(run.limits()).hasSizeLessThan(run.reports.size() / 4);
@@ -42,7 +46,8 @@ class SharedSpeedTest {
     double saved = 0;
     for (Guest guest : run.guests()) {
       ComputerWork work = run.workOf(guest);
-      assertThat(work.share()).isCloseTo((double) guest.trainedItems / run.countedItems, within(0.04));
+      assertThat(work.share())
+          .isCloseTo((double) guest.trainedItems / run.countedItems, within(0.04));
       saved += Objects.requireNonNull(work.savedSeconds());
     }
     assertThat(saved).isCloseTo(run.secondsAlone() - run.seconds, withinPercentage(20));

@@ -1,21 +1,21 @@
 package io.trainyard.node.simulation.sharing;
 
+import io.trainyard.node.helper.HelperMessage;
+import io.trainyard.node.helper.InMemoryExchange;
+import io.trainyard.node.helper.MessageEnvelope;
+import io.trainyard.node.simulation.VirtualThread;
+import io.trainyard.node.simulation.VirtualTime;
+import io.trainyard.store.cache.ExchangeException;
+import io.trainyard.store.cache.WorkerExchange;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
-import java.time.Duration;
-import io.trainyard.store.cache.ExchangeException;
 import java.util.HashMap;
-import io.trainyard.node.helper.HelperMessage;
-import io.trainyard.node.helper.InMemoryExchange;
 import java.util.Map;
-import io.trainyard.node.helper.MessageEnvelope;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
-import io.trainyard.node.simulation.VirtualThread;
-import io.trainyard.node.simulation.VirtualTime;
-import io.trainyard.store.cache.WorkerExchange;
 
 /** Redis on the owner's computer. The messages of guests cross the {@link Medium}. */
 final class SimulatedRedis {
@@ -24,7 +24,9 @@ final class SimulatedRedis {
 
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(5);
 
-  /** Idle helpers ask ten times a second. One long wait, which an event ends, is faster to simulate. */
+  /**
+   * Idle helpers ask ten times a second. One long wait, which an event ends, is faster to simulate.
+   */
   private static final Duration IDLE_WAIT = Duration.ofSeconds(1);
 
   private static final int LONGEST_DELAY_MILLIS = 8_000;
