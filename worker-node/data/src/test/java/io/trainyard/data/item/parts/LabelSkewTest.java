@@ -24,8 +24,8 @@ class LabelSkewTest {
 
   @Test
   void sortedClassesAreSkewed() throws IOException {
-    assertThat(isSkewed(ITEMS, 1_000, index -> index * 10 / ITEMS)).isTrue();
-    assertThat(isSkewed(ITEMS, 50, index -> index * 2 / ITEMS)).isTrue();
+    assertThat(isSkewed(ITEMS, 1_000, index -> Math.floorDiv(index * 10, ITEMS))).isTrue();
+    assertThat(isSkewed(ITEMS, 50, index -> index < ITEMS / 2 ? 0 : 1)).isTrue();
   }
 
   @Test

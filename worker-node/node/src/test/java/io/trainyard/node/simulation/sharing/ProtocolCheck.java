@@ -26,7 +26,7 @@ final class ProtocolCheck {
   /** For each guest, the replica after each message. */
   private final Map<String, Map<Long, FloatArray>> replicas = new HashMap<>();
 
-  private final Map<byte[], Boolean> resultWasReceived = new IdentityHashMap<>();
+  private final IdentityHashMap<byte[], Boolean> resultWasReceived = new IdentityHashMap<>();
   private @Nullable ParameterServer server;
   private int training;
   private int newResults;
