@@ -1,5 +1,6 @@
 package io.trainyard.engine.train.adaptive;
 
+import java.util.List;
 import static io.trainyard.engine.archive.FloatArray.BLOCK;
 
 import io.trainyard.engine.archive.FloatArray;
@@ -7,7 +8,7 @@ import io.trainyard.engine.train.parallel.HelperWorkers.ParameterSink;
 import java.util.Arrays;
 
 /**
- * The difference between two parameter vectors, quantized to 2, 4 or 8 bits per parameter.
+ * The difference between two parameter vectors, quantized to 1, 2, 4 or 8 bits per parameter.
  *
  * <p>The first byte is the number of bits. Each group of 64 values follows as a scale (the upper
  * half of a float) and the values' levels, which are evenly spaced around zero. Senders carry the
@@ -46,7 +47,7 @@ public record QuantizedDelta(byte[] bytes) {
   /** Returns whether this is a whole delta for so many parameters. All other methods need one. */
   public boolean isCompleteFor(int parameterCount) {
     return bytes.length > 0
-        && (bits() == 2 || bits() == 4 || bits() == 8)
+        && List.of(1, 2, 4, 8).contains(bits())
         && bytes.length == bytesFor(parameterCount, bits());
   }
 
@@ -81,8 +82,8 @@ public record QuantizedDelta(byte[] bytes) {
   }
 
   /**
-   * Returns the Euclidean norm of the groups' largest possible values, divided by 3. That is near
-   * the norm of a bell-shaped delta, and needs no pass over the values.
+   * Estimates the Euclidean norm from the groups' scales, without a pass over the values. For
+   * bell-shaped values, it is right within a factor of two.
    */
   public double norm() {
     int groupBytes = bytesFor(GROUP_SIZE, bits()) - 1;
@@ -94,15 +95,20 @@ public record QuantizedDelta(byte[] bytes) {
     return Math.sqrt(sumOfSquares * GROUP_SIZE) * Math.max(1, topLevel() / 6.0);
   }
 
-  /** Two bits have no level for zero, which would leave only two for all other values. */
+  /** With one or two bits, no level can be spared for zero. */
   private int topLevel() {
-    return bits() == 2 ? 3 : (1 << bits()) - 2;
+    return (1 << bits()) - (bits() <= 2 ? 1 : 2);
   }
 
   private void quantizeGroup(int at, float[] values, int from) {
     int bits = bits();
     int top = topLevel();
-    float scale = bits == 2 ? rootMeanSquare(values, from) : 2 * maxAbs(values, from) / top;
+    float scale =
+        switch (bits) {
+          case 1 -> 2 * meanAbs(values, from);
+          case 2 -> rootMeanSquare(values, from);
+          default -> 2 * maxAbs(values, from) / top;
+        };
     // Rounding up keeps the largest value within the levels.
     int half = Float.isFinite(scale) ? (Float.floatToRawIntBits(scale) + 0xFFFF) >>> 16 : 0x7FC0;
     bytes[at] = (byte) (half >>> 8);
@@ -128,6 +134,14 @@ public record QuantizedDelta(byte[] bytes) {
       int level = bytes[at + Short.BYTES + (bit >> 3)] >> (Byte.SIZE - bits - (bit & 7)) & mask;
       values[from + i] = lowest + scale * level;
     }
+  }
+
+  private static float meanAbs(float[] values, int from) {
+    float sum = 0;
+    for (int i = from; i < from + GROUP_SIZE; i++) {
+      sum += Math.abs(values[i]);
+    }
+    return sum / GROUP_SIZE;
   }
 
   /** For normally distributed values, four levels at this distance have the least error. */

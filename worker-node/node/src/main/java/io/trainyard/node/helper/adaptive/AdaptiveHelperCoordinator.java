@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  * goes on until it has counted all its items. Only the training thread uses it.
  */
 public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoCloseable {
-  /** From this number of helpers on, messages have 2 bits for each parameter instead of 4. */
+  /**
+   * From this number of helpers on, messages have 2 bits for each parameter instead of 4. A slow
+   * link halves that again, because longer rounds would cost more accuracy.
+   */
   private static final int HELPERS_FOR_FEW_BITS = 3;
 
   /** The owner must get to its own steps, even if messages arrive as fast as it answers them. */
@@ -159,7 +162,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
     if (tasks.isEmpty()) {
       gains.remove(helper.worker());
     }
-    int bits = roster.all().size() >= HELPERS_FOR_FEW_BITS || pace.isStretched() ? 2 : 4;
+    int bits = (roster.all().size() >= HELPERS_FOR_FEW_BITS ? 2 : 4) / (pace.isStretched() ? 2 : 1);
     connection.send(helper.worker(), helper.assign(tasks, partsToHold(helper), server, bits));
     helper.sent(nanoTime.getAsLong());
   }
