@@ -45,6 +45,8 @@ public final class AdaptiveTrainer implements AutoCloseable {
   private @Nullable FloatArray taskStart;
   private int helperCount;
   private long tasks;
+
+  /** The time for serving helpers since the owner's last report. */
   private long servingNanos;
 
   /** The owner's next whole batch. A streamed dataset is read in order, whatever helpers do. */
@@ -148,7 +150,7 @@ public final class AdaptiveTrainer implements AutoCloseable {
     boolean whole = tasks++ % TASKS_PER_PROBE == 0 || batchTrainer.measuresNextStep();
     int batches = Math.max(1, Math.round((float) size.items() / batchSize));
     double busyBefore = batchTrainer.busySeconds();
-    servingNanos = 0;
+    long servedBefore = servingNanos;
     BooleanSupplier betweenSteps =
         () -> {
           serve();
@@ -162,8 +164,9 @@ public final class AdaptiveTrainer implements AutoCloseable {
             : trainWholeBatches(size, batches, betweenSteps);
     if (metrics.isPresent()) {
       int items = selects ? size.items() : batches * batchSize;
-      long busyNanos = nanosSince(busyBefore) - servingNanos;
+      long busyNanos = nanosSince(busyBefore) - (servingNanos - servedBefore);
       merge(start, new Pace.Report(items, busyNanos, servingNanos), metrics.get());
+      servingNanos = 0;
     }
     return metrics.isPresent();
   }

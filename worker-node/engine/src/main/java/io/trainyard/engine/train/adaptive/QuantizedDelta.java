@@ -1,11 +1,11 @@
 package io.trainyard.engine.train.adaptive;
 
-import java.util.List;
 import static io.trainyard.engine.archive.FloatArray.BLOCK;
 
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.train.parallel.HelperWorkers.ParameterSink;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The difference between two parameter vectors, quantized to 1, 2, 4 or 8 bits per parameter.
