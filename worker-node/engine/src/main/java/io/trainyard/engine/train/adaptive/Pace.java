@@ -71,11 +71,6 @@ public final class Pace {
     mergedItems += items;
   }
 
-  /** Returns whether the training has come far enough for so many workers. */
-  public boolean hasRoomFor(int workerCount) {
-    return mergedItems >= rules.itemsBefore(workerCount);
-  }
-
   public TaskSize sizeFor(String name) {
     Worker worker = workers.computeIfAbsent(name, id -> newWorker());
     double count = effectiveWorkers();

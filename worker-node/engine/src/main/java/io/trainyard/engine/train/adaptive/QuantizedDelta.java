@@ -5,10 +5,9 @@ import static io.trainyard.engine.archive.FloatArray.BLOCK;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.train.parallel.HelperWorkers.ParameterSink;
 import java.util.Arrays;
-import java.util.List;
 
 /**
- * The difference between two parameter vectors, quantized to 1, 2, 4 or 8 bits per parameter.
+ * The difference between two parameter vectors, quantized to 2, 4 or 8 bits per parameter.
  *
  * <p>The first byte is the number of bits. Each group of 64 values follows as a scale (the upper
  * half of a float) and the values' levels, which are evenly spaced around zero. Senders carry the
@@ -47,7 +46,7 @@ public record QuantizedDelta(byte[] bytes) {
   /** Returns whether this is a whole delta for so many parameters. All other methods need one. */
   public boolean isCompleteFor(int parameterCount) {
     return bytes.length > 0
-        && List.of(1, 2, 4, 8).contains(bits())
+        && (bits() == 2 || bits() == 4 || bits() == 8)
         && bytes.length == bytesFor(parameterCount, bits());
   }
 
@@ -82,8 +81,8 @@ public record QuantizedDelta(byte[] bytes) {
   }
 
   /**
-   * Estimates the Euclidean norm from the groups' scales, without a pass over the values. For
-   * bell-shaped values, it is right within a factor of two.
+   * Returns the Euclidean norm of the groups' largest possible values, divided by 3. That is near
+   * the norm of a bell-shaped delta, and needs no pass over the values.
    */
   public double norm() {
     int groupBytes = bytesFor(GROUP_SIZE, bits()) - 1;
@@ -95,20 +94,15 @@ public record QuantizedDelta(byte[] bytes) {
     return Math.sqrt(sumOfSquares * GROUP_SIZE) * Math.max(1, topLevel() / 6.0);
   }
 
-  /** With one or two bits, no level can be spared for zero. */
+  /** Two bits have no level for zero, which would leave only two for all other values. */
   private int topLevel() {
-    return (1 << bits()) - (bits() <= 2 ? 1 : 2);
+    return bits() == 2 ? 3 : (1 << bits()) - 2;
   }
 
   private void quantizeGroup(int at, float[] values, int from) {
     int bits = bits();
     int top = topLevel();
-    float scale =
-        switch (bits) {
-          case 1 -> 2 * meanAbs(values, from);
-          case 2 -> rootMeanSquare(values, from);
-          default -> 2 * maxAbs(values, from) / top;
-        };
+    float scale = bits == 2 ? rootMeanSquare(values, from) : 2 * maxAbs(values, from) / top;
     // Rounding up keeps the largest value within the levels.
     int half = Float.isFinite(scale) ? (Float.floatToRawIntBits(scale) + 0xFFFF) >>> 16 : 0x7FC0;
     bytes[at] = (byte) (half >>> 8);
@@ -134,14 +128,6 @@ public record QuantizedDelta(byte[] bytes) {
       int level = bytes[at + Short.BYTES + (bit >> 3)] >> (Byte.SIZE - bits - (bit & 7)) & mask;
       values[from + i] = lowest + scale * level;
     }
-  }
-
-  private static float meanAbs(float[] values, int from) {
-    float sum = 0;
-    for (int i = from; i < from + GROUP_SIZE; i++) {
-      sum += Math.abs(values[i]);
-    }
-    return sum / GROUP_SIZE;
   }
 
   /** For normally distributed values, four levels at this distance have the least error. */

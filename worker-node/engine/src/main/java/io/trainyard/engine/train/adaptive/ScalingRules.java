@@ -64,13 +64,8 @@ public record ScalingRules(
   /** With fewer rounds, the model would lose more than about a point of accuracy. */
   private static final double MIN_ROUNDS_PER_WORKER = 12;
 
-  /** With many workers, the items so far must be those of so many rounds. */
-  private static final double EARLY_ROUNDS = 20;
-
-  private static final double MIN_EARLY_ROUNDS = 3;
-
-  /** After this fraction of a run, all workers may train. */
-  private static final double MAX_EARLY_FRACTION = 0.07;
+  /** Networks drift apart fastest early on, so the items so far must fill this many rounds. */
+  private static final double EARLY_ROUNDS = 3;
 
   private static final double SETTLING_FRACTION = 0.2;
   private static final int MAX_PREFERRED_STEPS = 20;
@@ -136,23 +131,9 @@ public record ScalingRules(
     return Math.min(epochItems / 2.0, runItems / (Math.max(1, workers - 1) * roundsPerWorker));
   }
 
-  /**
-   * Returns the most steps of a task after so many items. Early in a training the gradients of all
-   * items agree, so only consecutive steps make progress, and stale results undo it.
-   */
+  /** Returns the most steps of a task after so many items. */
   double earlySteps(double workers, long trainedItems) {
-    double rounds = Math.max(MIN_EARLY_ROUNDS, EARLY_ROUNDS * staleFraction(workers));
-    return Math.max(minSteps(workers), trainedItems / rounds / workers / stepItems(workers));
-  }
-
-  /** Returns after how many items so many workers may train, for the same reason. */
-  double itemsBefore(int workers) {
-    double items = Math.min(EARLY_ROUNDS * shortestRound(workers), MAX_EARLY_FRACTION * runItems);
-    return items * staleFraction(workers);
-  }
-
-  private static double staleFraction(double workers) {
-    return Math.pow(1 - 1 / workers, 2);
+    return Math.max(minSteps(workers), trainedItems / EARLY_ROUNDS / workers / stepItems(workers));
   }
 
   private double shortestRound(int workers) {

@@ -16,7 +16,7 @@ class QuantizedDeltaTest {
   private final Random random = new Random(1);
 
   @ParameterizedTest
-  @CsvSource({"1, 0.65", "2, 0.4", "4, 0.13", "8, 0.01"})
+  @CsvSource({"2, 0.4", "4, 0.13", "8, 0.01"})
   void theErrorIsASmallFractionOfTheDelta(int bits, double fraction) {
     for (int length : new int[] {640, FloatArray.BLOCK, FloatArray.BLOCK + 1, 10_001}) {
       FloatArray from = gaussian(length, 1);
@@ -27,14 +27,14 @@ class QuantizedDeltaTest {
       delta.addTo(from, 1);
 
       assertThat(from.distanceTo(to)).isLessThan(fraction * distance);
-      assertThat(delta.norm()).isCloseTo(distance, withinPercentage(bits == 1 ? 100 : 25));
+      assertThat(delta.norm()).isCloseTo(distance, withinPercentage(25));
       assertThat(delta.bytes().length).isLessThan(length * (bits + 1) / 8 + 70);
     }
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 900", "2, 60", "4, 60", "8, 60"})
-  void errorFeedbackConvergesForAnyLengthScaleAndSparsity(int bits, int messages) {
+  @ValueSource(ints = {2, 4, 8})
+  void errorFeedbackConvergesForAnyLengthScaleAndSparsity(int bits) {
     for (int trial = 0; trial < 30; trial++) {
       float[] values =
           gaussian(1 + random.nextInt(200), Math.pow(10, random.nextInt(16) - 10)).toArray();
@@ -45,7 +45,7 @@ class QuantizedDeltaTest {
       FloatArray target = FloatArray.of(values);
       FloatArray replica = FloatArray.zeros(values.length);
 
-      for (int message = 0; message < messages; message++) {
+      for (int message = 0; message < 60; message++) {
         QuantizedDelta.between(replica, target, bits).addTo(replica, 1);
         assertThat(replica.distanceTo(target)).isLessThan(target.norm());
       }
@@ -69,7 +69,7 @@ class QuantizedDeltaTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 4, 8})
+  @ValueSource(ints = {2, 4, 8})
   void frozenParametersStayExact(int bits) {
     FloatArray frozen = gaussian(130, 1);
     FloatArray replica = frozen.copy();
@@ -80,7 +80,7 @@ class QuantizedDeltaTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 4, 8})
+  @ValueSource(ints = {2, 4, 8})
   void aValueThatIsNotFiniteShowsInTheNorm(int bits) {
     for (float bad : new float[] {Float.NaN, Float.POSITIVE_INFINITY, Float.NEGATIVE_INFINITY}) {
       float[] values = gaussian(130, 1).toArray();

@@ -32,10 +32,7 @@ import org.jspecify.annotations.Nullable;
  * goes on until it has counted all its items. Only the training thread uses it.
  */
 public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoCloseable {
-  /**
-   * From this number of helpers on, messages have 2 bits for each parameter instead of 4. A slow
-   * link halves that again, because longer rounds would cost more accuracy.
-   */
+  /** From this number of helpers on, messages have 2 bits for each parameter instead of 4. */
   private static final int HELPERS_FOR_FEW_BITS = 3;
 
   /** The owner must get to its own steps, even if messages arrive as fast as it answers them. */
@@ -147,9 +144,9 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
         worker, waits ? HelperReleaseReason.SLOW_LINK : HelperReleaseReason.NO_GAIN, now);
   }
 
-  /** Gives tasks to a helper without any, if it has the data and the run has room for it. */
+  /** Gives tasks to a helper without any, if it has the data. */
   private void start(RecruitedHelper helper, ParameterServer server) {
-    if (!helper.holding().parts().isEmpty() && pace.hasRoomFor(roster.training().size() + 2)) {
+    if (!helper.holding().parts().isEmpty()) {
       List<LocalTask> tasks = nextTasks(helper, server);
       if (!tasks.isEmpty()) {
         send(helper, tasks, server);
@@ -162,7 +159,7 @@ public final class AdaptiveHelperCoordinator implements AdaptiveHelpers, AutoClo
     if (tasks.isEmpty()) {
       gains.remove(helper.worker());
     }
-    int bits = (roster.all().size() >= HELPERS_FOR_FEW_BITS ? 2 : 4) / (pace.isStretched() ? 2 : 1);
+    int bits = roster.all().size() >= HELPERS_FOR_FEW_BITS || pace.isStretched() ? 2 : 4;
     connection.send(helper.worker(), helper.assign(tasks, partsToHold(helper), server, bits));
     helper.sent(nanoTime.getAsLong());
   }

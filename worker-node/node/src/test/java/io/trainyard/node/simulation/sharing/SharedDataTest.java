@@ -29,10 +29,7 @@ class SharedDataTest {
     long parts = (run.training.items() + run.test.items()) / SharedRun.PART_SIZE;
     assertThat(run.guests().stream().mapToLong(guest -> guest.fetched.size()).sum())
         .isBetween(parts / 2, parts * 3 / 2);
-    assertThat(run.guests())
-        .extracting(guest -> guest.fetchedBeforeFirstTask)
-        .anyMatch(fetched -> fetched <= 2)
-        .allMatch(fetched -> fetched > 0 && fetched < parts / 6);
+    assertThat(run.guests()).extracting(guest -> guest.fetchedBeforeFirstTask).containsOnly(1);
     assertItemsAreUsedEvenly();
   }
 

@@ -65,7 +65,6 @@ class SharedFaultsTest {
   @Test
   void threeOfTenLeaveTwoJoinAndOneIsSlow() {
     run.settings = run.settings.withEpochs(10);
-    run.maxWorkers = 12;
     List<Guest> guests = run.addGuests(11);
     guests.get(3).slowness = 3;
     guests.subList(9, 11).forEach(guest -> guest.lend(false));
@@ -77,7 +76,7 @@ class SharedFaultsTest {
     TrainingOutcome.Finished end = run.finish();
 
     assertThat(run.speedUp()).isGreaterThan(4);
-    assertThat(end.workers()).extracting(WorkerCountChange::workers).endsWith(9);
+    assertThat(end.workers()).extracting(WorkerCountChange::workers).contains(10).endsWith(9);
     assertThat(run.log).hasSize(2).allMatch(line -> line.endsWith("did not arrive in time"));
     assertThat(run.usesOfItems().getMin()).as("no part is forgotten").isGreaterThan(6);
   }
