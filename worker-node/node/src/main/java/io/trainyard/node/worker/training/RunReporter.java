@@ -37,6 +37,9 @@ import org.slf4j.event.Level;
  * #score}.
  */
 final class RunReporter {
+  /** From this number on, stale results cost a notable part of the accuracy. */
+  private static final int MANY_WORKERS = 6;
+
   private static final Logger LOG = LoggerFactory.getLogger("run");
 
   private static final MathContext RATE_DIGITS = new MathContext(3);
@@ -48,7 +51,7 @@ final class RunReporter {
   private final LongSupplier nanoTime;
   private final WorkerLoadMeter load = new WorkerLoadMeter();
   private long metricSequence;
-  private boolean adaptiveNoteLogged;
+  private int mostAdaptiveWorkers = 1;
   private Instant lastPointTime = Instant.MIN;
   private RunWorkers workers = new RunWorkers(1, 0, List.of());
   private @Nullable RunWorkers unsentWorkers;
@@ -170,14 +173,18 @@ final class RunReporter {
 
   /**
    * Records the throughput of adaptive helpers, and logs once that the model is not reproducible
-   * with them.
+   * with them, and once that many of them cost accuracy.
    */
   void workersAdapted(RunWorkers measured) {
-    if (!adaptiveNoteLogged && measured.count() > 1) {
-      adaptiveNoteLogged = true;
+    if (mostAdaptiveWorkers == 1 && measured.count() > 1) {
       info(
           "other computers help according to their speed, so the model differs a little from run to run");
     }
+    if (mostAdaptiveWorkers < MANY_WORKERS && measured.count() >= MANY_WORKERS) {
+      warn(
+          "with so many computers, the model can be up to three points less accurate than on one; train more epochs to make up for it");
+    }
+    mostAdaptiveWorkers = Math.max(mostAdaptiveWorkers, measured.count());
     workersMeasured(measured);
   }
 

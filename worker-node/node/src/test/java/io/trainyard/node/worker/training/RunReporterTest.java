@@ -2,6 +2,8 @@ package io.trainyard.node.worker.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.trainyard.contract.run.Bottleneck;
 import io.trainyard.contract.run.ComputerWork;
 import io.trainyard.contract.run.RunWorkers;
@@ -19,7 +21,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class RunReporterTest {
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
@@ -50,6 +54,28 @@ class RunReporterTest {
     report(1, 0.987_654);
 
     assertThat(metrics).extracting(Metric.Iteration::accuracy).containsExactly(0.9877);
+  }
+
+  @Test
+  void manyComputersWarnOnceOfTheAccuracy() {
+    var logger = (ch.qos.logback.classic.Logger) LoggerFactory.getLogger("run");
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    logger.addAppender(lines);
+    try {
+      IntStream.of(2, 4).forEach(n -> reporter.workersAdapted(new RunWorkers(n, 0, List.of())));
+      assertThat(lines.list)
+          .noneMatch(line -> line.getFormattedMessage().contains("less accurate"));
+
+      IntStream.of(10, 5, 10)
+          .forEach(n -> reporter.workersAdapted(new RunWorkers(n, 0, List.of())));
+    } finally {
+      logger.detachAppender(lines);
+    }
+
+    assertThat(lines.list)
+        .filteredOn(line -> line.getFormattedMessage().contains("less accurate"))
+        .hasSize(1);
   }
 
   @Test
