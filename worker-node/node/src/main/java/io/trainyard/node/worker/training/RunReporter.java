@@ -38,7 +38,7 @@ import org.slf4j.event.Level;
  */
 final class RunReporter {
   /** From this number on, stale results cost a notable part of the accuracy. */
-  private static final int MANY_WORKERS = 6;
+  private static final int MANY_WORKERS = 4;
 
   private static final Logger LOG = LoggerFactory.getLogger("run");
 

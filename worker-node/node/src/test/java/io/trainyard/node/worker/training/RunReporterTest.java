@@ -63,11 +63,11 @@ class RunReporterTest {
     lines.start();
     logger.addAppender(lines);
     try {
-      IntStream.of(2, 4).forEach(n -> reporter.workersAdapted(new RunWorkers(n, 0, List.of())));
+      IntStream.of(2, 3).forEach(n -> reporter.workersAdapted(new RunWorkers(n, 0, List.of())));
       assertThat(lines.list)
           .noneMatch(line -> line.getFormattedMessage().contains("less accurate"));
 
-      IntStream.of(10, 5, 10)
+      IntStream.of(4, 3, 10)
           .forEach(n -> reporter.workersAdapted(new RunWorkers(n, 0, List.of())));
     } finally {
       logger.detachAppender(lines);
