@@ -67,8 +67,7 @@ class RunReporterTest {
       assertThat(lines.list)
           .noneMatch(line -> line.getFormattedMessage().contains("less accurate"));
 
-      IntStream.of(4, 3, 10)
-          .forEach(n -> reporter.workersAdapted(new RunWorkers(n, 0, List.of())));
+      IntStream.of(4, 3, 10).forEach(n -> reporter.workersAdapted(new RunWorkers(n, 0, List.of())));
     } finally {
       logger.detachAppender(lines);
     }
