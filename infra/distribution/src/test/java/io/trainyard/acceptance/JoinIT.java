@@ -58,8 +58,11 @@ class JoinIT {
         assertThat(joining.trainyard(join.split(" ", -1)).err()).contains("has already joined");
         succeed(joining, "leave");
         assertThat(workersOf(sharing).findValuesAsText("workerId")).containsExactly("worker-1");
+        JsonNode open = succeed(sharing, "people", "--json").json().at("/invitations/0");
+        assertThat(open.get("placesLeft").asInt()).isEqualTo(1);
+        succeed(sharing, "people", "remove", "--invitation", open.get("id").asText());
         String[] again = (join + " --name laptop").split(" ", -1);
-        assertThat(joining.trainyard(again).err()).contains("The token is wrong, used");
+        assertThat(joining.trainyard(again).err()).contains("The invitation was revoked");
 
         joinsAsAMemberAndIsRemoved(joining, sharing, shown.path("runId").asText());
       } finally {
@@ -96,13 +99,9 @@ class JoinIT {
 
   /** Returns the command for the other computer. */
   private static String share(Computer sharing) {
-    return succeed(sharing, "up", "--share", "--detach", "--workers", "1")
-        .out()
-        .lines()
-        .filter(line -> line.startsWith("  trainyard join "))
-        .findFirst()
-        .orElseThrow()
-        .replaceFirst("  trainyard ", "");
+    String up = "up --share --computers 2 --minutes 90 --yes --json --detach --workers 1";
+    JsonNode made = succeed(sharing, up.split(" ", -1)).lastJson();
+    return made.get("join").asText().replaceFirst("trainyard ", "");
   }
 
   private static ShellCommand.Result succeed(Computer computer, String... arguments) {

@@ -33,9 +33,9 @@ import java.util.Optional;
 public record Guest(TrainyardHome own) {
   private static final Map<String, Obstacle> REFUSALS =
       Map.of(
-          ClusterMembers.WRONG_TOKEN, Obstacle.EXPIRED,
+          ClusterMembers.WRONG_TOKEN, Obstacle.UNKNOWN,
           ClusterMembers.FULL, Obstacle.FULL,
-          ClusterMembers.EXPIRED, Obstacle.TOO_LATE,
+          ClusterMembers.EXPIRED, Obstacle.EXPIRED,
           ClusterMembers.REVOKED, Obstacle.REVOKED,
           ProgramProtocol.OTHER_VERSION, Obstacle.OTHER_VERSION);
 
@@ -86,7 +86,7 @@ public record Guest(TrainyardHome own) {
           token.secret());
     } catch (TrainyardException e) {
       throw new JoinException(
-          e.code() == ErrorCode.UNAUTHORIZED ? Obstacle.EXPIRED : Obstacle.NOT_SHARED,
+          e.code() == ErrorCode.UNAUTHORIZED ? Obstacle.UNKNOWN : Obstacle.NOT_SHARED,
           e.problem().detail(),
           e);
     }

@@ -84,10 +84,24 @@ record Admissions(GatewayMaster master, ClusterMembers members, ComputerConnecti
           invitations.removeIf(invitation -> person.name().equals(invitation.person()));
           person.tokens().forEach(token -> computers.removeIf(c -> token.id().equals(c.tokenId())));
         }
+        for (Computer revoked : computers) {
+          // Its invitation must not give it a new token.
+          members.arrived(revoked.name());
+        }
         forget(invitations, computers);
       }
     } catch (IOException | TrainyardException | GatewayRefusal e) {
       LOG.atDebug().setCause(e).log("the people are unknown for now, so all computers stay");
+    }
+  }
+
+  void removeNeverArrived() {
+    try {
+      for (Computer absent : members.neverArrived()) {
+        remove(absent.name());
+      }
+    } catch (IOException | TrainyardException | GatewayRefusal e) {
+      LOG.atDebug().setCause(e).log("a computer that never connected stays until the next check");
     }
   }
 

@@ -14,6 +14,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -142,6 +143,19 @@ public final class ClusterMembers {
     return holders(found).filter(holder -> full && isOverdue(holder)).limit(1).toList();
   }
 
+  /**
+   * Returns the computers that have never connected, and whose invitation is over. They would keep
+   * their rights unseen. With an invitation for one computer, a late start has always worked.
+   */
+  synchronized List<Computer> neverArrived() {
+    return content.invitations().stream()
+        .filter(one -> !one.until().isAfter(clock.instant()))
+        .filter(one -> one.places().revoked() || one.places().total() > 1)
+        .flatMap(this::holders)
+        .filter(this::isOverdue)
+        .toList();
+  }
+
   /** The computers that have joined with it stay. */
   synchronized void revoke(String id) throws IOException {
     if (invitations().stream().noneMatch(open -> open.id().equals(id))) {
@@ -235,11 +249,14 @@ public final class ClusterMembers {
   synchronized void remove(List<Invited> invitations, List<Computer> computers) throws IOException {
     save(
         new Content(
-            without(content.invitations(), invitations), without(content.computers(), computers)));
+            without(content.invitations(), invitations, Invited::secretHash),
+            without(content.computers(), computers, Computer::secretHash)));
   }
 
-  private static <T> List<T> without(List<T> all, List<T> removed) {
-    return all.stream().filter(one -> !removed.contains(one)).toList();
+  /** Compares by id, because an arrival may have replaced a record since it was read. */
+  private static <T> List<T> without(List<T> all, List<T> removed, Function<T, String> id) {
+    List<String> ids = removed.stream().map(id).toList();
+    return all.stream().filter(one -> !ids.contains(id.apply(one))).toList();
   }
 
   /** Without the file, the cluster is no longer shared, and this process is about to end. */

@@ -44,10 +44,11 @@ public final class GatewayMain {
             new ClusterMembers(Path.of(config.sharedCluster()), Clock.systemUTC()),
             new ComputerConnections(System::nanoTime));
     admissions.master().revokeTokensOfEndedSharing();
-    // There are two threads, because a master that hangs must not delay the time limits.
-    ScheduledExecutorService checks = Executors.newScheduledThreadPool(2);
+    // Each check has a thread, because a master that hangs must not delay the time limits.
+    ScheduledExecutorService checks = Executors.newScheduledThreadPool(3);
     Runnable closeSilent = admissions.connections()::closeSilent;
-    for (Runnable check : List.of(closeSilent, admissions::followMaster)) {
+    for (Runnable check :
+        List.of(closeSilent, admissions::followMaster, admissions::removeNeverArrived)) {
       var unused = checks.scheduleWithFixedDelay(check, 0, 1, TimeUnit.SECONDS);
     }
     new Gateway(admissions, listen(config), Executors.newCachedThreadPool(), checks).run();

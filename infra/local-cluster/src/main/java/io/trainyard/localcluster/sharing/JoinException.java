@@ -10,9 +10,9 @@ public final class JoinException extends LocalClusterException {
   public enum Obstacle {
     INCOMPLETE,
     /** The other computer does not know the invitation, or no longer. */
-    EXPIRED,
+    UNKNOWN,
     FULL,
-    TOO_LATE,
+    EXPIRED,
     REVOKED,
     OTHER_VERSION,
     OTHER_COMPUTER,

@@ -205,6 +205,30 @@ class ClusterMembersTest {
   }
 
   @Test
+  void aComputerThatNeverConnectsLosesItsRightsWhenTheInvitationOfARoomIsOver() throws IOException {
+    Admissions admissions = admissions();
+    String room = cluster.invite(null, new InvitationLimits(5, 60));
+    String revoked = cluster.invite(null, DEFAULT);
+    cluster.arrived(admissions.join(room, "connected").computer());
+    var unused = admissions.join(room, "absent");
+    unused = admissions.join(revoked, "unwanted");
+    unused = admissions.join(cluster.invite(null, new InvitationLimits(1, 60)), "single");
+    cluster.revoke(idOf(revoked));
+
+    clock.now = clock.now.plus(ClusterMembers.PLACE_HELD);
+    admissions.removeNeverArrived();
+    assertThat(cluster.computers())
+        .extracting(JoinedComputer::name)
+        .containsExactly("connected", "absent", "single");
+
+    clock.now = clock.now.plusSeconds(3600);
+    admissions.removeNeverArrived();
+    assertThat(cluster.computers())
+        .extracting(JoinedComputer::name)
+        .containsExactly("connected", "single");
+  }
+
+  @Test
   void aStoredInvitationOfVersion060HasOnePlace() throws IOException {
     Files.writeString(
         folder.resolve("shared.json"),

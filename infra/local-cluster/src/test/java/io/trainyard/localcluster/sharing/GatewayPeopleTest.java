@@ -2,6 +2,7 @@ package io.trainyard.localcluster.sharing;
 
 import static io.trainyard.localcluster.sharing.InvitationLimits.DEFAULT;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -194,6 +195,19 @@ class GatewayPeopleTest extends RunningGateway {
   }
 
   @Test
+  void aRevokedTokenDoesNotReopenTheInvitationOfAComputerThatNeverConnected() throws IOException {
+    String invitation = invite("alice", true);
+    var unused = admissions.join(invitation, "laptop");
+    admissions.master().revoke(requireNonNull(cluster.content().computers().get(0).tokenId()));
+
+    admissions.followMaster();
+
+    assertThat(cluster.computers()).isEmpty();
+    assertThatThrownBy(() -> admissions.join(invitation, "laptop"))
+        .hasMessageStartingWith(ClusterMembers.WRONG_TOKEN);
+  }
+
+  @Test
   void aRemovedPersonLosesComputersAndInvitationsOnceTheMasterSaysSo() throws IOException {
     Socket ofAlice = connect(admissions.join(invite("alice", true), "laptop"));
     Socket ofBob = connect(admissions.join(invite("bob", true), "desk"));
@@ -265,7 +279,7 @@ class GatewayPeopleTest extends RunningGateway {
     assertThatThrownBy(() -> guest.join(invitation, "laptop"))
         .isInstanceOfSatisfying(
             JoinException.class,
-            e -> assertThat(e.obstacle()).isEqualTo(JoinException.Obstacle.EXPIRED));
+            e -> assertThat(e.obstacle()).isEqualTo(JoinException.Obstacle.UNKNOWN));
     assertThat(RemoteCluster.of(home)).isEmpty();
   }
 
