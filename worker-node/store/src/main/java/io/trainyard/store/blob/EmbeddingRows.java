@@ -11,7 +11,11 @@ public interface EmbeddingRows {
    *
    * @param worker the worker that computed it
    */
-  record Stored(String worker, ByteBuffer bytes, int crc32c) {}
+  record Stored(String worker, ByteBuffer bytes, int crc32c) {
+    public boolean isIntact() {
+      return Checksums.crc32c(bytes) == crc32c;
+    }
+  }
 
   /** Replaces any earlier row. */
   void write(EmbeddingKey key, Stored row);

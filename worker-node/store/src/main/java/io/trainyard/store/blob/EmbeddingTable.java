@@ -32,7 +32,7 @@ public record EmbeddingTable(EmbeddingRows rows) {
   }
 
   private static Optional<Entry> decode(EmbeddingRows.Stored row) {
-    if (Checksums.crc32c(row.bytes()) != row.crc32c()) {
+    if (!row.isIntact()) {
       log.warn("Stored embeddings are damaged; they count as missing");
       return Optional.empty();
     }

@@ -10,6 +10,7 @@ import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.JobOwner;
 import io.trainyard.node.helper.ledger.WorkLedger;
 import io.trainyard.node.worker.AttemptSpec;
+import io.trainyard.store.blob.EmbeddingTable;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +22,7 @@ import org.slf4j.LoggerFactory;
 record AttemptDataLoader(
     AttemptSpec attemptSpec,
     EngineTrainingBackend.TrainingResources resources,
+    EmbeddingTable embeddings,
     WorkLedger ledger,
     RunReporter reporter,
     TrainingControl control) {
@@ -53,7 +55,8 @@ record AttemptDataLoader(
     DatasetManifest manifest =
         control.retryUntilStop(() -> resources.data().manifest(attemptSpec.datasetId()));
     EncodedDataset encoded =
-        new RunDatasets(resources).encoded(manifest, embedding, control::retryUntilStop);
+        new RunDatasets(resources)
+            .encoded(embeddings, manifest, embedding, control::retryUntilStop);
     try (encoded) {
       encodeMissing(encoded, manifest.items());
     }

@@ -18,6 +18,7 @@ import io.trainyard.engine.train.TrainingOutcome;
 import io.trainyard.node.choice.TrainingData;
 import io.trainyard.node.dataset.loading.LoadedDataset;
 import io.trainyard.node.dataset.version.OriginalLabels;
+import io.trainyard.node.embedding.CopiedEmbeddingRows;
 import io.trainyard.node.helper.ExchangeKeys;
 import io.trainyard.node.helper.JobBoard;
 import io.trainyard.node.helper.adaptive.HelperPredictions;
@@ -27,6 +28,7 @@ import io.trainyard.node.worker.TrainingSession;
 import io.trainyard.node.worker.TrainingSessionListener;
 import io.trainyard.node.worker.TrainingSessionListener.SessionOutcome;
 import io.trainyard.node.worker.TrainingSessionListener.TrainingStart;
+import io.trainyard.store.blob.EmbeddingTable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -163,9 +165,21 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
       FineTuningData.requireSuitableWorker(
           submitted, prepared.manifest(), resources, attemptSpec.checkpoints().isEmpty());
     }
+    try (CopiedEmbeddingRows copied =
+        new RunDatasets(resources).copiedEmbeddings(submitted, prepared.manifest())) {
+      boolean joined = resources.computers().isJoinedComputer();
+      return loadAndTrain(
+          prepared, joined ? new EmbeddingTable(copied) : resources.blobs().embeddings());
+    }
+  }
+
+  private SessionOutcome loadAndTrain(Prepared prepared, EmbeddingTable embeddings)
+      throws IOException {
+    ModelProvenance submitted = prepared.provenance();
     long start = System.nanoTime();
     LoadedDataset dataset =
-        new AttemptDataLoader(attemptSpec, resources, ledger, reporter, control).load(submitted);
+        new AttemptDataLoader(attemptSpec, resources, embeddings, ledger, reporter, control)
+            .load(submitted);
     TrainingJob baseJob =
         new RunDatasets(resources).job(submitted, dataset, control::retryUntilStop);
     if (submitted.hyperparameters().fineTunes()) {

@@ -18,6 +18,7 @@ import io.trainyard.node.dataset.loading.ChunkReadRetryPolicy;
 import io.trainyard.node.dataset.loading.FetchedChunks;
 import io.trainyard.node.dataset.loading.LoadProgressListener;
 import io.trainyard.node.dataset.loading.LoadedDataset;
+import io.trainyard.node.embedding.CopiedEmbeddingRows;
 import io.trainyard.node.embedding.EncodedDataset;
 import io.trainyard.node.embedding.StoredEmbeddings;
 import io.trainyard.node.helper.ExchangeKeys;
@@ -31,6 +32,7 @@ import io.trainyard.node.helper.RunToHelp;
 import io.trainyard.node.helper.SharedJobs;
 import io.trainyard.node.helper.TreeJobs;
 import io.trainyard.node.helper.adaptive.PartDataset;
+import io.trainyard.store.blob.EmbeddingTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -50,13 +52,30 @@ record RunDatasets(EngineTrainingBackend.TrainingResources resources)
   /** Opens the embeddings of a dataset, without reading any yet. */
   EncodedDataset encoded(
       DatasetManifest manifest, Embedding embedding, ChunkReadRetryPolicy retry) {
+    return encoded(resources.blobs().embeddings(), manifest, embedding, retry);
+  }
+
+  EncodedDataset encoded(
+      EmbeddingTable table,
+      DatasetManifest manifest,
+      Embedding embedding,
+      ChunkReadRetryPolicy retry) {
     return new EncodedDataset(
-        new StoredEmbeddings(resources.blobs().embeddings(), manifest, embedding),
+        new StoredEmbeddings(table, manifest, embedding),
         resources.data().versions(manifest, retry),
         split -> resources.data().chunks(manifest, split, retry),
         () -> embedding.open(resources.weights()),
         resources.workerId(),
         retry);
+  }
+
+  /** Opens the rows of a run's embeddings for an owner whose link may be slow. */
+  CopiedEmbeddingRows copiedEmbeddings(ModelProvenance run, DatasetManifest manifest) {
+    long itemBytes = run.embedding().map(step -> step.size() * step.format().bytes()).orElse(0);
+    return new CopiedEmbeddingRows(
+        resources.blobs().embeddings().rows(),
+        resources.data().temporaryFiles(),
+        manifest.items() * itemBytes);
   }
 
   JobBoard board(String runId, int attempt) {
