@@ -32,6 +32,7 @@ record TrainingPlan(
   /** The reasons that a user should read before the start. The time is in the heading. */
   private static final Set<String> NOTICES =
       Set.of(
+          ReasonCode.SHARED_EPOCHS.name(),
           ReasonCode.SHARED_MINUTES.name(),
           ReasonCode.PICTURES_SMALL_FOR_ENCODER.name(),
           ReasonCode.MIRRORS.name(),

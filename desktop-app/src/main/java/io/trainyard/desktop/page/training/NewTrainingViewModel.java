@@ -154,7 +154,10 @@ final class NewTrainingViewModel {
     Set<String> outdated = new HashSet<>();
     if (!hasDefaultSettings()) {
       outdated.addAll(
-          List.of(ReasonCode.TRAINING_MINUTES.name(), ReasonCode.SHARED_MINUTES.name()));
+          List.of(
+              ReasonCode.TRAINING_MINUTES.name(),
+              ReasonCode.SHARED_EPOCHS.name(),
+              ReasonCode.SHARED_MINUTES.name()));
     }
     if (additional.changed(model.get()).containsKey(HyperparameterCatalog.MIRROR.key())) {
       outdated.addAll(List.of(ReasonCode.MIRRORS.name(), ReasonCode.DOES_NOT_MIRROR.name()));

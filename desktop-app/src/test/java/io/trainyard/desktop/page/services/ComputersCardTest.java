@@ -42,7 +42,7 @@ class ComputersCardTest {
   @CsvSource({
     "IDLE, NO_RUN, Waits for a run.",
     "IDLE, NO_GAIN, It would make no active run faster just now.",
-    "IDLE, SHORT_RUN, The active run ends before it could help.",
+    "IDLE, SHORT_RUN, The active run or its epochs are too short for its help.",
     "LOST, , Does not answer. It helps again when it reconnects."
   })
   void saysWhyAComputerIsIdleAndWhatItHasContributed(

@@ -63,7 +63,7 @@ class TrainOnManyComputersTest {
     assertThat(cluster.out().replaceAll("\\s+", " "))
         .containsSubsequence(
             "About 5.2 times as fast as pc0 alone (estimated). Shares of the work: pc0 13 %,",
-            "pc7 13 %. pc8 and pc9 are not used: the run ends before another computer could help.");
+            "pc7 13 %. pc8 and pc9 are not used: the run or its epochs are too short for another computer.");
   }
 
   @Test

@@ -156,6 +156,7 @@ public enum ReasonCode {
   /** A default run is long (its minutes, those of a quick run, the options for that). */
   TRAINING_MINUTES,
   SHARED_MINUTES,
+  SHARED_EPOCHS,
   MIRRORS,
   DOES_NOT_MIRROR,
   FINE_TUNING_NEEDS_ENCODER,

@@ -116,17 +116,22 @@ public record RunSpec(
 
   /** Returns a copy with this name. */
   public RunSpec withName(String newName) {
-    return with(newName, dataset, choice);
+    return with(newName, dataset, hyperparameters, choice);
   }
 
   /** Returns a copy with another name for its dataset. */
   public RunSpec withDataset(String ref) {
-    return with(name, ref, choice);
+    return with(name, ref, hyperparameters, choice);
   }
 
   /** Returns a copy that records why the master has chosen its model type. */
   public RunSpec withChoice(@Nullable ModelChoice why) {
-    return with(name, dataset, why);
+    return with(name, dataset, hyperparameters, why);
+  }
+
+  /** Returns a copy with other hyperparameters. */
+  public RunSpec withHyperparameters(Hyperparameters settings) {
+    return with(name, dataset, settings, choice);
   }
 
   /** A trial, clone or continuation of a weaker model is also weaker, and keeps the reason. */
@@ -174,11 +179,12 @@ public record RunSpec(
         predictsBoxes);
   }
 
-  private RunSpec with(@Nullable String title, String ref, @Nullable ModelChoice why) {
+  private RunSpec with(
+      @Nullable String title, String ref, Hyperparameters settings, @Nullable ModelChoice why) {
     return new RunSpec(
         model,
         ref,
-        hyperparameters,
+        settings,
         title,
         tags,
         workers,

@@ -42,8 +42,4 @@ public record RunWorkers(
   public RunWorkers(int count, double exchangeShare, List<WorkerSpeed> speeds) {
     this(count, exchangeShare, speeds, null, List.of());
   }
-
-  public RunWorkers withLimit(@Nullable Bottleneck bottleneck) {
-    return new RunWorkers(count, exchangeShare, speeds, bottleneck, computers);
-  }
 }

@@ -5,6 +5,7 @@ import io.trainyard.contract.internal.facts.SettingNote;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.node.helper.WorkerLimit;
 import java.util.Optional;
 
 /** Warns about a value of {@code --workers} with which a run can lose accuracy. */
@@ -19,7 +20,7 @@ public final class FixedWorkersWarning {
 
   private FixedWorkersWarning() {}
 
-  public static Optional<CodedReason> of(RunSpec run, long trainingItems) {
+  public static Optional<CodedReason> of(RunSpec run, TrainingData data) {
     Hyperparameters settings = run.hyperparameters();
     Integer workers = run.workers();
     // Folds are divided among the workers, and give the same model on any number of them.
@@ -29,10 +30,12 @@ public final class FixedWorkersWarning {
     if (LayerSettings.lacksScaledRounds(settings.additional(), workers)) {
       return Optional.of(SettingNote.UNSCALED_ROUNDS.reason());
     }
+    long trainingItems = data.view().trainingItems();
     long batches = (trainingItems + settings.batchSize() - 1) / settings.batchSize();
     long most = Math.max(HARMLESS_WORKERS, batches * settings.epochs() / MIN_ITERATIONS_PER_WORKER);
-    return workers > most
-        ? Optional.of(SettingNote.MANY_WORKERS.reason(workers, most))
+    int training = WorkerLimit.of(workers, data.sizedJob(run.model(), settings)).max();
+    return training > most
+        ? Optional.of(SettingNote.MANY_WORKERS.reason(training, most))
         : Optional.empty();
   }
 }

@@ -33,8 +33,7 @@ public record IdleSettings(RunSpec run, Collection<String> given, TrainingData d
         Stream.of(SettingNote.values())
             .filter(note -> applies(note, layout))
             .map(SettingNote::reason);
-    return Stream.concat(idle, FixedWorkersWarning.of(run, data.view().trainingItems()).stream())
-        .toList();
+    return Stream.concat(idle, FixedWorkersWarning.of(run, data).stream()).toList();
   }
 
   private boolean applies(SettingNote note, NetworkLayout layout) {

@@ -7,7 +7,6 @@ import io.trainyard.contract.internal.layers.LayerPreset;
 import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
-import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.QuickRun;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunSpec;
@@ -17,10 +16,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
-/** Says how much free computers shorten a long run, and offers a quick run for pictures. */
-record LongRunNotice(TrainingData data, TrainingTime time, @Nullable Integer workers) {
+/**
+ * Fits the epochs of a long run to the free computers, says how much these shorten it, and offers a
+ * quick run for pictures.
+ */
+record LongRunNotice(TrainingData data, TrainingTime time) {
   private static final int MIN_SECONDS = 90;
   private static final double QUICK_SHARE = 0.2;
 
@@ -28,8 +29,11 @@ record LongRunNotice(TrainingData data, TrainingTime time, @Nullable Integer wor
    * @param chosen has the settings of the run, with which the workers must be able to train
    */
   Recommendation addTo(Recommendation chosen, GivenSettings given) {
-    var times = time.times(chosen.model(), chosen.hyperparameters(), workers);
-    return withQuickRun(times.comparison().map(chosen::because).orElse(chosen), given);
+    Recommendation fitted = new SharedEpochs(data, time).addTo(chosen, given);
+    SharingGain.Times times =
+        time.times(fitted.model(), fitted.hyperparameters())
+            .against(time.alone().seconds(chosen.model(), chosen.hyperparameters()));
+    return withQuickRun(times.comparison().map(fitted::because).orElse(fitted), given);
   }
 
   private Recommendation withQuickRun(Recommendation chosen, GivenSettings given) {
@@ -38,7 +42,7 @@ record LongRunNotice(TrainingData data, TrainingTime time, @Nullable Integer wor
     if (given.has(HyperparameterCatalog.EPOCHS) || !learnsFromPixels(data, settings)) {
       return chosen;
     }
-    long seconds = seconds(chosen.model(), settings);
+    long seconds = time.seconds(chosen.model(), settings);
     if (seconds < MIN_SECONDS) {
       return chosen;
     }
@@ -99,17 +103,13 @@ record LongRunNotice(TrainingData data, TrainingTime time, @Nullable Integer wor
             .withAdditional(additional)
             .toSpec(chosen.model(), data.defaults(chosen.model(), all))
             .hyperparameters();
-    return new QuickRun(settings, seconds(chosen.model(), settings));
+    return new QuickRun(settings, time.seconds(chosen.model(), settings));
   }
 
   private static String options(Map<String, Object> changes) {
     return changes.entrySet().stream()
         .map(change -> "--" + change.getKey() + " " + change.getValue())
         .collect(Collectors.joining(" "));
-  }
-
-  private long seconds(ModelType model, Hyperparameters settings) {
-    return time.times(model, settings, workers).seconds();
   }
 
   static int minutes(long seconds) {

@@ -18,9 +18,8 @@ public record NetworkPreviewer(TrainingData data, ClusterResources cluster) {
     } catch (TrainyardException refusal) {
       return refused(spec, refusal.problem());
     }
-    var times =
-        TrainingTime.on(data, cluster).times(spec.model(), spec.hyperparameters(), spec.workers());
-    return describe(spec, times.seconds(), null);
+    TrainingTime time = TrainingTime.on(data, cluster).forRun(spec);
+    return describe(spec, time.seconds(spec.model(), spec.hyperparameters()), null);
   }
 
   private NetworkPreview refused(RunSpec spec, Problem problem) {

@@ -4,6 +4,7 @@ import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.DatasetDefaultsView;
+import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
@@ -23,15 +24,17 @@ public record RunSettings(ClusterResources cluster) {
   /** Returns the defaults of each model type, and what a request without one would get. */
   public DatasetDefaultsView defaults(TrainingData data) {
     Recommendation chosen = new ModelChooser(data, cluster).choose(GivenSettings.NONE);
-    Recommendation best =
+    Recommendation usual =
         new FoldChoice(data).addTo(chosen, GivenSettings.NONE, chosen.hyperparameters());
     List<ModelDefaultsView> models = ModelSuitability.of(data);
     TrainingTime time = TrainingTime.on(data, cluster);
-    if (models.get(0).hyperparameters() != null) {
-      best = new LongRunNotice(data, time, null).addTo(best, GivenSettings.NONE);
-    }
+    Recommendation best =
+        models.get(0).hyperparameters() == null
+            ? usual
+            : new LongRunNotice(data, time).addTo(usual, GivenSettings.NONE);
+    ExpectedTimes times = time.of(best, usual, models);
     return new DatasetDefaultsView(
-        data.view().id(), models, best, time.of(best, models), SettingApplicability.of(data));
+        data.view().id(), models, best, times, SettingApplicability.of(data));
   }
 
   /**
@@ -78,20 +81,20 @@ public record RunSettings(ClusterResources cluster) {
     return rest.toSpec(chosen.model(), chosen.hyperparameters()).withChoice(chosen.choice());
   }
 
-  /** Adds the expected time and a quick run to the choice of a checked run, if it takes minutes. */
-  public RunSpec withNoticeOfTime(RunSpec spec, GivenSettings given, TrainingData data) {
-    LongRunNotice notice = new LongRunNotice(data, TrainingTime.on(data, cluster), spec.workers());
+  /** Fits a checked run to the free computers, and adds its time and a quick run to its choice. */
+  public RunSpec fitToFreeComputers(RunSpec spec, GivenSettings given, TrainingData data) {
+    LongRunNotice notice = new LongRunNotice(data, TrainingTime.on(data, cluster).forRun(spec));
     return explained(spec, run -> notice.addTo(run, given));
   }
 
   /** A run has a choice only if there is something to say. */
   private static RunSpec explained(RunSpec spec, UnaryOperator<Recommendation> explanation) {
     ModelChoice before = Objects.requireNonNullElse(spec.choice(), ModelChoice.of(List.of()));
-    ModelChoice after =
-        explanation
-            .apply(new Recommendation(spec.model(), spec.hyperparameters(), before))
-            .choice();
-    return after.equals(before) ? spec : spec.withChoice(after);
+    Recommendation after =
+        explanation.apply(new Recommendation(spec.model(), spec.hyperparameters(), before));
+    return after.choice().equals(before)
+        ? spec
+        : spec.withChoice(after.choice()).withHyperparameters(after.hyperparameters());
   }
 
   /** The dataset is MNIST before it is stored, or one that the store cannot describe now. */

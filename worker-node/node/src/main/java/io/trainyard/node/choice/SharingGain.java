@@ -24,6 +24,11 @@ record SharingGain(FreeComputers free) {
 
   /** The times of a run, and how many of the free computers it can use. */
   record Times(long aloneSeconds, long seconds, int used, int free) {
+    /** Alone, a run may need fewer epochs. */
+    Times against(long otherAloneSeconds) {
+      return new Times(otherAloneSeconds, seconds, used, free);
+    }
+
     /** Returns the sentence that compares both times, if they differ by minutes. */
     Optional<CodedReason> comparison() {
       int alone = LongRunNotice.minutes(aloneSeconds);
@@ -38,7 +43,7 @@ record SharingGain(FreeComputers free) {
   /** A run takes no helpers if they would cost more time than they save. */
   Times of(List<Part> parts, long dataBytes) {
     double alone = 0;
-    double shared = START_SECONDS + dataBytes * 8 / 1e6 / free.linkMegabits();
+    double shared = 0;
     int used = 1;
     for (Part part : parts) {
       int computers = Math.min(part.maxComputers(), free.threads().size());
@@ -46,6 +51,8 @@ record SharingGain(FreeComputers free) {
       shared += part.aloneSeconds() / speedUp(computers, part.efficiency());
       used = part.aloneSeconds() > START_SECONDS ? Math.max(used, computers) : used;
     }
+    // Helpers fetch the data while they work.
+    shared = START_SECONDS + Math.max(shared, dataBytes * 8 / 1e6 / free.linkMegabits());
     long seconds = Math.round(used == 1 ? alone : Math.min(alone, shared));
     return new Times(Math.round(alone), seconds, used, free.threads().size());
   }

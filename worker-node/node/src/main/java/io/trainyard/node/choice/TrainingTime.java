@@ -10,6 +10,7 @@ import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.run.RunSpec;
 import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.kind.WholeTablePredictor;
 import io.trainyard.engine.model.NetworkLayout;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The one estimate of how long a run takes: from the speed of an earlier run with the same network,
@@ -89,7 +89,16 @@ record TrainingTime(TrainingData data, int threads, FreeComputers free, List<Run
     return new TrainingTime(data, threads, FreeComputers.NONE, earlier);
   }
 
-  ExpectedTimes of(Recommendation best, List<ModelDefaultsView> models) {
+  /**
+   * Fixed workers exchange whole networks, which can cost more time than they save. So they are not
+   * expected to shorten a run.
+   */
+  TrainingTime forRun(RunSpec run) {
+    return run.workers() == null ? this : alone();
+  }
+
+  /** On one computer, {@code usual} takes the place of {@code best}. */
+  ExpectedTimes of(Recommendation best, Recommendation usual, List<ModelDefaultsView> models) {
     Map<ModelType, Long> fromScratch = new EnumMap<>(ModelType.class);
     for (ModelDefaultsView model : models) {
       Hyperparameters defaults = model.hyperparameters();
@@ -114,23 +123,20 @@ record TrainingTime(TrainingData data, int threads, FreeComputers free, List<Run
                     encoder ->
                         seconds(
                             ModelType.MLP, FineTuningRecipe.inPlaceOf(data.defaults(encoder))))),
-        free.threads().size() > 1 ? alone().of(best, models) : null);
+        free.threads().size() > 1 ? alone().of(usual, usual, models) : null);
   }
 
   long seconds(ModelType model, Hyperparameters settings) {
-    return times(model, settings, null).seconds();
+    return times(model, settings).seconds();
   }
 
-  /** Returns the times alone and with the free computers, as far as {@code --workers} allows. */
-  SharingGain.Times times(ModelType model, Hyperparameters settings, @Nullable Integer workers) {
-    FreeComputers helping = Objects.equals(workers, 1) ? FreeComputers.NONE : free;
+  /** Returns the times alone and with the free computers. */
+  SharingGain.Times times(ModelType model, Hyperparameters settings) {
     int maxWorkers =
-        helping.threads().size() < 2
-            ? 1
-            : WorkerLimit.of(workers, data.sizedJob(model, settings)).max();
+        free.threads().size() < 2 ? 1 : WorkerLimit.of(null, data.sizedJob(model, settings)).max();
     DatasetView view = data.view();
     long trainingBytes = view.storedBytes() * view.trainingItems() / Math.max(1, view.items());
-    return new SharingGain(helping).of(parts(model, settings, maxWorkers), trainingBytes);
+    return new SharingGain(free).of(parts(model, settings, maxWorkers), trainingBytes);
   }
 
   /** The argument is the number of workers that can train one network together. */

@@ -258,7 +258,7 @@ public final class SubmissionService {
     RunSpec timed =
         known
             .stored()
-            .map(data -> settings.withNoticeOfTime(spec, GivenSettings.of(request), data))
+            .map(data -> settings.fitToFreeComputers(spec, GivenSettings.of(request), data))
             .orElse(spec);
     List<String> given = GivenKeys.of(model != null, request);
     return new NewRun(timed, spec.dataset(), null, null, request.priority(), given, List.of())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.telemetry.Heartbeat;
+import io.trainyard.contract.transfer.ExportIndex;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -48,11 +49,24 @@ class ClusterThreadsTest {
         .isEqualTo(new FreeComputers(List.of(2, 12), 100));
   }
 
+  @Test
+  void anOlderComputerIsNoHelp() {
+    List<Heartbeat.OfWorker> workers =
+        List.of(worker("a", LAB, 1), worker("b", RELEASED, 1, ExportIndex.FORMAT - 1));
+
+    assertThat(FreeComputers.of(workers).threads()).containsExactly(12);
+  }
+
   private static ClusterThreads of(Heartbeat.OfWorker... workers) {
     return ClusterThreads.of(List.of(workers));
   }
 
   private static Heartbeat.OfWorker worker(String id, Computer computer, int freeSlots) {
+    return worker(id, computer, freeSlots, ExportIndex.FORMAT);
+  }
+
+  private static Heartbeat.OfWorker worker(
+      String id, Computer computer, int freeSlots, int format) {
     return new Heartbeat.OfWorker(
         new Owner(id, 1),
         0,
@@ -67,6 +81,7 @@ class ClusterThreadsTest {
         null,
         Instant.EPOCH,
         computer,
-        null);
+        null,
+        format);
   }
 }

@@ -179,7 +179,7 @@ class PictureDefaultsTest {
 
   private RunSpec run(@Nullable ModelType model, TaskRequest request, TrainingData data) {
     GivenSettings given = GivenSettings.of(request);
-    return settings.withNoticeOfTime(settings.complete(model, request, given, data), given, data);
+    return settings.fitToFreeComputers(settings.complete(model, request, given, data), given, data);
   }
 
   private static String reason(RunSpec run) {

@@ -32,10 +32,12 @@ class SharingGainTest {
   }
 
   @Test
-  void addsTheStartAndOneCopyOfTheDataToTheSharedTime() {
-    long expected = Math.round(SharingGain.START_SECONDS + 10 + 10 + 540 / 7.3);
+  void addsTheStartToTheTrainingOrToOneCopyOfTheData() {
+    long expected = Math.round(SharingGain.START_SECONDS + 10 + 540 / 7.3);
 
     assertThat(times(free(10), 10)).isEqualTo(new Times(550, expected, 10, 10));
+    assertThat(times(new FreeComputers(free(10).threads(), 5), 10).seconds())
+        .isEqualTo(Math.round(SharingGain.START_SECONDS + 200));
   }
 
   @Test
@@ -71,19 +73,41 @@ class SharingGainTest {
     cluster.free = free(4);
     assertThat(notice(TaskRequest.DEFAULTS)).contains("minutes alone, or", "the four computers");
     assertThat(notice(TaskRequest.DEFAULTS.withEpochs(30))).contains("minutes alone, or");
-    assertThat(notice(TaskRequest.DEFAULTS.withWorkers(2))).contains("2 of the four computers");
-    assertThat(notice(TaskRequest.DEFAULTS.withWorkers(1))).doesNotContain("alone");
+    assertThat(notice(TaskRequest.DEFAULTS.withWorkers(2))).doesNotContain("alone");
 
     cluster.free = free(1);
     assertThat(notice(TaskRequest.DEFAULTS)).contains("Training takes").doesNotContain("alone");
   }
 
-  private String notice(TaskRequest request) {
+  @ParameterizedTest
+  @CsvSource({"1, 7", "3, 7", "4, 8", "10, 11"})
+  void manyFreeComputersGetTheSettingsOfMoreEpochs(int computers, int epochs) {
+    cluster.free = free(computers);
+
+    assertThat(run(TaskRequest.DEFAULTS).hyperparameters())
+        .isEqualTo(run(TaskRequest.DEFAULTS.withEpochs(epochs)).hyperparameters());
+    assertThat(notice(TaskRequest.DEFAULTS).contains(epochs + " epochs instead of 7"))
+        .isEqualTo(epochs > 7);
+  }
+
+  @Test
+  void theEpochsStayIfTheyOrTheWorkersAreGivenOrIfSharingGainsNoTime() {
+    cluster.free = free(10);
+    assertThat(run(TaskRequest.DEFAULTS.withEpochs(7)).hyperparameters().epochs()).isEqualTo(7);
+    assertThat(run(TaskRequest.DEFAULTS.withWorkers(10)).hyperparameters().epochs()).isEqualTo(7);
+
+    cluster.free = new FreeComputers(List.of(32, 1, 1, 1, 1, 1), 100);
+    assertThat(run(TaskRequest.DEFAULTS).hyperparameters().epochs()).isEqualTo(7);
+  }
+
+  private RunSpec run(TaskRequest request) {
     GivenSettings given = GivenSettings.of(request);
     RunSpec spec = cluster.settings().complete(ModelType.CNN, request, given, PICTURES);
-    return Objects.requireNonNull(
-            cluster.settings().withNoticeOfTime(spec, given, PICTURES).choice())
-        .reason();
+    return cluster.settings().fitToFreeComputers(spec, given, PICTURES);
+  }
+
+  private String notice(TaskRequest request) {
+    return Objects.requireNonNull(run(request).choice()).reason();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
+import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.text.ComputerWorkText;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.Bottleneck;
@@ -87,11 +88,15 @@ public record ComputerSentences(Sentences sentences) {
     return sentences.get("computers.names", first, names.size() - named, names.get(named));
   }
 
-  /** Says what limits a run now. Only adaptive rounds, which measure savings, can say "nothing". */
+  /**
+   * Says what limits a run now. Only adaptive rounds can say "nothing". They show in savings,
+   * unless those come from folds or from encoding.
+   */
   public Optional<String> limit(RunView run) {
     boolean measured =
         workersOf(run).filter(workers -> workers.count() > 1).isPresent()
             && run.hyperparameters().folds() == 1
+            && Encoder.of(run.hyperparameters()).isEmpty()
             && computersOf(run).stream().anyMatch(work -> work.savedSeconds() != null);
     return workersOf(run)
         .map(RunWorkers::limit)

@@ -59,7 +59,7 @@ public record ScalingRules(
   }
 
   /** More workers drift further apart, so they need more rounds. More than these gain nothing. */
-  private static final double PREFERRED_ROUNDS_PER_WORKER = 30;
+  private static final double PREFERRED_ROUNDS_PER_WORKER = 60;
 
   /** With fewer rounds, the model would lose more than about a point of accuracy. */
   private static final double MIN_ROUNDS_PER_WORKER = 12;

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The helper's side of training without {@code --workers}. After a task it reports how its
- * parameters differ from the shared ones, and takes most of that back. It trains on while the
+ * parameters differ from the shared ones, and takes half of that back. It trains on while the
  * answer travels, which brings the changes of all workers. Only the training thread uses it.
  */
 public final class TaskExecutor implements AutoCloseable {
@@ -38,7 +38,7 @@ public final class TaskExecutor implements AutoCloseable {
    * So much of a reported change stays until the answer arrives, as a guess at the change of all
    * workers. With all of it, the next steps would undo noise that the shared parameters never get.
    */
-  private static final float KEPT_FRACTION = 0.25f;
+  private static final float KEPT_FRACTION = 0.5f;
 
   /** A single long wait means that the owner was busy, and says nothing about the link. */
   private static final int MAX_WAIT_GROWTH = 2;

@@ -11,7 +11,7 @@ public enum HelperReleaseReason {
   NO_GAIN,
   /** The run's batches or its data cannot be divided further without losing time or accuracy. */
   ENOUGH_COMPUTERS,
-  /** The run ends before the helper could contribute. */
+  /** The run or its epochs are too short for any helper. */
   SHORT_RUN,
   /** Its result did not arrive in time, or the owner could not read it because Redis failed. */
   LATE,

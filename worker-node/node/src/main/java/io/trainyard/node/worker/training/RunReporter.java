@@ -1,5 +1,6 @@
 package io.trainyard.node.worker.training;
 
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.ComputerWork;
 import io.trainyard.contract.run.EncodingProgress;
@@ -26,6 +27,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -173,19 +175,27 @@ final class RunReporter {
 
   /**
    * Records the throughput of adaptive helpers, and logs once that the model is not reproducible
-   * with them, and once that many of them cost accuracy.
+   * with them, and once that many of them cost accuracy, unless the run has more epochs for that.
    */
   void workersAdapted(RunWorkers measured) {
     if (mostAdaptiveWorkers == 1 && measured.count() > 1) {
       info(
           "other computers help according to their speed, so the model differs a little from run to run");
     }
-    if (mostAdaptiveWorkers < MANY_WORKERS && measured.count() >= MANY_WORKERS) {
+    if (mostAdaptiveWorkers < MANY_WORKERS
+        && measured.count() >= MANY_WORKERS
+        && !hasMoreEpochs()) {
       warn(
-          "with so many computers, the model can be up to three points less accurate than on one; train more epochs to make up for it");
+          "with so many computers, the model can be up to three points less accurate than on one; more epochs make up for most of that");
     }
     mostAdaptiveWorkers = Math.max(mostAdaptiveWorkers, measured.count());
     workersMeasured(measured);
+  }
+
+  private boolean hasMoreEpochs() {
+    return Stream.ofNullable(attemptSpec.spec().choice())
+        .flatMap(choice -> choice.codedReasons().stream())
+        .anyMatch(reason -> reason.code().equals(ReasonCode.SHARED_EPOCHS.name()));
   }
 
   /** Updates the progress, and sends a metric with the same values. */
