@@ -7,7 +7,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
 
-WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM = 560, 300, 40, 500, 50, 255
+from speedup_options import LINKS
+
+WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM = 640, 315, 40, 580, 50, 255
 STYLE = (
     "text{font:13px sans-serif;fill:#333;text-anchor:middle}line{stroke:#ddd}"
     "polyline{fill:none;stroke:#2563eb;stroke-width:2}circle{fill:#2563eb}"
@@ -62,10 +64,10 @@ def table(points: list[Point]) -> str:
 
 
 def picture(points: list[Point]) -> str:
-    """The speed-up over the number of computers, for one case and one link."""
+    """The speed-up over the number of computers, for one case."""
     sizes, gains = [each.computers for each in points], [speed_up(p, points) or 0 for p in points]
     if len(set(sizes)) != len(sizes) or len(sizes) < 2 or not all(gains):
-        raise ValueError("a picture needs one case, one link, and the time of one computer")
+        raise ValueError("a picture needs one case, one link for each size, and the time of one computer")
     top = int(max(gains)) + 1
     xs = [LEFT + 30 + (RIGHT - LEFT - 30) * (size - 1) / (max(sizes) - 1) for size in sizes]
     ys = [BOTTOM - (BOTTOM - TOP) * gain / top for gain in gains]
@@ -81,6 +83,8 @@ def picture(points: list[Point]) -> str:
         parts.append(f'<circle cx="{x:.0f}" cy="{y:.0f}" r="4"/>')
         parts += [_text(x - 6, y - 28, point.label), _text(x - 6, y - 13, point.percent)]
         parts.append(_text(x, BOTTOM + 18, str(point.computers)))
+        if megabits := LINKS.get(point.link):
+            parts.append(_text(x, BOTTOM + 34, f"{megabits} Mbit/s"))
     parts.append(_text(WIDTH / 2, HEIGHT - 8, "computers"))
     size = f'width="{WIDTH}" height="{HEIGHT}" viewBox="0 0 {WIDTH} {HEIGHT}"'
     return "\n".join([f'<svg xmlns="http://www.w3.org/2000/svg" {size}>', *parts, "</svg>\n"])
