@@ -150,6 +150,7 @@ public final class Network implements TrainableNetwork {
     return trainingScore;
   }
 
+  /** Does not count the adapters of a fine-tuning, which the {@link #liveState} has. */
   public long parameterCount() {
     return dl4j.model().numParams();
   }

@@ -86,7 +86,7 @@ public final class TaskExecutor implements AutoCloseable {
     this.network = data.networks().create(data.layout(), run.spec().hyperparameters());
     ItemParts parts = new ItemParts(data.items(), partSize);
     this.trainer = new TaskTrainer(network, data.store(), parts, new PhaseTimer(nanoTime));
-    this.replica = FloatArray.allocate(Math.toIntExact(network.parameterCount()));
+    this.replica = FloatArray.allocate(network.liveState().parameters().length());
     this.partSize = partSize;
     this.workerId = workerId;
     this.exchange = exchange;
