@@ -18,7 +18,10 @@ class ShareOptionsTest {
     assertThat(session.run("up", "--share", "--computers", "12")).isEqualTo(2);
 
     assertThat(session.out().replaceAll("\\s+", " "))
-        .containsSubsequence("change and delete everything", "for 12 computers? [y/N]");
+        .containsSubsequence(
+            "change and delete everything",
+            "For 24 hours, anyone who sees",
+            "for 12 computers? [y/N]");
     assertThat(home).isDirectoryNotContaining("glob:**/box-*");
   }
 

@@ -33,7 +33,8 @@ class JoinIT {
         assertThat(join).startsWith("join 10.77.0.1:7443 ");
         // As after a first look at the window.
         succeed(joining, "start");
-        succeed(joining, (join + " --name laptop --workers 1").split(" ", -1));
+        assertThat(succeed(joining, (join + " --name laptop --workers 1").split(" ", -1)).out())
+            .contains("has joined as laptop");
         awaitState(JOINED, "UP", sharing);
         assertThat(computersOf(sharing)).hasSize(2).contains("laptop");
 
@@ -84,6 +85,7 @@ class JoinIT {
 
     assertThat(computersOf(sharing)).doesNotContain("desk");
     assertThat(joining.trainyard("runs").err()).contains("is not a member of the cluster");
+    assertThat(succeed(joining, "status").out()).contains("or has removed this one");
     JsonNode people = succeed(sharing, "people", "--json").json();
     assertThat(people.get("computers")).isEmpty();
     assertThat(people.at("/people/0/name").asText()).isEqualTo("alice");

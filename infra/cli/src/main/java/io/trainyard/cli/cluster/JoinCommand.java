@@ -99,6 +99,7 @@ public final class JoinCommand implements Callable<Integer> {
     if (!given.equals(name())) {
       console.print("The name " + name() + " is taken, so this computer is " + given + ".");
     }
+    console.print("This computer has joined as " + given + ", until you type `trainyard leave`.");
     return start(topology, ports, limit);
   }
 

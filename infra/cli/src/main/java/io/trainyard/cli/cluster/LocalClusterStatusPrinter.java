@@ -61,12 +61,16 @@ public final class LocalClusterStatusPrinter {
           .formatted(name(status.isEmbedded()), StartProgressPrinter.text(move.get()));
     } else if (status.isEmbedded()) {
       return sentence("The embedded mode is " + state, memory);
-    } else if (status.topology().equals(Topology.joined(0).name())) {
+    } else if (isJoined(status)) {
       return sentence("The workers for the other computer's cluster are " + state, memory);
     }
     return sentence(
         "The %s local cluster is %s".formatted(status.topology(), state),
         copiesText(status) + (memory.isEmpty() ? "" : ", " + memory));
+  }
+
+  static boolean isJoined(LocalClusterStatus status) {
+    return status.topology().equals(Topology.joined(0).name());
   }
 
   private static String sentence(String start, String facts) {

@@ -39,9 +39,15 @@ final class ShareOptions {
     } else if (json || !limits.equals(InvitationLimits.DEFAULT)) {
       throw new UsageException("--computers, --minutes and --json need --share.");
     }
+    if (computers > 1) {
+      TerminalOutput.of(console)
+          .printSentence(
+              "For %s, anyone who sees the invitation can take one of its %d places."
+                  .formatted(time(), computers));
+    }
     String question = "Make one invitation for " + computers + " computers?";
     if (computers > 1 && !yes && (json || !console.isTerminal() || !console.confirm(question))) {
-      throw new UsageException("No invitation was made. --yes confirms without a question.");
+      throw new UsageException("No invitation was made. Add --yes to make it.");
     }
   }
 
@@ -53,11 +59,7 @@ final class ShareOptions {
       return;
     }
     String who = computers == 1 ? "another computer" : "up to " + computers + " computers";
-    String time =
-        minutes % 60 == 0
-            ? QuantityFormat.count(minutes / 60, "hour")
-            : QuantityFormat.count(minutes, "minute");
-    console.print("To add the workers of " + who + ", type there within " + time + ":");
+    console.print("To add the workers of " + who + ", type there within " + time() + ":");
     console.print("  " + made.text());
     if (made.gateway().hosts().size() > 1) {
       console.print(
@@ -65,5 +67,11 @@ final class ShareOptions {
     }
     console.print("`trainyard people` shows who has joined, and the places that are left.");
     console.print("`trainyard people remove --invitation " + made.id() + "` revokes it.");
+  }
+
+  private String time() {
+    return minutes % 60 == 0
+        ? QuantityFormat.count(minutes / 60, "hour")
+        : QuantityFormat.count(minutes, "minute");
   }
 }

@@ -43,6 +43,10 @@ public final class StatusCommand extends ProcessCommand {
   private static final Duration WORKER_LIMIT = Duration.ofSeconds(2);
   private static final Duration REPORT_LIMIT = Duration.ofSeconds(15);
 
+  private static final String UNREACHABLE =
+      "The other computer does not answer: it is off, shares no longer, or has removed this one."
+          + " `trainyard leave` stops these workers for good.";
+
   @Option(names = "--json")
   private boolean json;
 
@@ -88,6 +92,9 @@ public final class StatusCommand extends ProcessCommand {
       new LocalClusterStatusPrinter(console).print(status.get(), true);
       runs.forEach((worker, run) -> console.print("  " + worker + " is training run " + run));
       print(health);
+      if (health.isEmpty() && LocalClusterStatusPrinter.isJoined(status.get())) {
+        console.print(UNREACHABLE);
+      }
     } else {
       console.print(LocalClusterAccess.notRunning(home));
     }

@@ -37,8 +37,10 @@ public final class UnshareCommand extends ProcessCommand {
     }
     secrets.endSharing();
     console.print("No other computer can use the cluster any more.");
-    return wasShared && !keepSecrets
-        ? new RotateCommand(console, ChosenCluster.localCluster(console)).call()
-        : ExitCode.OK;
+    if (!wasShared || keepSecrets) {
+      return ExitCode.OK;
+    }
+    console.print("Its secrets are replaced. On the other computers, type `trainyard leave`.");
+    return new RotateCommand(console, ChosenCluster.localCluster(console)).call();
   }
 }

@@ -77,7 +77,7 @@ public final class PeopleCommand extends ClusterCommand {
     } else {
       context.client().people().remove(name);
     }
-    String stays = "Other workers continue its runs. An open invitation would admit it again.";
+    String stays = "Others continue any runs of it. Revoke any open invitation, or it can rejoin.";
     String rest = computer ? stays : "Their runs and datasets stay.";
     return answer(Map.of("removed", name), name + " has no access any more. " + rest);
   }

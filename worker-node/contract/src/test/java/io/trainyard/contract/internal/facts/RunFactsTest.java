@@ -149,7 +149,7 @@ class RunFactsTest {
   @ParameterizedTest
   @CsvSource({
     "LINK, , Limited now by the link.",
-    "DATA, , Limited now by the data that helpers still wait for.",
+    "DATA, , 'Limited now by the data, which other computers are still fetching.'",
     "HEAT, pc2, Limited now by HEAT pc2.",
     ", , 'Neither the link, a slow computer nor the data limits the run now.'"
   })
