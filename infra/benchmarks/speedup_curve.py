@@ -67,7 +67,7 @@ def picture(points: list[Point]) -> str:
     """The speed-up over the number of computers, for one case."""
     sizes, gains = [each.computers for each in points], [speed_up(p, points) or 0 for p in points]
     if len(set(sizes)) != len(sizes) or len(sizes) < 2 or not all(gains):
-        raise ValueError("a picture needs one case, one link for each size, and the time of one computer")
+        raise ValueError("a picture needs one case, each size once, and the time of one computer")
     top = int(max(gains)) + 1
     xs = [LEFT + 30 + (RIGHT - LEFT - 30) * (size - 1) / (max(sizes) - 1) for size in sizes]
     ys = [BOTTOM - (BOTTOM - TOP) * gain / top for gain in gains]

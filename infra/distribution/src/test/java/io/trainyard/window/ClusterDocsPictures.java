@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Makes the manual's pictures of two computers with one thread each, for docs/pictures/make. */
+/** Makes the manual's picture of two computers with one thread each, for docs/pictures/make. */
 @OwnCluster
 @Tag("long")
 class ClusterDocsPictures {
@@ -33,8 +33,7 @@ class ClusterDocsPictures {
       trainAlone(desk, window);
       try {
         laptop(invitation + " --name laptop --workers 1 --threads 1");
-        window.clickText("Speed");
-        DocsCamera.take(window, "two-computers", "laptop", (EPOCHS - 1) + " of " + EPOCHS);
+        window.awaitTexts(List.of("laptop"));
         window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
         DocsCamera.take(window, "services", "laptop", "cassandra-1");
       } finally {
