@@ -140,7 +140,7 @@ public final class DownCommand extends ProcessCommand {
     cleanUp(home);
     console.print(
         joined
-            ? "This computer's workers have stopped; the other computer is not affected."
+            ? "This computer's workers have stopped; the shared cluster goes on without them."
             : "%s has stopped; its data stays in %s."
                 .formatted(embedded ? "The embedded mode" : "The local cluster", home.folder()));
   }

@@ -33,10 +33,12 @@ record LongRunNotice(TrainingData data, TrainingTime time) {
     SharingGain.Times times =
         time.times(fitted.model(), fitted.hyperparameters())
             .against(time.alone().seconds(chosen.model(), chosen.hyperparameters()));
-    return withQuickRun(times.comparison().map(fitted::because).orElse(fitted), given);
+    return withQuickRun(times.comparison().map(fitted::because).orElse(fitted), chosen, given);
   }
 
-  private Recommendation withQuickRun(Recommendation chosen, GivenSettings given) {
+  /** The quick run is a part of the {@code usual} one, whatever the free computers have added. */
+  private Recommendation withQuickRun(
+      Recommendation chosen, Recommendation usual, GivenSettings given) {
     Hyperparameters settings = chosen.hyperparameters();
     // The choice of an encoder already says how long encoding takes.
     if (given.has(HyperparameterCatalog.EPOCHS) || !learnsFromPixels(data, settings)) {
@@ -46,7 +48,7 @@ record LongRunNotice(TrainingData data, TrainingTime time) {
     if (seconds < MIN_SECONDS) {
       return chosen;
     }
-    Map<String, Object> changes = quickChanges(chosen, given);
+    Map<String, Object> changes = quickChanges(usual, given);
     QuickRun quick = quickRun(chosen, given, changes);
     return new Recommendation(chosen.model(), settings, chosen.choice(), quick)
         .because(

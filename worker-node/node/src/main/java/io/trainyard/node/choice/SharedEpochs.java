@@ -14,7 +14,7 @@ import java.util.Map;
 
 /**
  * Raises the default epochs of a run that many free computers will share, because their stale
- * results cost accuracy. docs/decisions/0043-adaptive-shares.md has the measurements.
+ * results cost accuracy. docs/reference/performance.md has the measurements.
  */
 record SharedEpochs(TrainingData data, TrainingTime time) {
   private static final int MIN_COMPUTERS = 4;

@@ -100,6 +100,15 @@ class SharingGainTest {
     assertThat(run(TaskRequest.DEFAULTS).hyperparameters().epochs()).isEqualTo(7);
   }
 
+  @Test
+  void theQuickRunDoesNotGrowWithTheEpochsOfManyComputers() {
+    cluster.free = new FreeComputers(List.of(1), 100);
+    String quick = notice(TaskRequest.DEFAULTS).replaceFirst(".*(`--layers.*`).*", "$1");
+    cluster.free = new FreeComputers(Collections.nCopies(10, 1), 100);
+
+    assertThat(notice(TaskRequest.DEFAULTS)).contains("11 epochs instead of 7", quick);
+  }
+
   private RunSpec run(TaskRequest request) {
     GivenSettings given = GivenSettings.of(request);
     RunSpec spec = cluster.settings().complete(ModelType.CNN, request, given, PICTURES);

@@ -186,7 +186,7 @@ final class RunReporter {
         && measured.count() >= MANY_WORKERS
         && !hasMoreEpochs()) {
       warn(
-          "with so many computers, the model can be up to three points less accurate than on one; more epochs make up for most of that");
+          "with so many computers, the model can be up to three points less accurate than on one; more epochs make up for a part of that");
     }
     mostAdaptiveWorkers = Math.max(mostAdaptiveWorkers, measured.count());
     workersMeasured(measured);
