@@ -59,6 +59,23 @@ public sealed interface LabelType permits BoxSet, OneClass, OneNumber, TagSet {
     return tags == null ? new OneClass(names) : new TagSet(names, tags);
   }
 
+  /**
+   * One method for each kind of label. Each layer implements it once, where it lists its kinds, so
+   * the compiler names every list that lacks a new kind.
+   */
+  interface Cases<R> {
+    R classes(OneClass label);
+
+    R number(OneNumber label);
+
+    R tags(TagSet label);
+
+    R boxes(BoxSet label);
+  }
+
+  /** Calls the method of {@code cases} for this kind of label. */
+  <R> R match(Cases<R> cases);
+
   LabelKind kind();
 
   /** The classes or tags; none for a number. */

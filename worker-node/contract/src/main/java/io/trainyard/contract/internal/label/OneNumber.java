@@ -13,6 +13,11 @@ import java.util.Optional;
 /** Each item has a number from this column. */
 public record OneNumber(String column, NumberLabel scale) implements LabelType {
   @Override
+  public <R> R match(Cases<R> cases) {
+    return cases.number(this);
+  }
+
+  @Override
   public LabelKind kind() {
     return LabelKind.NUMBER;
   }

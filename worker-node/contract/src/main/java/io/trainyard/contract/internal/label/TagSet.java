@@ -12,6 +12,11 @@ import java.util.Optional;
 /** Each item has any of these tags, also none. */
 public record TagSet(List<String> names, TagLabel source) implements LabelType {
   @Override
+  public <R> R match(Cases<R> cases) {
+    return cases.tags(this);
+  }
+
+  @Override
   public LabelKind kind() {
     return LabelKind.TAGS;
   }
