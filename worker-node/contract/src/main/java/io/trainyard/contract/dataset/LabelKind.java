@@ -24,6 +24,26 @@ public enum LabelKind {
     return NumberLabel.of(preparation) == null ? CLASSES : NUMBER;
   }
 
+  /** Whether labels name classes or tags, which can be counted, filtered and renamed. */
+  public boolean hasClasses() {
+    return this != NUMBER;
+  }
+
+  /** Whether a label is a single value, as trees need it. */
+  public boolean isOneValue() {
+    return this != TAGS && this != BOXES;
+  }
+
+  /** Whether each item has exactly one class, so that classes divide the items. */
+  public boolean isOneClass() {
+    return hasClasses() && isOneValue();
+  }
+
+  /** Whether labels say where in a picture something is, so pictures must keep their geometry. */
+  public boolean hasBoxes() {
+    return this == BOXES;
+  }
+
   /** As the option predict has it. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);

@@ -43,6 +43,16 @@ public record BoxSet(List<String> names, BoxLabel source) implements LabelType {
   }
 
   @Override
+  public boolean hasVersions() {
+    return false;
+  }
+
+  @Override
+  public boolean canBeExplained() {
+    return false;
+  }
+
+  @Override
   public String brief() {
     return names.size() + " (boxes)";
   }

@@ -78,6 +78,16 @@ public sealed interface LabelType permits BoxSet, OneClass, OneNumber, TagSet {
 
   LabelKind kind();
 
+  /** Whether a dataset can be changed into a new version. */
+  default boolean hasVersions() {
+    return true;
+  }
+
+  /** Whether hiding a part of an item shows what an answer depends on. */
+  default boolean canBeExplained() {
+    return true;
+  }
+
   /** The classes or tags; none for a number. */
   List<String> names();
 
