@@ -1,5 +1,6 @@
 package io.trainyard.cli.compare;
 
+import io.trainyard.cli.label.LabelPresenters;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Style;
@@ -11,6 +12,7 @@ import io.trainyard.client.compare.NetworkComparison;
 import io.trainyard.client.compare.Outcome;
 import io.trainyard.client.compare.Setting;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.run.Ranking;
@@ -40,7 +42,8 @@ record ComparisonText(Comparison comparison, NetworkComparison networks, Dataset
         o ->
             o.estimate() == null
                 ? NONE
-                : (o.estimate().boxes() == null ? "" : ScoreText.name(ScoreMetric.MAP50) + " ")
+                : LabelPresenters.of(LabelType.kindOf(o.estimate().score().metric()))
+                        .beforeEstimate()
                     + VerdictSentences.PLAIN.withInterval(o.estimate())
                     + VerdictSentences.PLAIN.inUse(o.estimate()));
     List<String> below = new ArrayList<>();

@@ -12,8 +12,6 @@ import io.trainyard.contract.dataset.Correction;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneNumber;
-import io.trainyard.contract.internal.label.TagSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,7 +85,7 @@ final class ChangeList {
   /** Spreadsheets write "true" as TRUE, and with semicolons a decimal comma. */
   private String label(Row row) {
     String label = row.text("label");
-    if (LabelType.of(base) instanceof OneNumber) {
+    if (!LabelType.of(base).kind().hasClasses()) {
       return row.delimiter() == ';' && label.matches("-?\\d+,\\d+")
           ? label.replace(',', '.')
           : label;
@@ -102,7 +100,7 @@ final class ChangeList {
     for (Row row : table.rows()) {
       Path file = locate(row, folders);
       listed.add(file);
-      if (row.optional("label") != null || LabelType.of(base) instanceof TagSet) {
+      if (row.optional("label") != null || !LabelType.of(base).kind().isOneValue()) {
         add(file, row.optional("item"), label(row));
       }
     }

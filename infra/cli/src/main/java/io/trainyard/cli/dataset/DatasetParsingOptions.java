@@ -24,7 +24,7 @@ final class DatasetParsingOptions {
 
   @Option(
       names = "--predict",
-      paramLabel = "classes|number|tags|boxes",
+      paramLabel = "${bundle:reading.predict.kinds}",
       descriptionKey = "reading.predict")
   private @Nullable String predict;
 

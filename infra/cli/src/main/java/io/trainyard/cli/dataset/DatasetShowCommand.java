@@ -2,12 +2,13 @@ package io.trainyard.cli.dataset;
 
 import io.trainyard.cli.command.ClusterCommand;
 import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.label.LabelPresenter;
+import io.trainyard.cli.label.LabelPresenters;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneNumber;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
@@ -73,20 +74,11 @@ public final class DatasetShowCommand extends ClusterCommand {
         texts && view.learnedColumns() == null
             ? "text"
             : DatasetText.item(view.kind(), view.itemShape(), view.learnedColumns());
-    line(
-        "items",
-        QuantityFormat.count(view.items())
-            + ", each with "
-            + item
-            + (label instanceof OneNumber || label instanceof BoxSet
-                ? ""
-                : "; " + view.classes() + " " + label.kind().word()));
-    if (label instanceof OneNumber number) {
-      line("label", DatasetText.numberLabel(number.column(), number.scale()));
-    }
-    if (label instanceof BoxSet boxes) {
-      line("boxes", DatasetText.boxes(boxes, view.classItems()));
-    }
+    LabelPresenter presenter = LabelPresenters.of(label.kind());
+    Optional<LabelPresenter.Field> own = presenter.describe(label, view.classItems());
+    String names = own.isPresent() ? "" : "; " + view.classes() + " " + presenter.plural();
+    line("items", QuantityFormat.count(view.items()) + ", each with " + item + names);
+    own.ifPresent(field -> line(field.name(), field.text()));
     if (texts) {
       line("texts", DatasetText.learnedAsText(view.textColumns()));
     }

@@ -4,17 +4,14 @@ import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.VersionChanges;
 import io.trainyard.contract.dataset.VersionInfo;
 import io.trainyard.contract.internal.kind.DatasetKind;
-import io.trainyard.contract.internal.label.BoxSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -110,29 +107,5 @@ public final class DatasetText {
 
   static String copies(int copies) {
     return copies == 1 ? "one copy" : copies + " copies";
-  }
-
-  /** Returns a text such as {@code price, a number from 60,000 to 420,000, median 240,000}. */
-  static String numberLabel(String column, NumberLabel label) {
-    return "%s, a number from %s to %s, median %s"
-        .formatted(
-            column,
-            Words.amount(label.levels().lowest()),
-            Words.amount(label.levels().highest()),
-            Words.amount(label.median()));
-  }
-
-  /** Returns a text such as {@code 1,200 in 2 classes, read as COCO: fish 1,000, shark 200}. */
-  static String boxes(BoxSet label, List<Long> counts) {
-    List<String> classes =
-        IntStream.range(0, counts.size())
-            .mapToObj(i -> label.names().get(i) + " " + QuantityFormat.count(counts.get(i)))
-            .toList();
-    return "%s in %s, read as %s: %s"
-        .formatted(
-            QuantityFormat.count(counts.stream().mapToLong(Long::longValue).sum()),
-            classes.size() == 1 ? "1 class" : classes.size() + " classes",
-            label.source().format(),
-            Words.some(classes, UploadSummaryText.CLASSES_SHOWN));
   }
 }

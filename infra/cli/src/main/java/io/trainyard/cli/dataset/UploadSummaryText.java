@@ -1,5 +1,7 @@
 package io.trainyard.cli.dataset;
 
+import io.trainyard.cli.label.LabelPresenter;
+import io.trainyard.cli.label.LabelPresenters;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.ClassCount;
@@ -7,9 +9,7 @@ import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.ColumnUse;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.internal.kind.DatasetKind;
-import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneNumber;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,6 @@ import java.util.stream.Collectors;
 final class UploadSummaryText {
   static final int LABEL_WIDTH = 9;
 
-  static final int CLASSES_SHOWN = 20;
   private static final int COLUMNS_SHOWN = 8;
   private static final int VALUES_SHOWN = 3;
 
@@ -61,15 +60,11 @@ final class UploadSummaryText {
   private void itemsAndLabel() {
     items();
     LabelType label = LabelType.of(preview);
-    if (label instanceof OneNumber number) {
-      add("label", DatasetText.numberLabel(number.column(), number.scale()));
-    } else if (label instanceof BoxSet boxes) {
-      add(
-          "boxes",
-          DatasetText.boxes(boxes, preview.balance().stream().map(ClassCount::items).toList()));
-    } else {
-      add(label.kind().word(), classes());
-    }
+    LabelPresenter presenter = LabelPresenters.of(label.kind());
+    presenter
+        .describe(label, preview.balance().stream().map(ClassCount::items).toList())
+        .ifPresentOrElse(
+            own -> add(own.name(), own.text()), () -> add(presenter.plural(), classes()));
   }
 
   private void items() {
@@ -120,7 +115,7 @@ final class UploadSummaryText {
         + ": "
         + some(
             balance,
-            CLASSES_SHOWN,
+            LabelPresenter.CLASSES_SHOWN,
             count -> count.name() + " " + QuantityFormat.count(count.items()));
   }
 

@@ -11,6 +11,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.detection.DetectorRefusal;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.model.Threshold;
 import io.trainyard.contract.score.Assessment;
@@ -60,7 +61,7 @@ public final class ModelThresholdCommand extends ClusterCommand {
     ModelsClient models = context.client().models();
     ModelView found = ModelLookup.find(context.client(), model);
     Assessment assessment = models.assessment(found.runId(), 0, 0);
-    if (assessment.estimate() != null && assessment.estimate().boxes() != null) {
+    if (LabelType.kindOf(found.testScore().metric()).hasBoxes()) {
       throw DetectorRefusal.DETECTOR_STORES_NO_THRESHOLD.exception();
     }
     if (assessment.classes().size() != 2) {

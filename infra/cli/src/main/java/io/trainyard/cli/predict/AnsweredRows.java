@@ -1,14 +1,14 @@
 package io.trainyard.cli.predict;
 
+import io.trainyard.cli.label.LabelPresenter;
+import io.trainyard.cli.label.LabelPresenters;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.internal.label.ClassColumns;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.contract.model.ModelInputs;
-import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.Remarks;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 record AnsweredRows(List<String> columns, List<List<String>> first, long total, int unanswered) {
   private static final int SHOWN_ROWS = 15;
   private static final int SHOWN_COLUMNS = 4;
-  private static final int ANSWER_COLUMNS = 2;
   private static final int REMARK_COLUMNS = 2;
 
   static AnsweredRows read(Path csv) throws IOException {
@@ -72,9 +71,9 @@ record AnsweredRows(List<String> columns, List<List<String>> first, long total, 
   Table toTable(ModelInputs model) {
     Preparation preparation = model.anyPreparation();
     LabelType label = LabelType.of(model);
-    boolean number = label instanceof OneNumber;
+    LabelPresenter presenter = LabelPresenters.of(label.kind());
     int end = columns.size() - REMARK_COLUMNS;
-    int own = end - (number ? PredictedNumber.COLUMNS.size() : ANSWER_COLUMNS);
+    int own = end - presenter.answerTitles().size();
     int given = end - label.answerColumns(1).size();
     List<Integer> shown = shownColumns(preparation, columns.subList(0, given));
     List<String> titles = new ArrayList<>(List.of(">ROW"));
@@ -83,15 +82,13 @@ record AnsweredRows(List<String> columns, List<List<String>> first, long total, 
     shown.stream()
         .map(columns::get)
         .forEach(name -> titles.add(whole.contains(name) ? name : "~" + name));
-    titles.addAll(
-        number ? List.of(">PREDICTION", ">LOW", ">HIGH") : List.of("~PREDICTION", ">PROBABILITY"));
+    titles.addAll(presenter.answerTitles());
     Table table = new Table(titles.toArray(String[]::new));
     for (int i = 0; i < first.size(); i++) {
       List<String> row = first.get(i);
       List<String> cells = new ArrayList<>(List.of(Integer.toString(i + 1)));
       shown.forEach(column -> cells.add(row.get(column).replace('\n', ' ')));
-      cells.addAll(
-          number ? row.subList(own, end) : List.of(row.get(own), percent(row.get(own + 1))));
+      cells.addAll(presenter.answerCells(row.subList(own, end)));
       table.row(cells.toArray(String[]::new));
     }
     return table;
@@ -100,10 +97,6 @@ record AnsweredRows(List<String> columns, List<List<String>> first, long total, 
   /** The cells without the apostrophes that only spreadsheets need. */
   private static List<String> plain(List<String> cells) {
     return cells.stream().map(Csv::withoutApostrophe).toList();
-  }
-
-  private static String percent(String probability) {
-    return probability.isEmpty() ? "" : QuantityFormat.percent(Double.parseDouble(probability));
   }
 
   /** The columns that name a row best, then others; in the order of the table. */

@@ -1,6 +1,7 @@
 package io.trainyard.cli.predict;
 
 import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.label.ObjectTotals;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;

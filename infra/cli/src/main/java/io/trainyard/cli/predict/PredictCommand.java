@@ -10,8 +10,8 @@ import io.trainyard.client.FileToClassify;
 import io.trainyard.client.FileToClassify.Kind;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.client.TrainyardClient;
-import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
@@ -105,7 +105,7 @@ public final class PredictCommand extends JsonLinesCommand {
     String run = ModelLookup.runId(client, model);
     ModelsClient models = withOptions(client.models());
     ModelInputs inputs = client.models().inputs(run);
-    if (LabelKind.of(inputs.anyPreparation()) == LabelKind.BOXES) {
+    if (LabelType.of(inputs).kind().hasBoxes()) {
       return detect(models, run, inputs.labels(), given);
     }
 

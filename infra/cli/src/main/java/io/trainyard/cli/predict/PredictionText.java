@@ -1,15 +1,15 @@
 package io.trainyard.cli.predict;
 
+import io.trainyard.cli.label.LabelPresenters;
+import io.trainyard.cli.label.ObjectTotals;
 import io.trainyard.cli.terminal.TerminalOutput;
-import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.text.ItemSentences;
-import io.trainyard.contract.model.PredictedNumber;
-import io.trainyard.contract.model.PredictedTags;
+import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.Prediction;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** Prints a line per prediction, below a line that describes the model. */
 final class PredictionText implements PredictionView {
@@ -40,10 +40,11 @@ final class PredictionText implements PredictionView {
       terminal.print(terminal.style().dim(model));
       lastModel = model;
     }
+    ItemPrediction answer = prediction.asItem();
     terminal.print(
         name
             + "  "
-            + answer(prediction)
+            + LabelPresenters.of(LabelType.kindOf(answer)).answer(answer, top)
             + terminal
                 .style()
                 .dim(String.format(Locale.ROOT, "  %.1f ms", prediction.milliseconds())));
@@ -54,30 +55,6 @@ final class PredictionText implements PredictionView {
         .picture(prediction.picture())
         .ifPresent(done -> terminal.print(terminal.style().dim("  " + done)));
     prediction.remarks().forEach(remark -> terminal.print("  " + Words.safe(remark)));
-  }
-
-  private String answer(Prediction prediction) {
-    if (prediction.objects() != null) {
-      return ObjectTotals.text(prediction.objects().text());
-    }
-    PredictedNumber number = prediction.number();
-    PredictedTags tags = prediction.tags();
-    String answer =
-        number != null
-            ? "%s (%s to %s)".formatted(number.cells().toArray())
-            : prediction.classes().stream()
-                .limit(tags == null ? top : Math.max(top, tags.given().size()))
-                .map(
-                    probability ->
-                        Words.safe(probability.label())
-                            + " "
-                            + QuantityFormat.percent(probability.probability()))
-                .collect(Collectors.joining(", "));
-    if (tags != null) {
-      answer =
-          (tags.given().isEmpty() ? "no tags" : Words.safe(tags.text())) + "  (" + answer + ")";
-    }
-    return answer;
   }
 
   @Override

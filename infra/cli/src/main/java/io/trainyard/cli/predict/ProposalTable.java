@@ -5,10 +5,10 @@ import io.trainyard.client.ModelsClient;
 import io.trainyard.client.Proposals;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.codec.Csv;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PictureUse.Fit;
 import io.trainyard.contract.model.PictureUse.Invert;
-import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.PredictionList;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -67,7 +67,7 @@ final class ProposalTable {
   }
 
   /** Asks twice: only the answer in JSON names the items, and only that in CSV has their cells. */
-  void addTable(Path table) {
+  void addTable(Path table, LabelType label) {
     PredictionList answers = models.predictTable(run, table, Proposals.TOP, TransferProgress.NONE);
     TableClassifier.withTemporaryFile(
         csv -> {
@@ -80,7 +80,7 @@ final class ProposalTable {
                       table,
                       answer.item(),
                       answer,
-                      cells(names, Csv.read(rows).orElseThrow(), answer)));
+                      cells(names, Csv.read(rows).orElseThrow(), label)));
             }
             return 0;
           } catch (IOException e) {
@@ -89,12 +89,8 @@ final class ProposalTable {
         });
   }
 
-  private static Map<String, String> cells(
-      List<String> names, List<String> row, ItemPrediction answer) {
-    int ofAnswer =
-        answer.number() != null
-            ? PredictedNumber.COLUMNS.size()
-            : 2 + (answer.tags() == null ? 0 : answer.classes().size());
+  private static Map<String, String> cells(List<String> names, List<String> row, LabelType label) {
+    int ofAnswer = label.answerColumns(1).size();
     Map<String, String> cells = new LinkedHashMap<>();
     for (int i = 0; i < names.size() - ofAnswer; i++) {
       boolean taken = COLUMNS.contains(names.get(i).toLowerCase(Locale.ROOT));

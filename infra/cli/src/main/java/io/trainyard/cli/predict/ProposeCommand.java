@@ -10,9 +10,10 @@ import io.trainyard.client.FileToClassify;
 import io.trainyard.client.FileToClassify.Kind;
 import io.trainyard.client.ModelsClient;
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.detection.DetectorRefusal;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.model.ModelInputs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,11 +53,13 @@ public final class ProposeCommand extends ClusterCommand {
     List<FileToClassify> given = new GivenFiles(context, model, files).recognise();
     ModelsClient models = context.client().models();
     String run = ModelLookup.runId(context.client(), model);
-    Preparation preparation = models.inputs(run).anyPreparation();
+    ModelInputs inputs = models.inputs(run);
+    LabelType label = LabelType.of(inputs);
+    Preparation preparation = inputs.anyPreparation();
     if (preparation != null && preparation.containsHistory()) {
       throw new UsageException("A forecast has no labels to propose.");
     }
-    if (LabelKind.of(preparation) == LabelKind.BOXES) {
+    if (label.kind().hasBoxes()) {
       throw DetectorRefusal.DETECTOR_WITHOUT_PROPOSALS.exception();
     }
     ProposalTable table = new ProposalTable(models, run, output);
@@ -67,10 +70,10 @@ public final class ProposeCommand extends ClusterCommand {
             .toList());
     given.stream()
         .filter(file -> file.kind() == Kind.TABLE)
-        .forEach(file -> table.addTable(file.path()));
+        .forEach(file -> table.addTable(file.path(), label));
     int count = table.save();
     table.failed().print(context.terminal());
-    String order = LabelKind.of(preparation) == LabelKind.NUMBER ? "" : ", the most doubtful first";
+    String order = label.kind().hasClasses() ? ", the most doubtful first" : "";
     String text =
         "%s has %s%s. Correct the labels that you check, and delete the other rows. `trainyard dataset change DATASET --labels %1$s` then adds these items."
             .formatted(output, QuantityFormat.count(count, "proposal"), order);

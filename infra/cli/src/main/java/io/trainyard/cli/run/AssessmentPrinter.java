@@ -1,16 +1,17 @@
 package io.trainyard.cli.run;
 
 import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.label.LabelPresenter;
+import io.trainyard.cli.label.LabelPresenters;
 import io.trainyard.cli.terminal.TerminalOutput;
-import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.detection.DetectionRates;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.forecast.ForecastSpan;
 import io.trainyard.contract.forecast.SeriesScore;
-import io.trainyard.contract.internal.text.ClassRow;
+import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.text.FigureColumn;
 import io.trainyard.contract.internal.text.MemberSentence;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.internal.text.SeriesSentences;
@@ -26,7 +27,9 @@ import io.trainyard.contract.score.Remedy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Prints how good the model of a run is: the verdict, what to do next, and the main details. */
 public record AssessmentPrinter(TerminalOutput output, RunView run, Assessment assessment) {
@@ -132,13 +135,9 @@ public record AssessmentPrinter(TerminalOutput output, RunView run, Assessment a
   }
 
   private void details(Estimate estimate) {
-    DetectionRates boxes = estimate.boxes();
+    LabelPresenter label = LabelPresenters.of(LabelType.kindOf(estimate.score().metric()));
     String basis =
-        "On "
-            + QuantityFormat.count(
-                estimate.items(), boxes == null ? "held-out item" : "held-out picture")
-            + (boxes == null ? "" : " at a threshold of " + Words.number(boxes.threshold(), 2))
-            + (estimate.changed() == null ? "" : " of the changed data");
+        "On " + label.basis(estimate) + (estimate.changed() == null ? "" : " of the changed data");
     List<ClassFigures> classes = assessment.classes();
     ForecastSpan span = estimate.span();
     if (span != null) {
@@ -149,17 +148,14 @@ public record AssessmentPrinter(TerminalOutput output, RunView run, Assessment a
           .errorFigures(output.unicode() ? "R²" : "R2")
           .ifPresent(text -> sentence(basis + ": " + text + "."));
     } else if (classes.size() <= MAX_CLASSES) {
-      table(basis + ":", classes);
+      table(basis + ":", classes, label);
     } else {
       List<ClassFigures> weakest = weakest(classes);
       table(
           "%s, the %s of %s %s with the lowest recall:"
-              .formatted(
-                  basis,
-                  weakest.size(),
-                  classes.size(),
-                  estimate.tags() == null ? "classes" : "tags"),
-          weakest);
+              .formatted(basis, weakest.size(), classes.size(), label.plural()),
+          weakest,
+          label);
     }
     if (estimate.beatsBaseline()) {
       columns();
@@ -203,32 +199,19 @@ public record AssessmentPrinter(TerminalOutput output, RunView run, Assessment a
         .toList();
   }
 
-  private void table(String title, List<ClassFigures> classes) {
-    List<ClassRow> rows = ClassRow.of(classes);
-    boolean tags = rows.stream().anyMatch(ClassRow::isTag);
-    boolean objects = run.predictsBoxes() != null;
-    Table table =
-        tags
-            ? new Table("~TAG", ">ITEMS", ">PRECISION", ">RECALL", ">CONFIDENCE", ">THRESHOLD")
-            : objects
-                ? new Table("~CLASS", ">OBJECTS", ">PRECISION", ">RECALL", ">AP50")
-                : new Table("~CLASS", ">ITEMS", ">PRECISION", ">RECALL");
-    for (ClassRow row : rows) {
-      List<String> cells =
-          new ArrayList<>(List.of(row.name(), row.items(), row.precision(), row.recall()));
-      if (tags) {
-        cells.addAll(List.of(row.confidence(), row.threshold()));
-      } else if (objects) {
-        cells.add(row.ap50());
-      }
-      table.row(cells.toArray(String[]::new));
-    }
+  private void table(String title, List<ClassFigures> classes, LabelPresenter label) {
+    Stream<String> titles =
+        label.figures().stream().map(column -> ">" + column.title().toUpperCase(Locale.ROOT));
+    Table table = new Table(cells("~" + label.heading(), titles));
+    FigureColumn.rows(classes, label.figures())
+        .forEach(row -> table.row(cells(row.name(), row.cells().stream())));
     sentence(title);
     output.print(table.fitted(WIDTH, "..."));
-    if (tags) {
-      sentence(
-          "Confidence is the mean probability of a given tag; it should be near the precision.");
-    }
+    label.figuresNote().ifPresent(this::sentence);
+  }
+
+  private static String[] cells(String first, Stream<String> others) {
+    return Stream.concat(Stream.of(first), others).toArray(String[]::new);
   }
 
   private void columns() {

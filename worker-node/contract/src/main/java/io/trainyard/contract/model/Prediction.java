@@ -196,6 +196,12 @@ public record Prediction(
     return tags != null ? this : with(classes.subList(0, Math.min(top, classes.size())), notes);
   }
 
+  /** The answer without the model that gave it, as an item without a name. */
+  public ItemPrediction asItem() {
+    return new ItemPrediction(
+        "", classes, picture, null, number, unfamiliar, unfamiliarCells, notes, tags, objects);
+  }
+
   /** Why the item is unfamiliar, then the notes. */
   public List<String> remarks() {
     return Remarks.sentences(unfamiliar, unfamiliarCells, notes);

@@ -1,11 +1,13 @@
 package io.trainyard.node.report;
 
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.internal.text.ClassRow;
+import io.trainyard.contract.internal.text.FigureColumn;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.Estimate;
+import io.trainyard.node.report.label.LabelPresenter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +15,11 @@ import org.jspecify.annotations.Nullable;
  * Precision and recall of each class, and the confusion matrix of the verdict's items or else of
  * the test items.
  */
-record ClassSection(List<ClassFigures> all, List<List<Integer>> confusion, boolean ofVerdict) {
+record ClassSection(
+    LabelPresenter label,
+    List<ClassFigures> all,
+    List<List<Integer>> confusion,
+    boolean ofVerdict) {
   /** More columns do not fit on a page. */
   private static final int MAX_CLASSES_IN_MATRIX = 20;
 
@@ -28,16 +34,16 @@ record ClassSection(List<ClassFigures> all, List<List<Integer>> confusion, boole
 
   record Cell(int count, String style, String share) {}
 
-  List<ClassRow> figures() {
-    return ClassRow.of(all);
-  }
-
-  boolean tags() {
-    return all.get(0).threshold() != null;
+  List<FigureColumn.Row> figures() {
+    return FigureColumn.rows(all, label.figures());
   }
 
   String noun() {
-    return tags() ? "tag" : "class";
+    return label.heading().toLowerCase(Locale.ROOT);
+  }
+
+  String counted() {
+    return label.figures().get(0).title().toLowerCase(Locale.ROOT);
   }
 
   @Nullable Matrix matrix() {

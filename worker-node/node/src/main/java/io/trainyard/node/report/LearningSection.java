@@ -3,6 +3,7 @@ package io.trainyard.node.report;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.report.Plot.Ink;
 import io.trainyard.node.report.Plot.Point;
+import io.trainyard.node.report.label.LabelPresenter;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
@@ -23,26 +24,16 @@ record LearningSection(ReportContent content) {
 
   /** Returns null for a forecast, because the error of its network alone is not the verdict's. */
   @Nullable Plot scores() {
-    if (content.isForecast()) {
-      return null;
-    }
-    if (content.isNumber()) {
-      return plot("Error", "Mean absolute error", curve(Metric.Epoch::validationError));
-    }
-    Stream<Point> shares = curve(Metric.Epoch::validationAccuracy).stream();
-    String name = content.isBoxes() ? "mAP50" : content.isTags() ? "F1" : "Accuracy";
-    return plot(name, name + " (%)", shares.map(p -> new Point(p.x(), 100 * p.y())).toList());
-  }
-
-  private @Nullable Plot plot(String name, String axisTitle, List<Point> scores) {
-    if (scores.isEmpty()) {
+    LabelPresenter label = content.label();
+    List<Point> scores = curve(label::scoreAfter);
+    if (content.isForecast() || scores.isEmpty()) {
       return null;
     }
     Integer best = content.result().bestEpoch();
     List<Point> kept = scores.stream().filter(at -> best != null && at.x() == best).toList();
     String mark = content.hasFolds() ? "mean epoch that the folds kept" : "kept as the model";
-    Axis up = Axis.around(axisTitle, scores.stream().mapToDouble(Point::y), 0);
-    return new Plot(name + " after each epoch", epochAxis(), up)
+    Axis up = Axis.around(label.scoreAxis(), scores.stream().mapToDouble(Point::y), 0);
+    return new Plot(label.score() + " after each epoch", epochAxis(), up)
         .line("validation", Ink.FIRST, scores)
         .dots(mark, Ink.SECOND, 5, kept);
   }

@@ -1,12 +1,16 @@
 package io.trainyard.node.report;
 
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.node.report.label.LabelPresenter;
+import io.trainyard.node.report.label.LabelPresenters;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +36,6 @@ record ReportContent(
     return dataset == null ? run.dataset() : dataset.name();
   }
 
-  boolean isNumber() {
-    return result().testErrors() != null;
-  }
-
   boolean isForecast() {
     Estimate estimate = assessment.estimate();
     return estimate != null && estimate.span() != null;
@@ -58,11 +58,11 @@ record ReportContent(
     return dataset == null || dataset.labels().isEmpty() ? "value" : dataset.labels().get(0);
   }
 
-  boolean isBoxes() {
-    return run.predictsBoxes() != null;
+  LabelKind kind() {
+    return LabelType.kindOf(run.scoreMetric());
   }
 
-  boolean isTags() {
-    return run.predictsTags() != null;
+  LabelPresenter label() {
+    return LabelPresenters.of(kind());
   }
 }

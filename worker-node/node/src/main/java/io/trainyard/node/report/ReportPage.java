@@ -63,6 +63,7 @@ record ReportPage(ReportContent content, List<LayerView> layers, String version)
     return assessment.classes().isEmpty()
         ? null
         : new ClassSection(
+            content.label(),
             assessment.classes(),
             ofVerdict.orElse(content.result().confusion()),
             ofVerdict.isPresent());
@@ -81,17 +82,17 @@ record ReportPage(ReportContent content, List<LayerView> layers, String version)
 
   @Nullable ColumnSection columns() {
     List<ColumnImportance> columns = content.assessment().importance();
-    return columns.isEmpty() ? null : new ColumnSection(columns, content.isNumber());
+    return columns.isEmpty() ? null : new ColumnSection(columns, content.label());
   }
 
   @Nullable ItemCards mistakes() {
     List<AssessedItem> items = content.assessment().mistakes().items();
-    return items.isEmpty() || content.isBoxes() ? null : new ItemCards(items);
+    return items.isEmpty() || content.kind().hasBoxes() ? null : new ItemCards(items);
   }
 
   @Nullable ObjectSection objects() {
     List<AssessedItem> items = content.assessment().mistakes().items();
-    return items.isEmpty() || !content.isBoxes() ? null : new ObjectSection(items);
+    return items.isEmpty() || !content.kind().hasBoxes() ? null : new ObjectSection(items);
   }
 
   @Nullable DoubtfulSection doubtful() {

@@ -7,6 +7,7 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.RoundedEstimate;
+import io.trainyard.node.report.label.LabelPresenter;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 record VerdictSection(ReportContent content) {
   record Advice(String text, boolean linksToMistakes, @Nullable String command) {}
 
-  record Score(Estimate estimate) {
+  record Score(Estimate estimate, LabelPresenter label) {
     String measured() {
       return VerdictSentences.PLAIN.measured(estimate);
     }
@@ -37,8 +38,7 @@ record VerdictSection(ReportContent content) {
               estimate.value(),
               estimate.low(),
               estimate.high());
-      // Guessing finds no objects.
-      return estimate.boxes() != null
+      return !label.showsBaseline()
           ? List.of(model)
           : List.of(
               model,
@@ -59,7 +59,7 @@ record VerdictSection(ReportContent content) {
 
   @Nullable Score score() {
     Estimate estimate = content.assessment().estimate();
-    return estimate == null ? null : new Score(estimate);
+    return estimate == null ? null : new Score(estimate, content.label());
   }
 
   @Nullable String members() {

@@ -348,10 +348,7 @@ class ReportPageTest {
             ItemPage.EMPTY,
             List.of());
 
-    assertThat(
-            text(
-                parse(
-                    new ReportContent(plain.content(false).run(), null, null, ofTags, List.of()))))
+    assertThat(text(parse(new ReportContent(plain.runWithTags(), null, null, ofTags, List.of()))))
         .contains("50 % of the true tags", "F1 60 %", "Each tag", "80 %31 %", "answer no tags");
   }
 }

@@ -91,6 +91,10 @@ record SampleReports(Supplier<String> text, Supplier<Double> number) {
         Json.read(Json.bytes(run), RunView.class), null, null, assessment, List.of(epoch(1)));
   }
 
+  RunView runWithTags() throws IOException {
+    return Json.read(Json.bytes(golden(Route.RUN).put("predictsTags", true)), RunView.class);
+  }
+
   /** A detector, with one picture that has a box of each outcome. */
   ReportContent detector() throws IOException {
     Estimate estimate =

@@ -10,8 +10,10 @@ import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.score.ScoreMetric;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -57,6 +59,27 @@ public sealed interface LabelType permits BoxSet, OneClass, OneNumber, TagSet {
       return new OneNumber(String.join("", names), number);
     }
     return tags == null ? new OneClass(names) : new TagSet(names, tags);
+  }
+
+  /** The kind of label of a run or model whose scores have this metric. */
+  static LabelKind kindOf(ScoreMetric metric) {
+    return switch (metric) {
+      case ACCURACY, LOSS -> LabelKind.CLASSES;
+      case ERROR -> LabelKind.NUMBER;
+      case F1 -> LabelKind.TAGS;
+      case MAP50 -> LabelKind.BOXES;
+    };
+  }
+
+  /** The kind of label whose form an answer has. */
+  static LabelKind kindOf(ItemPrediction answer) {
+    if (answer.objects() != null) {
+      return LabelKind.BOXES;
+    }
+    if (answer.tags() != null) {
+      return LabelKind.TAGS;
+    }
+    return answer.number() == null ? LabelKind.CLASSES : LabelKind.NUMBER;
   }
 
   /**

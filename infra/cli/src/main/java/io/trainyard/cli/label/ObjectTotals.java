@@ -1,4 +1,4 @@
-package io.trainyard.cli.predict;
+package io.trainyard.cli.label;
 
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Counts the objects that a detector finds in several pictures. For one thread. */
-final class ObjectTotals {
+public final class ObjectTotals {
   private final List<String> labels = new ArrayList<>();
   private int pictures;
   private double threshold;
@@ -18,17 +18,17 @@ final class ObjectTotals {
     return counts.isEmpty() ? "no objects" : Words.safe(counts);
   }
 
-  void add(PredictedObjects objects) {
+  public void add(PredictedObjects objects) {
     pictures++;
     threshold = objects.threshold();
     objects.boxes().forEach(box -> labels.add(box.label()));
   }
 
-  int pictures() {
+  public int pictures() {
     return pictures;
   }
 
-  String sentence() {
+  public String sentence() {
     return "Found in %s, at a threshold of %s: %s."
         .formatted(
             QuantityFormat.count(pictures, "picture"),
