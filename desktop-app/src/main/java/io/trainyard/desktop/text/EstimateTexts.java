@@ -68,12 +68,8 @@ public record EstimateTexts(Translations texts) {
     return rounded(estimate, estimate.rounded().value());
   }
 
-  /** "guessing: 20 %". Guessing finds no objects, so a detector has its stricter score instead. */
+  /** "guessing: 20 %". */
   public String guessing(Estimate estimate) {
-    if (estimate.boxes() != null) {
-      return texts.get(
-          "run.figure.map50to95", texts.formats().percent(estimate.boxes().map50to95()));
-    }
     String key = isForecast(estimate) ? "run.figure.repeating" : "run.figure.guessing";
     return texts.get(key, rounded(estimate, estimate.rounded().baseline()));
   }

@@ -2,6 +2,7 @@ package io.trainyard.desktop.text;
 
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunProgress;
@@ -24,7 +25,7 @@ public record RunTexts(Translations texts) {
     return name(
         run.name(),
         run.dataset(),
-        RunNames.kind(run.model(), encoder, run.predictsBoxes() != null),
+        RunNames.kind(run.model(), encoder, LabelType.kindOf(run.scoreMetric()).hasBoxes()),
         run.runId());
   }
 

@@ -66,6 +66,7 @@ class ArchitectureTest {
           List.of("shell"),
           List.of("page"),
           List.of("shared"),
+          List.of("label"),
           List.of("kind"),
           List.of("context"),
           List.of("control", "chart", "log"),

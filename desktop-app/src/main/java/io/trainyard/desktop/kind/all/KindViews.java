@@ -2,6 +2,7 @@ package io.trainyard.desktop.kind.all;
 
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
@@ -38,7 +39,7 @@ public final class KindViews {
         @Override
         public ModelItems picture(PicturePreparation picture) {
           return new PictureItems(
-              picture.fit() == PicturePreparation.Fit.DRAWING, picture.boxLabel() != null);
+              picture.fit() == PicturePreparation.Fit.DRAWING, LabelKind.of(picture).hasBoxes());
         }
 
         @Override

@@ -2,9 +2,8 @@ package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.desktop.context.Access;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClipboardText;
@@ -14,6 +13,7 @@ import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.shared.dataset.DatasetEntry;
 import io.trainyard.desktop.shared.dataset.DatasetTexts;
 import io.trainyard.desktop.text.FailureMessage;
@@ -78,9 +78,10 @@ final class DatasetDetailsCard extends VBox {
   }
 
   private void showStored(DatasetEntry.Stored dataset) {
-    if (LabelType.of(dataset.view()) instanceof OneNumber number
-        && !KindViews.of(dataset.view().kind()).forecasts()) {
-      add(List.of(datasetTexts.range(number.scale())));
+    LabelType label = LabelType.of(dataset.view());
+    // The other cards name the classes.
+    if (!label.kind().hasClasses() && !KindViews.of(dataset.view().kind()).forecasts()) {
+      add(List.of(LabelPresenters.of(label).describe(texts, label)));
     }
     add(datasetTexts.storedNotes(dataset.view()));
     DatasetView view = dataset.view();
@@ -132,7 +133,7 @@ final class DatasetDetailsCard extends VBox {
         .add(
             new ProblemBox(
                 StatusTone.DANGER, message.happened(), texts.get("datasets.failedHint")));
-    String tags = LabelKind.TAGS.word();
+    String tags = LabelPresenters.proposedBy(ImportNote.LOOKS_LIKE_TAGS).orElseThrow().word();
     if (failed.choices("predict").contains(tags)) {
       buttons
           .getChildren()

@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.datasets;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunView;
@@ -198,9 +199,9 @@ final class TrainBar extends VBox {
             : preview.name().get().strip();
     boolean boxes =
         entry instanceof DatasetEntry.Stored stored
-            ? stored.view().boxLabel() != null
+            ? LabelType.of(stored.view()).kind().hasBoxes()
             : entry instanceof DatasetEntry.Staged staged
-                && staged.upload().preview().boxLabel() != null;
+                && LabelType.of(staged.upload().preview()).kind().hasBoxes();
     return RunNames.next(
         dataset,
         ModelOption.of(best.model(), best.hyperparameters()).kind(boxes),

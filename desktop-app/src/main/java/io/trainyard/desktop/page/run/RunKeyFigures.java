@@ -2,6 +2,7 @@ package io.trainyard.desktop.page.run;
 
 import io.trainyard.client.compare.EarlyStopping;
 import io.trainyard.contract.internal.facts.WorkerSentences;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunResult;
@@ -11,6 +12,7 @@ import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.chart.PointSeries.Extremes;
 import io.trainyard.desktop.chart.PointSeries.Point;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.shared.curves.RunTelemetry;
 import io.trainyard.desktop.shared.runs.RemainingTime;
 import io.trainyard.desktop.text.EstimateTexts;
@@ -142,7 +144,10 @@ record RunKeyFigures(
         .map(
             estimate ->
                 new KeyFigure(
-                    scores.get("expected"), words.value(estimate), words.guessing(estimate)))
+                    scores.get("expected"),
+                    words.value(estimate),
+                    LabelPresenters.of(LabelType.kindOf(estimate.score().metric()))
+                        .reference(texts, estimate)))
         .orElseGet(() -> new KeyFigure(scores.get("test"), scores.value(result.testScore()), ""));
   }
 

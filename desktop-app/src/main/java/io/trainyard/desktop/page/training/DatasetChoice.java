@@ -7,6 +7,7 @@ import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.shared.choice.ModelOptions;
 import io.trainyard.desktop.shared.choice.NewestDataset;
 import io.trainyard.desktop.shared.dataset.DatasetApi;
@@ -233,12 +234,12 @@ final class DatasetChoice extends HBox {
         Boolean.TRUE.equals(dataset.foldsLearnAll())
             ? texts.get("training.items", dataset.items())
             : texts.get("training.splitItems", dataset.trainingItems(), dataset.testItems());
-    return texts.get(
-        dataset.synthetic()
-            ? "training.syntheticFacts"
-            : "training.facts." + LabelType.of(dataset).kind().word(),
-        items,
-        shape,
-        dataset.classes());
+    return LabelPresenters.of(LabelType.of(dataset))
+        .text(
+            texts,
+            dataset.synthetic() ? "training.syntheticFacts" : "training.facts",
+            items,
+            shape,
+            dataset.classes());
   }
 }

@@ -5,6 +5,7 @@ import io.trainyard.contract.dataset.AllowedChanges;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.cluster.ClusterApi;
@@ -99,7 +100,8 @@ public final class DatasetChanges implements AutoCloseable {
 
   /** Whether the labels are boxes, which only a labelling tool can change. */
   boolean hasBoxes() {
-    return lastLoaded.stream().anyMatch(dataset -> shows(dataset) && dataset.boxLabel() != null);
+    return lastLoaded.stream()
+        .anyMatch(dataset -> shows(dataset) && LabelType.of(dataset).kind().hasBoxes());
   }
 
   public boolean takesItems() {

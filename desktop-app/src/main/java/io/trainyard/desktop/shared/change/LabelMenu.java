@@ -1,10 +1,9 @@
 package io.trainyard.desktop.shared.change;
 
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.NameDialog;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -56,7 +55,7 @@ public final class LabelMenu extends MenuButton {
       getItems().add(item);
     }
     Translations texts = changes.context().texts();
-    String title = texts.get(labels.tags() ? "change.newTag" : "change.newClass");
+    String title = prompt();
     MenuItem typed =
         Buttons.menuItem(
             title + "…",
@@ -64,20 +63,23 @@ public final class LabelMenu extends MenuButton {
     getItems().add(typed);
   }
 
-  /** Asks for a number. It names the range of the other labels, so that a typo stands out. */
   private void typeNumber() {
     Translations texts = changes.context().texts();
     LocalFormats formats = texts.formats();
-    NumberLabel label =
-        ((OneNumber) LabelType.of(changes.versions().get().orElseThrow().shown())).scale();
-    String title =
-        texts.get(
-            "change.number",
-            formats.amount(label.levels().lowest()),
-            formats.amount(label.levels().highest()));
+
     Consumer<String> typed = changes.selection().guardAnswer(give);
-    NameDialog.ask(this, texts, title, "", text -> TypedNumber.read(text, formats).isPresent())
+    NameDialog.ask(this, texts, prompt(), "", text -> TypedNumber.read(text, formats).isPresent())
         .flatMap(text -> TypedNumber.read(text, formats))
         .ifPresent(typed);
+  }
+
+  private String prompt() {
+    LabelType label =
+        changes
+            .versions()
+            .get()
+            .map(versions -> LabelType.of(versions.shown()))
+            .orElseGet(() -> LabelType.of(null, List.of()));
+    return LabelPresenters.of(label).prompt(changes.context().texts(), label);
   }
 }

@@ -3,7 +3,6 @@ package io.trainyard.desktop.shared.change;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.TagSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,7 @@ record LabelSet(List<String> stored, boolean tags) {
 
   static LabelSet of(DatasetView dataset) {
     LabelType label = LabelType.of(dataset);
-    return new LabelSet(label.names(), label instanceof TagSet);
+    return new LabelSet(label.names(), !label.kind().isOneValue());
   }
 
   boolean numbers() {

@@ -7,7 +7,6 @@ import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.contract.internal.text.GapWords;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PictureUse.Fit;
@@ -109,7 +108,7 @@ record Proposer(ModelsClient models, String runId, DatasetView dataset, Translat
                 .isPresent();
     int count = (int) rows.stream().filter(labelled).count();
     // Beside rows with tags, an empty cell means an item without tags.
-    if (count == rows.size() || (count > 0 && LabelType.of(dataset) instanceof TagSet)) {
+    if (count == rows.size() || (count > 0 && !LabelType.of(dataset).kind().isOneValue())) {
       return new Content(rows.size(), List.of());
     }
     List<ItemPrediction> answers =

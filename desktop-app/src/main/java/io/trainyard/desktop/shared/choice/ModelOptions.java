@@ -2,6 +2,7 @@ package io.trainyard.desktop.shared.choice;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.ApplicableSettings;
 import io.trainyard.contract.run.DatasetDefaultsView;
@@ -121,7 +122,7 @@ public record ModelOptions(
 
   /** Whether the dataset has boxes, so that its only model is a detector. */
   public boolean detects() {
-    return dataset != null && dataset.boxLabel() != null;
+    return dataset != null && LabelType.of(dataset).kind().hasBoxes();
   }
 
   /** What the master says about a model type that does not suit the dataset. */

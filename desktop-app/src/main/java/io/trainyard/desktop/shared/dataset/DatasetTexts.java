@@ -3,11 +3,11 @@ package io.trainyard.desktop.shared.dataset;
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ColumnPreview;
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.StagedUpload;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
@@ -64,19 +64,8 @@ public record DatasetTexts(Translations texts) {
       return texts.get("datasets.forecastFacts");
     }
     String shape = KindViews.of(kind).describeItem(texts, itemShape, columns, textColumns);
-    return texts.get(
-        "datasets.facts." + label.kind().word(),
-        formats().integer(items),
-        shape,
-        label.names().size());
-  }
-
-  public String range(NumberLabel label) {
-    return texts.get(
-        "datasets.numberRange",
-        formats().amount(label.levels().lowest()),
-        formats().amount(label.levels().highest()),
-        formats().amount(label.median()));
+    return LabelPresenters.of(label)
+        .text(texts, "datasets.facts", formats().integer(items), shape, label.names().size());
   }
 
   /** The stored size; empty for uploads. */

@@ -2,14 +2,13 @@ package io.trainyard.desktop.shared.dataset;
 
 import io.trainyard.contract.dataset.ClassCount;
 import io.trainyard.contract.dataset.ItemSample;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.SampleList;
-import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneClass;
-import io.trainyard.contract.internal.label.OneNumber;
-import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.desktop.control.TitledCard;
 import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.label.LabelPresenter;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import javafx.scene.layout.VBox;
@@ -42,29 +41,26 @@ public final class ItemsCards extends VBox {
       String label,
       List<ClassCount> counts,
       LabelType type) {
-    boolean tags = type instanceof TagSet;
-    List<ClassCount> classes = type instanceof OneNumber ? List.of() : counts;
-    if (type instanceof BoxSet) {
+    LabelKind kind = type.kind();
+    List<ClassCount> classes = kind.hasClasses() ? counts : List.of();
+    if (kind.hasBoxes()) {
       samples.showBoxes(items, type.names());
     } else {
-      samples.show(columns, items, label, tags ? List.of() : classes);
+      samples.show(columns, items, label, kind.isOneClass() ? classes : List.of());
     }
     balance.show(classes);
     getChildren().retainAll(samplesCard);
-    if (!classes.isEmpty() && (!(type instanceof OneClass) || !KindViews.areDrawn(items))) {
-      TitledCard card =
-          new TitledCard(texts.get(tags ? "datasets.tagBalance" : "datasets.balance"), balance);
-      card.note().setText(texts.get("datasets.balanceNote." + type.kind().word()));
+    if (!classes.isEmpty() && !(kind.isOneClass() && KindViews.areDrawn(items))) {
+      LabelPresenter presenter = LabelPresenters.of(kind);
+      TitledCard card = new TitledCard(presenter.text(texts, "datasets.balance"), balance);
+      card.note().setText(presenter.text(texts, "datasets.balanceNote"));
       getChildren().add(card);
     }
   }
 
   public void show(DatasetEntry.Stored dataset, SampleList list) {
     LabelType type = LabelType.of(dataset.view());
-    String label =
-        type instanceof OneNumber number
-            ? number.column()
-            : type instanceof TagSet tags ? tags.source().column() : texts.get("datasets.label");
+    String label = LabelPresenters.of(type).column(texts, type);
     show(
         list.columns(), list.samples(), label, new DatasetTexts(texts).classBalance(dataset), type);
   }

@@ -1,6 +1,6 @@
 package io.trainyard.desktop.shared.model;
 
-import io.trainyard.contract.model.PredictedTags;
+import io.trainyard.client.Proposals;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.DisabledReason;
 import io.trainyard.desktop.shared.change.DatasetChanges;
@@ -52,9 +52,7 @@ final class AddTriedItem extends HBox {
     return given.orElseGet(
         () ->
             model.state().get() instanceof PredictionState.Predicted answer
-                ? Optional.ofNullable(answer.prediction().tags())
-                    .map(PredictedTags::text)
-                    .orElse("")
+                ? Proposals.label(answer.prediction().asItem())
                 : "");
   }
 

@@ -1,9 +1,9 @@
 package io.trainyard.desktop.shared.model;
 
-import io.trainyard.contract.internal.label.OneNumber;
-import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.Remarks;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.label.AnswerCells;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.text.Translations;
 import java.util.Comparator;
 import java.util.List;
@@ -42,7 +42,7 @@ final class AnsweredRowsView extends TableView<List<String>> {
     getItems().setAll(table.first());
     getColumns().clear();
     int mark = table.columns().size() - AnsweredTable.REMARK_COLUMNS;
-    int answer = answerColumn(table, model);
+    AnswerCells cells = LabelPresenters.of(model.label()).cells(texts);
     String title =
         model
             .items()
@@ -62,21 +62,8 @@ final class AnsweredRowsView extends TableView<List<String>> {
     if (model.containsHistory()) {
       ownColumns.run();
     }
-    if (model.label() instanceof OneNumber) {
-      addColumn(title, row -> amount(row.get(answer)), "strong");
-      addColumn(
-          texts.get("models.file.range"), row -> range(row.get(answer + 1), row.get(answer + 2)));
-    } else {
-      // Only an answered row has a probability.
-      addColumn(
-          title,
-          row ->
-              row.get(answer).isEmpty() && !row.get(answer + 1).isEmpty()
-                  ? texts.get("result.item.noTags")
-                  : row.get(answer),
-          "strong");
-      addColumn(texts.get("models.file.probability"), row -> percent(row.get(answer + 1)));
-    }
+    addColumn(title, row -> cells.value(answerIn(row, mark, cells)), "strong");
+    addColumn(cells.certaintyTitle(), row -> cells.certainty(answerIn(row, mark, cells)));
     if (table.unfamiliar() > 0) {
       addColumn(
           texts.get("models.file.warning"),
@@ -92,37 +79,21 @@ final class AnsweredRowsView extends TableView<List<String>> {
     }
   }
 
-  private static int answerColumn(AnsweredTable table, ModelDetails model) {
-    int width = model.label() instanceof OneNumber ? PredictedNumber.COLUMNS.size() : 2;
-    return table.columns().size() - AnsweredTable.REMARK_COLUMNS - width;
+  private static List<String> answerIn(List<String> row, int end, AnswerCells cells) {
+    return row.subList(end - cells.count(), end);
   }
 
   /** The answer of the first row, with how sure it is and the notes about it. */
   Node firstAnswer(AnsweredTable table, ModelDetails model) {
     List<String> row = table.first().get(0);
-    int at = answerColumn(table, model);
-    boolean number = model.label() instanceof OneNumber;
-    String sure =
-        number
-            ? texts.get("models.number", amount(row.get(at + 1)), amount(row.get(at + 2)))
-            : texts.get("models.file.probability") + " " + percent(row.get(at + 1));
+    AnswerCells cells = LabelPresenters.of(model.label()).cells(texts);
+    List<String> answer =
+        answerIn(row, table.columns().size() - AnsweredTable.REMARK_COLUMNS, cells);
     String notes = texts.importNotes().of(row.get(row.size() - 1));
     return new VBox(
         2,
-        LabelFactory.wrapped(number ? amount(row.get(at)) : row.get(at), "big-title", "answer"),
-        LabelFactory.wrapped((sure + "\n" + notes).strip(), "muted"));
-  }
-
-  private String amount(String cell) {
-    return cell.isEmpty() ? "" : texts.formats().amount(Double.parseDouble(cell));
-  }
-
-  private String range(String low, String high) {
-    return low.isEmpty() ? "" : texts.get("models.between", amount(low), amount(high));
-  }
-
-  private String percent(String cell) {
-    return cell.isEmpty() ? "" : texts.formats().percent(Double.parseDouble(cell));
+        LabelFactory.wrapped(cells.value(answer), "big-title", "answer"),
+        LabelFactory.wrapped((cells.certaintyLine(answer) + "\n" + notes).strip(), "muted"));
   }
 
   /** Adds a column that fits the current items. Line breaks become spaces. */

@@ -1,13 +1,8 @@
 package io.trainyard.desktop.shared.model;
 
-import io.trainyard.contract.model.ClassProbability;
-import io.trainyard.contract.model.PredictedNumber;
-import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.desktop.control.ClickableNode;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
-import io.trainyard.desktop.kind.boxes.BoxTexts;
-import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -95,8 +90,8 @@ final class ClassifiedFileCell extends GridCell<ClassifiedFile> {
     // Visible only if this computer cannot show the format.
     type.setText(fileName.substring(fileName.lastIndexOf('.') + 1));
     picture.imageProperty().bind(thumbnails.apply(item.file()));
-    best.setText(answer(item, texts));
-    next.setText(second(item, texts));
+    best.setText(item.caption(texts));
+    next.setText(item.detail(texts));
     file.setText(fileName);
     Nodes.mark(next, "warning-text", item.isUnfamiliar() || item.error() != null);
     box.setAccessibleText(fileName + ": " + best.getText() + ", " + next.getText());
@@ -120,49 +115,10 @@ final class ClassifiedFileCell extends GridCell<ClassifiedFile> {
 
   /** An error is a sentence, which may take several lines. */
   private static Stream<String> captions(ClassifiedFile item, Translations texts) {
-    String second = second(item, texts);
+    String second = item.detail(texts);
     return Stream.of(
-        answer(item, texts),
+        item.caption(texts),
         item.error() == null ? second : second.substring(0, second.length() / 2),
         String.valueOf(item.file().getFileName()));
-  }
-
-  private static String answer(ClassifiedFile item, Translations texts) {
-    PredictedNumber number = item.number();
-    if (item.error() != null) {
-      return texts.get("models.noAnswer");
-    }
-    if (item.objects() != null) {
-      return new BoxTexts(texts).total(item.boxes().size());
-    }
-    PredictedTags tags = item.tags();
-    if (tags != null) {
-      return ClassifiedFile.text(tags, texts);
-    }
-    return number == null
-        ? text(item.classes().get(0), texts)
-        : texts.formats().amount(number.value());
-  }
-
-  /** What is wrong, the counts of objects, the range of a number, or the next class or tag. */
-  private static String second(ClassifiedFile item, Translations texts) {
-    PredictedNumber number = item.number();
-    LocalFormats formats = texts.formats();
-    if (item.error() != null) {
-      return item.error();
-    } else if (item.objects() != null) {
-      return item.objects().text();
-    } else if (item.isUnfamiliar()) {
-      return texts.get("models.unfamiliar.short");
-    } else if (number != null) {
-      return texts.get(
-          "models.between", formats.amount(number.low()), formats.amount(number.high()));
-    }
-    int given = item.labels().size();
-    return item.classes().size() > given ? text(item.classes().get(given), texts) : "";
-  }
-
-  private static String text(ClassProbability item, Translations texts) {
-    return item.label() + " · " + texts.formats().percent(item.probability());
   }
 }

@@ -1,18 +1,14 @@
 package io.trainyard.desktop.shared.model;
 
-import io.trainyard.contract.detection.ObjectBox;
-import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.CocoFile;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneClass;
-import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ProgressMeter;
 import io.trainyard.desktop.control.TitledCard;
-import io.trainyard.desktop.kind.boxes.BoxTexts;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +45,7 @@ final class ClassifiedFilesCard extends TitledCard {
   private final GridView<ClassifiedFile> grid;
   private final Button saveCoco;
   private boolean ofPictures;
-  private LabelType label = new OneClass(List.of());
+  private LabelType label = ModelDetails.UNKNOWN.label();
 
   ClassifiedFilesCard(
       ClassifiedFilesViewModel viewModel,
@@ -144,7 +140,7 @@ final class ClassifiedFilesCard extends TitledCard {
 
   void show(ModelRow model, boolean pictures, LabelType type) {
     label = type;
-    Nodes.setShown(saveCoco, type instanceof BoxSet);
+    Nodes.setShown(saveCoco, type.kind().hasBoxes());
     ofPictures = pictures;
     note().setText(model.name());
     showClasses();
@@ -187,18 +183,12 @@ final class ClassifiedFilesCard extends TitledCard {
     String count =
         waiting
             ? texts.get("models.asking")
-            : label instanceof BoxSet ? totals() : texts.get("models.leastCertain", shown.size());
+            : LabelPresenters.of(label)
+                .summary(texts, shown.stream().map(ClassifiedFile::answer).toList());
     summary.setText(error.isEmpty() ? count : error);
   }
 
-  private String totals() {
-    BoxTexts words = new BoxTexts(texts);
-    List<ObjectBox> boxes = shown.stream().flatMap(picture -> picture.boxes().stream()).toList();
-    return texts.get("models.objectsInFiles", words.total(boxes.size()), shown.size())
-        + (boxes.isEmpty() ? "" : ": " + words.counts(boxes));
-  }
-
   private String everything() {
-    return texts.get(label instanceof TagSet ? "models.allTags" : "models.allClasses");
+    return LabelPresenters.of(label).text(texts, "models.allClasses");
   }
 }

@@ -1,15 +1,11 @@
 package io.trainyard.desktop.shared.model;
 
-import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.internal.label.BoxCsv;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.internal.label.CocoFile;
-import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
-import io.trainyard.contract.model.PredictedNumber;
-import io.trainyard.contract.model.PredictedTags;
-import io.trainyard.contract.model.Remarks;
 import io.trainyard.desktop.kind.FileBatches;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.task.BackgroundTask;
 import io.trainyard.desktop.task.RunningTask;
 import io.trainyard.desktop.task.TaskProgressReporter;
@@ -18,13 +14,11 @@ import io.trainyard.desktop.text.FailureMessage;
 import io.trainyard.desktop.text.Translations;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyDoubleProperty;
@@ -50,7 +44,7 @@ final class ClassifiedFilesViewModel {
   private final ReadOnlyDoubleWrapper progress = new ReadOnlyDoubleWrapper(0);
   private final ReadOnlyStringWrapper error = new ReadOnlyStringWrapper("");
   private @Nullable RunningTask task;
-  private boolean detects;
+  private LabelKind label = LabelPresenters.USUAL;
 
   ClassifiedFilesViewModel(ModelApi api, TaskRunner tasks, Translations texts) {
     this.api = api;
@@ -80,7 +74,7 @@ final class ClassifiedFilesViewModel {
   /** Classifies files. Stops an earlier classification. */
   void start(ModelRow model, List<Path> given) {
     cancel();
-    detects = model.detects();
+    label = model.label();
     pictures.clear();
     error.set("");
     progress.set(0);
@@ -112,46 +106,21 @@ final class ClassifiedFilesViewModel {
 
   /** The answers with the columns of {@code trainyard predict -o}, in the order of the files. */
   String csv() {
-    return detects ? csvOfBoxes() : csvOfFiles();
+    SortedMap<Path, ItemPrediction> answers = new TreeMap<>();
+    pictures.forEach(file -> answers.put(file.file(), file.answer()));
+    return LabelPresenters.of(label).csv(answers);
   }
 
   /** The files in which a detector has looked for objects, in their order. */
   Map<Path, CocoFile.Picture> detected() {
     Map<Path, CocoFile.Picture> all = new TreeMap<>();
     for (ClassifiedFile file : pictures) {
-      if (file.objects() != null && file.picture() != null) {
-        all.put(file.file(), new CocoFile.Picture(file.picture(), file.boxes()));
+      ItemPrediction answer = file.answer();
+      if (answer.objects() != null && answer.picture() != null) {
+        all.put(file.file(), new CocoFile.Picture(answer.picture(), answer.objects().boxes()));
       }
     }
     return all;
-  }
-
-  private String csvOfBoxes() {
-    return pictures.stream()
-        .sorted(Comparator.comparing(ClassifiedFile::file))
-        .map(picture -> BoxCsv.lines(picture.file(), picture.objects()))
-        .collect(Collectors.joining("", BoxCsv.HEADER, ""));
-  }
-
-  private String csvOfFiles() {
-    boolean numbers = pictures.stream().anyMatch(picture -> picture.number() != null);
-    Stream<String> tags =
-        pictures.stream()
-            .filter(picture -> picture.tags() != null)
-            .limit(1)
-            .flatMap(picture -> PredictedTags.inOrder(picture.classes()))
-            .map(ClassProbability::label);
-    List<String> columns = new ArrayList<>(List.of("file"));
-    columns.addAll(numbers ? PredictedNumber.COLUMNS : PredictedTags.columns(tags));
-    columns.add(Remarks.UNFAMILIAR);
-    pictures.stream()
-        .flatMap(picture -> picture.classColumns().stream())
-        .distinct()
-        .forEach(columns::add);
-    return pictures.stream()
-        .sorted(Comparator.comparing(ClassifiedFile::file))
-        .map(picture -> Csv.lineWithoutFormulas(picture.cells(columns.size())))
-        .collect(Collectors.joining("", Csv.line(columns), ""));
   }
 
   private int classify(ModelRow model, List<Path> files, TaskProgressReporter reporter) {
@@ -170,7 +139,7 @@ final class ClassifiedFilesViewModel {
       Map<Path, ItemPrediction> answers, double fraction, TaskProgressReporter reporter) {
     if (!reporter.isCancelled()) {
       List<ClassifiedFile> all = new ArrayList<>(pictures);
-      answers.forEach((file, answer) -> all.add(withShortError(ClassifiedFile.of(file, answer))));
+      answers.forEach((file, answer) -> all.add(withShortError(new ClassifiedFile(file, answer))));
       all.sort(ClassifiedFile.LEAST_CERTAIN_FIRST);
       pictures.setAll(all);
       progress.set(fraction);

@@ -68,7 +68,7 @@ final class FileAnswers {
       tableCard.start(model, details, whole.path(), this::showFailure);
     } else if (files instanceof GivenFiles.Items
         && given.folder().isPresent()
-        && !details.detects()) {
+        && !details.label().kind().hasBoxes()) {
       tableCard.start(
           model,
           details,

@@ -1,9 +1,7 @@
 package io.trainyard.desktop.shared.model;
 
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneClass;
 import io.trainyard.contract.model.ModelInputs;
 import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.desktop.kind.ModelItems;
@@ -29,7 +27,7 @@ record ModelDetails(@Nullable ModelInputs inputs, List<ClassAccuracy> classes) {
   }
 
   LabelType label() {
-    return inputs == null ? new OneClass(List.of()) : LabelType.of(inputs);
+    return inputs == null ? LabelType.of(null, List.of()) : LabelType.of(inputs);
   }
 
   boolean containsHistory() {
@@ -39,9 +37,5 @@ record ModelDetails(@Nullable ModelInputs inputs, List<ClassAccuracy> classes) {
 
   boolean takesSameInputs(ModelDetails other) {
     return items().sameAs(other.items());
-  }
-
-  boolean detects() {
-    return label() instanceof BoxSet;
   }
 }

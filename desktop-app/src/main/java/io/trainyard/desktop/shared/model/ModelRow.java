@@ -1,5 +1,7 @@
 package io.trainyard.desktop.shared.model;
 
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.Checkpoint;
@@ -10,7 +12,6 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
-import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
@@ -36,7 +37,7 @@ record ModelRow(
     @Nullable String encoder,
     boolean adapters,
     boolean trees,
-    boolean detects,
+    LabelKind label,
     @Nullable String modelId,
     @Nullable Score score,
     @Nullable Estimate estimate,
@@ -52,13 +53,17 @@ record ModelRow(
     return modelId == null;
   }
 
+  boolean detects() {
+    return label.hasBoxes();
+  }
+
   boolean isForecast() {
     return EstimateTexts.isForecast(estimate);
   }
 
   /** The model type and its encoder or trees. */
   String kindText(Translations texts) {
-    return detects
+    return detects()
         ? texts.modelNames().detector(encoder)
         : texts.modelNames().of(kind, encoder, adapters, trees);
   }
@@ -77,7 +82,7 @@ record ModelRow(
             ModelNames.encoderOf(run.hyperparameters()),
             run.hasAdapters(),
             run.hasTrees(),
-            run.scoreMetric() == ScoreMetric.MAP50,
+            LabelType.kindOf(run.scoreMetric()),
             result.modelId(),
             result.testScore(),
             result.estimate(),
@@ -95,7 +100,7 @@ record ModelRow(
         ModelNames.encoderOf(model.hyperparameters()),
         model.hyperparameters().fineTunes(),
         model.hyperparameters().trees(),
-        model.testScore().metric() == ScoreMetric.MAP50,
+        LabelType.kindOf(model.testScore().metric()),
         model.id(),
         model.testScore(),
         model.estimate(),
@@ -114,7 +119,7 @@ record ModelRow(
         ModelNames.encoderOf(run.hyperparameters()),
         run.hasAdapters(),
         false, // Checkpoints have only the network.
-        run.scoreMetric() == ScoreMetric.MAP50,
+        LabelType.kindOf(run.scoreMetric()),
         null,
         null,
         null,

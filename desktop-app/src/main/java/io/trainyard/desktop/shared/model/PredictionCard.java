@@ -1,8 +1,7 @@
 package io.trainyard.desktop.shared.model;
 
-import io.trainyard.contract.internal.label.TagSet;
-import io.trainyard.contract.model.PredictedNumber;
-import io.trainyard.contract.model.PredictedTags;
+import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.contract.score.Estimate;
@@ -10,12 +9,13 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.label.LabelPresenter;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.shared.change.SimilarPicturesRow;
 import io.trainyard.desktop.shared.model.PredictionViewModel.DetailsFailure;
 import io.trainyard.desktop.text.ClassAccuracyTexts;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.FailureMessage;
-import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ScoreTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -135,14 +135,12 @@ final class PredictionCard extends VBox {
 
   private void showState() {
     PredictionState state = prediction.state().get();
-    List<ClassAccuracy> classes =
-        prediction.details().get().map(ModelDetails::classes).orElse(List.of());
-    boolean tags =
-        prediction.details().get().filter(details -> details.label() instanceof TagSet).isPresent();
-    boolean detects = prediction.row().get().detects();
+    ModelDetails details = prediction.details().get().orElse(ModelDetails.UNKNOWN);
+    List<ClassAccuracy> classes = details.classes();
+    LabelKind label = details.label().kind();
     Estimate estimate = prediction.row().get().estimate();
     verdict.setText(
-        tags || detects || (estimate != null && estimate.rare() != null)
+        !label.isOneClass() || (estimate != null && estimate.rare() != null)
             ? ""
             : new ClassAccuracyTexts(texts).problem(classes));
     answer.setText("");
@@ -155,50 +153,38 @@ final class PredictionCard extends VBox {
     explain(state);
     if (state instanceof PredictionState.Predicted result && readable) {
       source.setText(sourceText(result.prediction()));
-      if (!detects) {
-        showAnswer(result.prediction());
+      // A detector answers in the picture beside its card.
+      if (!prediction.row().get().detects()) {
+        showAnswer(result.prediction().asItem());
       }
     } else if (state instanceof PredictionState.NoQuestion && !classes.isEmpty()) {
       // Until there is a question, the space shows how good the answers will be.
       bars.show(classes);
       bars.setVisible(true);
-      hint.setText(
-          texts.get(
-              detects
-                  ? "models.recallOfObjects"
-                  : tags ? "models.recallByTag" : "models.accuracyByClass",
-              classes.stream().mapToLong(ClassAccuracy::items).sum()));
+      long items = classes.stream().mapToLong(ClassAccuracy::items).sum();
+      hint.setText(LabelPresenters.of(label).text(texts, "models.accuracyByClass", items));
     }
     awaitAnswer();
   }
 
-  private void showAnswer(Prediction result) {
-    PredictedNumber number = result.number();
-    LocalFormats formats = texts.formats();
-    PredictedTags tags = result.tags();
-    String value =
-        tags != null
-            ? ClassifiedFile.text(tags, texts)
-            : number == null ? result.classes().get(0).label() : formats.amount(number.value());
+  private void showAnswer(ItemPrediction result) {
+    LabelPresenter presenter = LabelPresenters.of(result);
+    String value = presenter.answer(texts, result);
+    List<String> given = presenter.given(result);
+    boolean hasClasses = !result.classes().isEmpty();
     answer.setText(
         prediction
             .details()
             .get()
             .flatMap(details -> details.items().labelName())
-            .filter(label -> tags == null || !tags.given().isEmpty())
+            .filter(label -> !hasClasses || !given.isEmpty())
             .map(label -> label + ": " + value)
             .orElse(value));
-
-    if (number == null) {
-      bars.show(
-          result, prediction.findsSimilar() ? CLASSES_ABOVE_PICTURES : ProbabilityBars.MAX_CLASSES);
+    hint.setText(presenter.hint(texts, result));
+    if (hasClasses) {
+      int shown = prediction.findsSimilar() ? CLASSES_ABOVE_PICTURES : ProbabilityBars.MAX_CLASSES;
+      bars.show(result.classes().stream().limit(shown).toList(), given);
       bars.setVisible(true);
-      if (tags != null) {
-        hint.setText(texts.get("models.tagsHint"));
-      }
-    } else {
-      hint.setText(
-          texts.get("models.number", formats.amount(number.low()), formats.amount(number.high())));
     }
   }
 

@@ -1,8 +1,6 @@
 package io.trainyard.desktop.shared.model;
 
 import io.trainyard.contract.model.ClassProbability;
-import io.trainyard.contract.model.PredictedTags;
-import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.run.ClassAccuracy;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
@@ -12,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import javafx.scene.control.Label;
 import javafx.scene.layout.ColumnConstraints;
@@ -38,11 +35,10 @@ final class ProbabilityBars extends GridPane {
   }
 
   /** Reuses the rows, so that the layout stays stable while the user draws. */
-  void show(Prediction prediction, int maxClasses) {
-    List<ClassProbability> classes = prediction.classes().stream().limit(maxClasses).toList();
-    PredictedTags tags = prediction.tags();
-    List<String> best = tags == null ? List.of(classes.get(0).label()) : tags.given();
-    show(mostProbable(classes), probability -> best.contains(probability.label()));
+  void show(List<ClassProbability> likeliestFirst, List<String> given) {
+    fill(
+        likeliestFirst.stream().sorted(Comparator.comparingInt(ClassProbability::index)).toList(),
+        given);
   }
 
   /** Shows the accuracy of the classes that the model recognises worst. */
@@ -54,10 +50,10 @@ final class ProbabilityBars extends GridPane {
             .mapToObj(
                 i -> new ClassProbability(i, classes.get(i).name(), classes.get(i).accuracy()))
             .toList();
-    show(shown, probability -> false);
+    fill(shown, List.of());
   }
 
-  private void show(List<ClassProbability> shown, Predicate<ClassProbability> best) {
+  private void fill(List<ClassProbability> shown, List<String> given) {
     while (bars.size() < shown.size()) {
       Bar bar = new Bar();
       addRow(bars.size(), bar.name, bar.meter, bar.percent);
@@ -68,16 +64,8 @@ final class ProbabilityBars extends GridPane {
       getChildren().removeAll(bar.name, bar.meter, bar.percent);
     }
     for (int i = 0; i < shown.size(); i++) {
-      bars.get(i).show(shown.get(i), best.test(shown.get(i)));
+      bars.get(i).show(shown.get(i), given.contains(shown.get(i).label()));
     }
-  }
-
-  /** The most likely classes, in class order. */
-  static List<ClassProbability> mostProbable(List<ClassProbability> likeliestFirst) {
-    return likeliestFirst.stream()
-        .limit(MAX_CLASSES)
-        .sorted(Comparator.comparingInt(ClassProbability::index))
-        .toList();
   }
 
   private final class Bar {

@@ -166,7 +166,9 @@ public final class TryPane extends HBox implements AutoCloseable {
                         .get()
                         .map(
                             inputs ->
-                                inputs.detects() ? barAboveCards() : List.of(input.node(), cards)))
+                                inputs.label().kind().hasBoxes()
+                                    ? barAboveCards()
+                                    : List.of(input.node(), cards)))
             .orElse(List.of(cards));
     if (!getChildren().equals(parts)) {
       // The focus of a removed control would go to the first one of the window.

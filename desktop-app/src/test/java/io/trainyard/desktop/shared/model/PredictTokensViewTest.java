@@ -2,6 +2,7 @@ package io.trainyard.desktop.shared.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.forecast.ForecastSpan;
@@ -73,7 +74,7 @@ class PredictTokensViewTest {
         null,
         false,
         false,
-        false,
+        LabelKind.CLASSES,
         "m",
         null,
         estimate,

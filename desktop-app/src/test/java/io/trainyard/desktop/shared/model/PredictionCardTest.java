@@ -2,6 +2,7 @@ package io.trainyard.desktop.shared.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -215,7 +216,7 @@ class PredictionCardTest {
             "minilm",
             false,
             false,
-            false,
+            LabelKind.CLASSES,
             "m",
             null,
             null,

@@ -2,6 +2,7 @@ package io.trainyard.desktop.shared.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.detection.BoundingBox;
@@ -44,7 +45,7 @@ class TryDetectorTest {
           "dinov2-small",
           false,
           false,
-          true,
+          LabelKind.BOXES,
           "m",
           null,
           null,

@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.forecast.Horizon;
 import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.desktop.label.LabelPresenters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ public final class ColumnChoice {
     }
     LabelKind label = LabelType.of(preview).kind();
     UploadOptions kind =
-        label == LabelKind.CLASSES
+        label == LabelPresenters.USUAL
             ? UploadOptions.NONE
             : UploadOptions.of(Map.of("predict", label.word()));
     UploadOptions options = copy(kind, classColumn(preview), uses, texts);
@@ -65,7 +66,7 @@ public final class ColumnChoice {
       UploadOptions options, UploadPreview preview, LabelKind kind) {
     Map<String, String> fields = options.fields();
     Optional.ofNullable(classColumn(preview)).ifPresent(label -> fields.put("label", label));
-    if (kind == LabelKind.BOXES) {
+    if (kind.hasBoxes()) {
       // Boxes come from annotations, and not from a column.
       fields.remove("label");
     }

@@ -7,7 +7,6 @@ import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.forecast.Horizon;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.TagSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +41,7 @@ public final class ForecastChoice {
   static boolean hasAmounts(UploadPreview preview) {
     LabelType label = LabelType.of(preview);
     return hinted(preview).isPresent()
-        || (!(label instanceof TagSet)
+        || (label.kind().isOneValue()
             && label.names().stream().allMatch(name -> name.matches("[-+]?[\\d.,]+")));
   }
 

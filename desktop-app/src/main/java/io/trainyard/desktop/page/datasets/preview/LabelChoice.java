@@ -11,6 +11,7 @@ import io.trainyard.desktop.control.ChoiceNames;
 import io.trainyard.desktop.control.FieldCommit;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
@@ -112,7 +113,7 @@ final class LabelChoice extends HBox {
     showing = true;
     List<String> names = preview.tableColumns().stream().map(ColumnPreview::name).toList();
     String id = viewModel.upload().get().orElseThrow().id();
-    withBoxes = preview.boxLabel() == null ? withBoxes : id;
+    withBoxes = LabelType.of(preview).kind().hasBoxes() ? id : withBoxes;
     setVisible(!names.isEmpty() || withBoxes.equals(id));
     Nodes.setShown(column, !names.isEmpty());
     Nodes.setIfChanged(column.getItems(), names);
@@ -133,9 +134,9 @@ final class LabelChoice extends HBox {
     return Stream.of(LabelKind.values())
         .filter(
             kind ->
-                kind == LabelKind.BOXES
+                kind.hasBoxes()
                     ? boxes
-                    : kind == LabelKind.CLASSES
+                    : kind == LabelPresenters.USUAL
                         || kind == kindOf(preview)
                         || !preview.tableColumns().isEmpty())
         .toList();

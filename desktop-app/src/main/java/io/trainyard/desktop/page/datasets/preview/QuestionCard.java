@@ -1,19 +1,15 @@
 package io.trainyard.desktop.page.datasets.preview;
 
 import io.trainyard.contract.dataset.UploadPreview;
-import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneClass;
-import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.ProblemBox;
 import io.trainyard.desktop.control.StatusTone;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.shared.dataset.DatasetTexts;
 import io.trainyard.desktop.text.Translations;
-import java.util.List;
-import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
@@ -21,7 +17,6 @@ import org.kordamp.ikonli.material2.Material2MZ;
 
 /** Asks what to predict, and shows the warnings and faulty items of an upload. */
 final class QuestionCard extends VBox {
-  private static final int NAMED_CLASSES = 6;
 
   private final DatasetTexts datasetTexts;
   private final Translations texts;
@@ -52,8 +47,7 @@ final class QuestionCard extends VBox {
 
   void show(UploadPreview preview) {
     LabelType label = LabelType.of(preview);
-    answer.setText(
-        label instanceof OneNumber number ? datasetTexts.range(number.scale()) : classes(label));
+    answer.setText(LabelPresenters.of(label).describe(texts, label));
     // The label of a forecast is that of its examples, whose range is not in the table.
     answer.setVisible(preview.horizon() == null);
     warnings.show(preview);
@@ -68,17 +62,5 @@ final class QuestionCard extends VBox {
     datasetTexts
         .faults(preview)
         .forEach(fault -> faults.getChildren().add(LabelFactory.wrapped(fault, "mono")));
-  }
-
-  private String classes(LabelType label) {
-    List<String> classes = label.names();
-    String names = classes.stream().limit(NAMED_CLASSES).collect(Collectors.joining(", "));
-    int more = classes.size() - NAMED_CLASSES;
-    String listed = more > 0 ? texts.get("datasets.moreValues", names, more) : names;
-    String key =
-        label instanceof BoxSet
-            ? "datasets.objectsOf"
-            : label instanceof OneClass ? "datasets.oneOf" : "datasets.anyOf";
-    return texts.get(key, classes.size(), listed);
   }
 }

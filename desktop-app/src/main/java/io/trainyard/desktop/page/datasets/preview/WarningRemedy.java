@@ -4,6 +4,7 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.dataset.UploadPreview;
+import io.trainyard.desktop.label.LabelPresenters;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -24,21 +25,20 @@ public record WarningRemedy(String key, boolean mends, UnaryOperator<UploadOptio
   private static Optional<WarningRemedy> of(
       ImportNote.Found found, String sentence, UploadPreview preview) {
     ImportNote note = found.note();
+    Optional<LabelKind> kind = LabelPresenters.proposedBy(note);
     UnaryOperator<UploadOptions> change =
         switch (note) {
           case SIMILAR_CLASSES -> options -> with(options, "mergeClasses", "true");
-          case NUMBERS_AS_CLASSES ->
-              options -> ColumnChoice.predicting(options, preview, LabelKind.NUMBER);
-          case LOOKS_LIKE_TAGS, FILES_LISTED_TWICE ->
-              options -> ColumnChoice.predicting(options, preview, LabelKind.TAGS);
-          case BOXES_OFFERED ->
-              options -> ColumnChoice.predicting(options, preview, LabelKind.BOXES);
+
           case FILES_APART -> options -> with(options, "joinFiles", "true");
           case LABEL_GUESSED ->
               options ->
                   ColumnChoice.with(
                       options, preview, found.values().get(1).toString(), ColumnRole.CLASS);
-          default -> proposedBy(sentence, preview);
+          default ->
+              kind.isPresent()
+                  ? options -> ColumnChoice.predicting(options, preview, kind.get())
+                  : proposedBy(sentence, preview);
         };
     return Optional.ofNullable(change)
         .map(

@@ -1,13 +1,14 @@
 package io.trainyard.desktop.page.run.result;
 
 import io.trainyard.contract.dataset.ItemFilter;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.forecast.ForecastChart;
 import io.trainyard.contract.internal.chart.ForecastSketch;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.Estimate;
-import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.score.ThresholdCurve;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
@@ -15,6 +16,8 @@ import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.PanelCard;
+import io.trainyard.desktop.label.LabelPresenter;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.shared.change.DatasetChanges;
 import io.trainyard.desktop.shared.change.ItemBrowser;
 import io.trainyard.desktop.text.EstimateTexts;
@@ -42,7 +45,7 @@ final class AssessmentCard {
   private final ClassFiguresView classes;
   private final ItemBrowser mistakes;
   private final WorstPicturesView worstPictures;
-  private boolean detects;
+  private LabelKind label = LabelPresenters.USUAL;
   private final ImportanceView columns;
   private final Label members = LabelFactory.wrapped("", "muted");
   private final ThresholdView threshold;
@@ -90,7 +93,7 @@ final class AssessmentCard {
       case BACKTESTS -> forecast.drawing(ForecastSketch::ofBacktests);
       case ERRORS -> errors;
       case CLASSES -> classes;
-      case MISTAKES -> detects ? worstPictures : mistakes;
+      case MISTAKES -> label.hasBoxes() ? worstPictures : mistakes;
       case COLUMNS -> columns;
       case MEMBERS -> new VBox(members);
       case THRESHOLD -> threshold;
@@ -122,7 +125,7 @@ final class AssessmentCard {
             && button(Tab.THRESHOLD).isVisible()
             && button(Tab.THRESHOLD).isSelected();
     showOnly(LabelFactory.muted(texts.get("result.nothing")));
-    detects = run.scoreMetric() == ScoreMetric.MAP50;
+    label = LabelType.kindOf(run.scoreMetric());
     showForecasts(run, assessment);
     Estimate estimate = assessment.estimate();
     if (offer(Tab.ERRORS, !assessment.points().isEmpty()) && estimate != null) {
@@ -156,22 +159,24 @@ final class AssessmentCard {
 
   private void showClasses(RunView run, Assessment assessment) {
     boolean hasClasses = offer(Tab.CLASSES, !assessment.classes().isEmpty());
-    boolean tags = run.scoreMetric() == ScoreMetric.F1;
-    button(Tab.CLASSES).setText(texts.get(tags ? "result.tab.tags" : "result.tab.classes"));
-    classes.show(assessment, List.of(), tags);
-    if (hasClasses && !detects) {
-      viewModel.loadSamples(samples -> classes.show(assessment, samples, tags));
+    LabelPresenter presenter = LabelPresenters.of(label);
+    button(Tab.CLASSES).setText(presenter.text(texts, "result.tab.classes"));
+    classes.show(assessment, List.of(), presenter);
+    if (hasClasses && !label.hasBoxes()) {
+      viewModel.loadSamples(samples -> classes.show(assessment, samples, presenter));
     }
-    offer(Tab.CONFUSION, hasClasses && !tags && !detects && confusion.show(run, assessment));
+    offer(Tab.CONFUSION, hasClasses && label.isOneClass() && confusion.show(run, assessment));
   }
 
   private void showMistakes(RunView run, Assessment assessment) {
     boolean any = assessment.mistakes().total() + assessment.doubtfulLabels().total() > 0;
-    if (detects) {
+    if (label.hasBoxes()) {
       worstPictures.show(assessment);
     }
     mistakes.show(
-        offer(Tab.MISTAKES, any) && !detects ? Objects.requireNonNullElse(run.datasetId(), "") : "",
+        offer(Tab.MISTAKES, any) && !label.hasBoxes()
+            ? Objects.requireNonNullElse(run.datasetId(), "")
+            : "",
         assessment.classes().stream().map(ClassFigures::name).toList(),
         ItemFilter.ofModel(run.runId(), ItemFilter.Only.MISTAKES));
   }

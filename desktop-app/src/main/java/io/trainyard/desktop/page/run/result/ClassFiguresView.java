@@ -3,10 +3,10 @@ package io.trainyard.desktop.page.run.result;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
-import io.trainyard.contract.score.Estimate;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.kind.TileLine;
 import io.trainyard.desktop.kind.all.KindViews;
+import io.trainyard.desktop.label.LabelPresenter;
 import io.trainyard.desktop.shared.change.ClassMenu;
 import io.trainyard.desktop.shared.change.DatasetChanges;
 import io.trainyard.desktop.text.LocalFormats;
@@ -29,8 +29,6 @@ final class ClassFiguresView extends BarList {
 
   private final DatasetChanges changes;
   private final Translations texts;
-  private boolean tags;
-  private boolean objects;
   private Runnable showAgain = () -> {};
 
   ClassFiguresView(DatasetChanges changes) {
@@ -39,32 +37,18 @@ final class ClassFiguresView extends BarList {
     changes.versions().addListener((o, before, now) -> showAgain.run());
   }
 
-  void show(Assessment assessment, List<ItemSample> samples, boolean ofTags) {
-    tags = ofTags;
-    showAgain = () -> show(assessment, samples, ofTags);
-    Estimate estimate = assessment.estimate();
-    objects = estimate != null && estimate.boxes() != null;
-    begin(
-        texts.get(
-            objects
-                ? "result.classes.objectsHint"
-                : tags ? "result.classes.tagsHint" : "result.classes.hint"));
+  void show(Assessment assessment, List<ItemSample> samples, LabelPresenter label) {
+    showAgain = () -> show(assessment, samples, label);
+    List<LabelPresenter.Figure> further = label.figures(texts.formats());
+    begin(label.text(texts, "result.classes.hint"));
     add(
-        heading(tags ? "tag" : "class"),
+        LabelFactory.caption(label.text(texts, "result.classes.class")),
         heading("recall"),
         new Region(),
         heading("precision"),
         new Region(),
         BarList.figure(texts.get("result.classes.found"), "caption"));
-    if (tags) {
-      extend(
-          BarList.figure(texts.get("result.classes.threshold"), "caption"),
-          BarList.figure(texts.get("result.classes.confidence"), "caption"));
-    } else if (objects) {
-      extend(
-          BarList.figure(texts.get("result.classes.invented"), "caption"),
-          BarList.figure(texts.get("result.classes.ap50"), "caption"));
-    }
+    further.forEach(column -> extend(BarList.figure(texts.get(column.titleKey()), "caption")));
     assessment.classes().stream()
         .sorted(
             Comparator.comparing(
@@ -73,6 +57,8 @@ final class ClassFiguresView extends BarList {
         .forEach(
             figures -> {
               add(figures);
+              further.forEach(
+                  column -> extend(BarList.figure(column.text().apply(figures), column.style())));
               addSamples(figures, samples);
             });
   }
@@ -107,14 +93,6 @@ final class ClassFiguresView extends BarList {
             ? BarList.figure(texts.get("result.classes.never"), "caption", "warning-text")
             : BarList.figure(
                 texts.get("result.classes.items", figures.correct(), figures.items()), "caption"));
-    if (tags) {
-      extend(percent(figures.threshold()), percent(figures.sureness()));
-    } else if (objects) {
-      extend(
-          BarList.figure(
-              texts.formats().integer(figures.predicted() - figures.correct()), "caption"),
-          percent(figures.ap50()));
-    }
   }
 
   private Label percent(@Nullable Double fraction) {

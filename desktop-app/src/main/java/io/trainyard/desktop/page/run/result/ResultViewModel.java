@@ -4,9 +4,9 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.dataset.ItemList;
 import io.trainyard.contract.dataset.ItemSample;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
-import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.task.BackgroundTask;
@@ -120,7 +120,7 @@ final class ResultViewModel {
   private Loaded fetch(RunView of) {
     try {
       // The mistakes of other models are loaded page by page, as items of their dataset.
-      int mistakes = of.scoreMetric() == ScoreMetric.MAP50 ? WORST_PICTURES : 0;
+      int mistakes = LabelType.kindOf(of.scoreMetric()).hasBoxes() ? WORST_PICTURES : 0;
       Assessment found = context.client().models().assessment(of.runId(), mistakes, 0);
       Double stored =
           found.curve() == null ? null : context.client().models().find(of.runId()).threshold();

@@ -2,10 +2,12 @@ package io.trainyard.desktop.page.run.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.ItemPage;
 import io.trainyard.desktop.WindowThread;
+import io.trainyard.desktop.label.LabelPresenters;
 import io.trainyard.desktop.page.FakeWindow;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +40,7 @@ class ClassFiguresViewTest {
                       none,
                       List.of()),
                   List.of(),
-                  true);
+                  LabelPresenters.of(LabelKind.TAGS));
               return ((ScrollPane) view)
                   .getContent().lookupAll(".label").stream()
                       .map(label -> ((Label) label).getText())
