@@ -10,7 +10,6 @@ import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.data.array.DownloadedFolderReader;
 import io.trainyard.data.array.NumpyReader;
 import io.trainyard.data.forecast.ForecastData;
@@ -98,14 +97,12 @@ public final class DataKinds {
 
   /** The oldest format in which exports can hold a dataset, and workers can read it. */
   public static int formatOf(DatasetManifest manifest) {
-    LabelType label = LabelType.of(manifest);
     boolean plain =
         manifest.labelFloats() == null
             && manifest.version() == null
-            && !(label instanceof TagSet)
             && manifest.testDrawn() == null;
-    boolean vectors = label instanceof TagSet tags && tags.source().separator().isEmpty();
-    return Math.max(plain ? 2 : vectors ? 4 : 3, of(manifest).format());
+    return Math.max(
+        plain ? 2 : 3, Math.max(LabelType.of(manifest).format(), of(manifest).format()));
   }
 
   /** The preparation of a dataset, also of an old table; null for MNIST and most IDX files. */

@@ -39,6 +39,11 @@ public enum LabelKind {
     return hasClasses() && isOneValue();
   }
 
+  /** Whether a label is a list of classes, which may be empty. */
+  public boolean isList() {
+    return this == TAGS;
+  }
+
   /** Whether labels say where in a picture something is, so pictures must keep their geometry. */
   public boolean hasBoxes() {
     return this == BOXES;

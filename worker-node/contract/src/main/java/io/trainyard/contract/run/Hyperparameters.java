@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import java.util.HashMap;
 import java.util.List;
@@ -86,7 +87,7 @@ public record Hyperparameters(
    * items. The master has better ones for some datasets: see {@link DatasetDefaultsView}.
    */
   public static Hyperparameters defaultsOf(ModelType model, DatasetView dataset) {
-    return model == ModelType.MLP && dataset.boxLabel() != null
+    return model == ModelType.MLP && LabelType.of(dataset).kind().hasBoxes()
         ? DetectionDefaults.of(dataset.trainingItems())
         : KindDefaults.of(dataset).defaults().apply(model, dataset);
   }
@@ -96,9 +97,9 @@ public record Hyperparameters(
     Hyperparameters usual =
         switch (encoder.input()) {
           case PICTURES, TEXTS ->
-              dataset.boxLabel() == null
-                  ? HeadDefaults.of(dataset)
-                  : defaultsOf(ModelType.MLP, dataset);
+              LabelType.of(dataset).kind().hasBoxes()
+                  ? defaultsOf(ModelType.MLP, dataset)
+                  : HeadDefaults.of(dataset);
           case SERIES, SOUNDS -> defaultsOf(ModelType.MLP, dataset);
         };
     return usual.with(HyperparameterCatalog.ENCODER, encoder.key());

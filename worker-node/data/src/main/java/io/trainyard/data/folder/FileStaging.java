@@ -203,7 +203,7 @@ public final class FileStaging {
    */
   public SplitItems split(int contentBytes, List<String> cells, @Nullable Sketcher sketcher)
       throws IOException {
-    notes.addAll(0, DatasetCheck.check(staging, labelKind() != LabelKind.CLASSES));
+    notes.addAll(0, DatasetCheck.check(staging, !labelKind().isOneClass()));
     StagedPool pool =
         staging.pool(
             contentBytes + (numberName == null ? 0 : Double.BYTES),
@@ -241,7 +241,7 @@ public final class FileStaging {
     }
     int[] all = withCopies(splits, related, sketcher);
     SplitAssignment drawn = splits.atRandom(all);
-    if (!Groups.areSingle(related) && labelKind() == LabelKind.CLASSES) {
+    if (!Groups.areSingle(related) && labelKind().isOneClass()) {
       DatasetCheck.checkSplit(pool.balance(drawn)).ifPresent(warnings::add);
     }
     boolean single = Groups.areSingle(all);

@@ -3,7 +3,6 @@ package io.trainyard.data.forecast;
 import io.trainyard.contract.dataset.DataWarning;
 import io.trainyard.contract.dataset.ForecastPreparation;
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.ReadingOptions;
 import io.trainyard.contract.dataset.ReadingOptions.Combine;
 import io.trainyard.contract.dataset.UploadOptions;
@@ -46,7 +45,8 @@ public final class ForecastReader {
   /** Throws INVALID_DATASET if the table has no series that can be forecast. */
   public static ParsedDataset read(TableHead head, Upload upload) throws IOException {
     UploadOptions options = upload.options();
-    if (options.testShare() != null || options.predict() == LabelKind.CLASSES) {
+    if (options.testShare() != null
+        || (options.predict() != null && options.predict().isOneClass())) {
       throw DatasetErrors.invalidOption("horizon", ReasonCode.FORECAST_OPTIONS);
     }
     head.table().checkGaps();

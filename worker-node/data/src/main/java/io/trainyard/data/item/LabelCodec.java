@@ -1,10 +1,9 @@
 package io.trainyard.data.item;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.internal.label.LabelType;
 import java.nio.ByteBuffer;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -16,14 +15,20 @@ public sealed interface LabelCodec {
     if (manifest.labelFloats() != null) {
       return new Floats(manifest.labelFloats());
     }
-    return switch (LabelKind.of(manifest.preparation())) {
-      case CLASSES -> new ClassIndex(manifest.classes());
-      case TAGS -> new Tags(manifest.classes());
-      case BOXES ->
-          throw new IllegalArgumentException("a dataset with boxes lacks the size of its labels");
-      case NUMBER ->
-          new Level(Objects.requireNonNull(NumberLabel.of(manifest.preparation())).levels());
-    };
+    LabelType label = LabelType.of(manifest);
+    if (label.kind().isOneClass()) {
+      return new ClassIndex(manifest.classes());
+    }
+    if (label.kind().isList()) {
+      return new Tags(manifest.classes());
+    }
+    return label
+        .numberScale()
+        .map(scale -> new Level(scale.levels()))
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "a dataset with " + label.kind().word() + " lacks the size of its labels"));
   }
 
   default int values() {
@@ -31,6 +36,11 @@ public sealed interface LabelCodec {
   }
 
   int bytes();
+
+  /** The codec for a version of the dataset that has this many classes. */
+  default LabelCodec withClasses(int count) {
+    return this;
+  }
 
   void write(double[] values, ByteBuffer into);
 
@@ -49,6 +59,11 @@ public sealed interface LabelCodec {
 
   /** The index of a class, in two bytes. */
   record ClassIndex(int classes) implements LabelCodec {
+    @Override
+    public LabelCodec withClasses(int count) {
+      return new ClassIndex(count);
+    }
+
     @Override
     public int bytes() {
       return Character.BYTES;
@@ -79,6 +94,11 @@ public sealed interface LabelCodec {
 
   /** One bit for each tag, from the lowest bit of the first byte on. */
   record Tags(int values) implements LabelCodec {
+    @Override
+    public LabelCodec withClasses(int count) {
+      return new Tags(count);
+    }
+
     @Override
     public int bytes() {
       return (values + Byte.SIZE - 1) / Byte.SIZE;

@@ -1,5 +1,6 @@
 package io.trainyard.data.picture;
 
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.picture.PictureStyle;
 import io.trainyard.contract.model.PictureUse;
@@ -85,7 +86,7 @@ record PictureConverter(ItemShape shape, PicturePreparation trained, Invert inve
     PictureStyle style = trained.style();
     // Boxes are mapped back from the whole picture.
     if (fit == Fit.WHOLE
-        || trained.boxLabel() != null
+        || LabelKind.of(trained).hasBoxes()
         || (style == null && shape.pictureChannels() > 1)) {
       return true;
     }

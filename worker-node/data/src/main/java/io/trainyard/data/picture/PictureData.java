@@ -42,11 +42,7 @@ public record PictureData(PicturePreparation preparation) implements DataKind {
 
   @Override
   public int format() {
-    return preparation.style() == null
-            && preparation.table() == null
-            && preparation.boxLabel() == null
-        ? 2
-        : 6;
+    return preparation.style() == null && preparation.table() == null ? 2 : 6;
   }
 
   @Override

@@ -139,7 +139,7 @@ public final class NewRecordings {
   private String label(Track track, int from, int to) {
     String last = track.labelAt(to - 1);
     boolean one = IntStream.range(from, to).allMatch(step -> track.labelAt(step).equals(last));
-    return one || LabelKind.of(model) == LabelKind.NUMBER ? last : "";
+    return one || !LabelKind.of(model).hasClasses() ? last : "";
   }
 
   private Found found(Recording recording, boolean window) {

@@ -105,7 +105,7 @@ public final class TableUploadReader implements DataReader {
     }
     ParsedDataset rows = TableDatasetReader.read(table, upload);
     String number =
-        LabelKind.of(rows.preparation()) == LabelKind.NUMBER ? rows.balance().names().get(0) : null;
+        LabelKind.of(rows.preparation()).hasClasses() ? null : rows.balance().names().get(0);
     Optional<DataWarning> hint = TableForms.hint(head, upload, number);
     return hint.or(
             () ->

@@ -1,7 +1,6 @@
 package io.trainyard.data.sound;
 
 import io.trainyard.contract.dataset.ImportNote;
-import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.UploadOptions;
@@ -42,9 +41,7 @@ final class ClipStaging {
     clips = decoded.clips();
     groups =
         new ClipGroups(
-            clips,
-            files.labelKind() == LabelKind.CLASSES,
-            !files.hasGroups() && options.group() == null);
+            clips, files.labelKind().isOneClass(), !files.hasGroups() && options.group() == null);
     int samples = ClipWindows.choose(clips.stream().mapToInt(Clip::samples));
     length = samples;
     cut = clips.stream().filter(clip -> clip.samples() > samples).count();

@@ -1,7 +1,6 @@
 package io.trainyard.engine.assessment;
 
 import io.trainyard.contract.score.Assessment;
-import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.model.Network;
@@ -40,7 +39,7 @@ public final class Assessor {
    */
   public static Optional<Result> assess(
       FinishedTraining training, Diagnosis diagnosis, DataChanges changes) throws IOException {
-    if (training.job().layout().target().metric() == ScoreMetric.MAP50) {
+    if (training.job().layout().target().perItem().isEmpty()) {
       return new DetectorAssessor(training, diagnosis).assess();
     }
     ItemPredictor predictor = new ItemPredictor(training);

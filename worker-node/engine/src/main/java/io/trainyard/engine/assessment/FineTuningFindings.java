@@ -13,9 +13,9 @@ import io.trainyard.engine.encoder.SplitEncoder;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.HeldOutPrediction;
+import io.trainyard.engine.targets.ItemTarget;
 import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.Scorer;
-import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.train.TrainingJob;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -92,7 +92,7 @@ public final class FineTuningFindings {
 
   private static Optional<RareClass> rareClass(
       TrainingJob job, List<String> labels, StoredPredictions predictions) {
-    Target target = job.layout().target();
+    ItemTarget target = job.layout().itemTarget();
     if (target.classCount() != 2 || predictions.answers().isEmpty()) {
       return Optional.empty();
     }
@@ -109,7 +109,7 @@ public final class FineTuningFindings {
 
   private static StoredPredictions calibrateAndScore(
       TrainingJob job, List<String> labels, List<HeldOutPrediction> predictions) {
-    Target target = job.layout().target();
+    ItemTarget target = job.layout().itemTarget();
     Scorer scorer = target.scorer(labels, target.calibrate(predictions));
     return StoredPredictions.of(
         job,

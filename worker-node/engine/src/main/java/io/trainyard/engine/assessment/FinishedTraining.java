@@ -43,7 +43,7 @@ public record FinishedTraining(
   }
 
   Scorer scorer() {
-    return job.layout().target().scorer(provenance().labels(), provenance().calibration());
+    return job.layout().itemTarget().scorer(provenance().labels(), provenance().calibration());
   }
 
   boolean hasFolds() {

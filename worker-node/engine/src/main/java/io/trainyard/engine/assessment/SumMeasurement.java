@@ -40,9 +40,10 @@ final class SumMeasurement {
    */
   static @Nullable Sums of(FinishedTraining training, List<ScoredPrediction> predictions)
       throws IOException {
-    if (!(training.job().layout().target() instanceof RegressionTarget target)) {
+    if (training.provenance().label().numberScale().isEmpty()) {
       return null;
     }
+    RegressionTarget target = training.provenance().regressionTarget();
     SumMeasurement measurement = new SumMeasurement(target);
     training.labels().forEachNumber(measurement::add, training.cancelCheck());
     return measurement.sums(

@@ -11,7 +11,6 @@ import io.trainyard.engine.novelty.NoveltyDetector;
 import io.trainyard.engine.targets.Calibration;
 import io.trainyard.engine.targets.EnsemblePredictions;
 import io.trainyard.engine.targets.HeldOutPrediction;
-import io.trainyard.engine.targets.Target;
 import io.trainyard.engine.train.TrainingJob;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -66,12 +65,13 @@ public final class ModelCalibrator {
         heldOut.stream()
             .filter(prediction -> !job.isUnseenByAllNetworks(prediction.split()))
             .toList();
-    Target target = job.layout().target();
+
     Calibration calibration =
         model.networks().size() > 1 && job.test().items() > 0 && !outOfFold.isEmpty()
-            ? target.calibrateEnsemble(
-                outOfFold, ensemblePredictions(model, job.test(), cancelCheck))
-            : target.calibrate(heldOut);
+            ? job.layout()
+                .itemTarget()
+                .calibrateEnsemble(outOfFold, ensemblePredictions(model, job.test(), cancelCheck))
+            : job.layout().target().calibrate(heldOut);
     return model.provenance().with(calibration);
   }
 

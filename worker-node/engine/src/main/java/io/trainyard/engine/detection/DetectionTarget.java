@@ -8,15 +8,13 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.detection.score.BoxThreshold;
 import io.trainyard.engine.targets.Calibration;
-import io.trainyard.engine.targets.EnsemblePredictions;
 import io.trainyard.engine.targets.Evaluator;
 import io.trainyard.engine.targets.HeldOutPrediction;
-import io.trainyard.engine.targets.Scorer;
 import io.trainyard.engine.targets.Target;
 import java.util.List;
-import java.util.function.IntFunction;
+import java.util.Optional;
 import java.util.stream.IntStream;
-import org.deeplearning4j.nn.conf.layers.OutputLayer;
+import org.nd4j.linalg.lossfunctions.ILossFunction;
 
 /**
  * Object detection: the places of a {@link BoxGrid} learn the boxes of a picture with the {@link
@@ -64,12 +62,6 @@ public record DetectionTarget(BoxGrid grid) implements Target {
     return UNTRAINED_LOSS;
   }
 
-  /** A detector ends in a convolution, so DL4J never builds this layer. */
-  @Override
-  public OutputLayer.Builder outputLayer() {
-    return new OutputLayer.Builder();
-  }
-
   @Override
   public void encodeTargets(Batch batch, float[] targets) {
     for (int item = 0; item < batch.items(); item++) {
@@ -107,34 +99,12 @@ public record DetectionTarget(BoxGrid grid) implements Target {
   }
 
   @Override
-  public int classCount() {
-    return 0;
-  }
-
-  @Override
-  public int[] strata(int items, IntFunction<double[]> labelOf) {
-    return new int[items];
-  }
-
-  @Override
-  public boolean hasOrderedStrata() {
-    return false;
-  }
-
-  @Override
   public Calibration calibrate(List<HeldOutPrediction> heldOut) {
     return new Calibration(null, null, null, null, BoxThreshold.fit(heldOut, grid.classes()));
   }
 
   @Override
-  public Calibration calibrateEnsemble(
-      List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble) {
-    return calibrate(outOfFold);
-  }
-
-  /** The assessment of boxes needs no scorer. */
-  @Override
-  public Scorer scorer(List<String> classNames, Calibration calibration) {
-    throw new UnsupportedOperationException("boxes are not scored item by item");
+  public Optional<ILossFunction> dl4jLoss() {
+    return Optional.of(new Dl4jDetectionLoss(grid));
   }
 }

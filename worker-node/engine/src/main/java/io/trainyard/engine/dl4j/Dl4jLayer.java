@@ -101,7 +101,7 @@ record Dl4jLayer(NetworkLayer layer, double dropout, LayerSpec.@Nullable Activat
     LayerSpec spec = layer.spec();
     int outputs = layer.output().channels();
     if (layer.isOutput() && spec instanceof LayerSpec.Dense) {
-      return trained(settings.outputLayer(), settings).build();
+      return trained(settings.outputLayer().get(), settings).build();
     } else if (spec instanceof LayerSpec.Dense) {
       return trained(new DenseLayer.Builder(), settings)
           .nOut(outputs)

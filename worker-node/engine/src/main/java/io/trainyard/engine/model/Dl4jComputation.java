@@ -5,8 +5,6 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.score.Score;
 import io.trainyard.data.item.Batch;
-import io.trainyard.engine.detection.DetectionTarget;
-import io.trainyard.engine.detection.Dl4jDetectionLoss;
 import io.trainyard.engine.dl4j.Dl4jLayerOutputs;
 import io.trainyard.engine.dl4j.Dl4jModel;
 import io.trainyard.engine.dl4j.Dl4jUpdate;
@@ -15,8 +13,6 @@ import io.trainyard.engine.network.NetworkLayer;
 import io.trainyard.engine.probe.LayerObserver;
 import io.trainyard.engine.probe.LayerProbe;
 import io.trainyard.engine.probe.ProbeSize;
-import io.trainyard.engine.targets.ClassificationTarget;
-import io.trainyard.engine.targets.Dl4jTweedieLoss;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.simd.featuremap.BatchStatistics;
 import io.trainyard.simd.optimizer.OptimizerStep;
@@ -70,12 +66,14 @@ final class Dl4jComputation implements Computation {
     for (var layer : network.layers()) {
       if (layer.conf().getLayer() instanceof BatchNormalization norm) {
         norm.setDecay(0);
-      } else if (layer.conf().getLayer() instanceof LossLayer last
-          && target instanceof DetectionTarget boxes) {
-        last.setLossFn(new Dl4jDetectionLoss(boxes.grid()));
+      } else if (layer.conf().getLayer() instanceof LossLayer last) {
+        target.dl4jLoss().ifPresent(last::setLossFn);
       }
     }
-    target.deviance().ifPresent(loss -> network.outputLayer().setLossFn(new Dl4jTweedieLoss(loss)));
+    target
+        .perItem()
+        .flatMap(Target::dl4jLoss)
+        .ifPresent(loss -> network.outputLayer().setLossFn(loss));
   }
 
   @Override
@@ -112,10 +110,11 @@ final class Dl4jComputation implements Computation {
   }
 
   private void applyClassWeights(float @Nullable [] classWeights) {
-    if (classWeights != null
-        && classWeights != appliedClassWeights
-        && target instanceof ClassificationTarget classes) {
-      network.outputLayer().setLossFn(classes.weightedLoss(classWeights));
+    if (classWeights != null && classWeights != appliedClassWeights) {
+      target
+          .perItem()
+          .flatMap(task -> task.weightedLoss(classWeights))
+          .ifPresent(loss -> network.outputLayer().setLossFn(loss));
       appliedClassWeights = classWeights;
     }
   }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.score.Assessment;
@@ -87,7 +86,7 @@ final class ModelFileReader {
     }
     List<BlendedTrees> trees = TreeEntries.read(zip, provenance);
     Sums sums =
-        NumberLabel.of(provenance.preparation()) == null
+        provenance.label().numberScale().isEmpty()
             ? null
             : json(zip, ModelFile.ASSESSMENT, Assessment.class)
                 .map(Assessment::estimate)

@@ -2,12 +2,15 @@ package io.trainyard.engine.model;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ForecastPreparation;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
 import io.trainyard.contract.dataset.SoundPreparation;
 import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.detection.DetectionKind;
+import io.trainyard.engine.export.KindExport;
 import io.trainyard.engine.forecast.ForecastKind;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.picture.PictureKind;
@@ -33,6 +36,11 @@ public final class ModelKinds implements Preparation.Cases<ModelKind> {
         : of(manifest.preparation());
   }
 
+  /** The preparation is a parameter, because the files of old models do not contain it. */
+  public static KindExport export(ModelProvenance model, @Nullable Preparation preparation) {
+    return of(preparation).export(new ItemShape(model.itemShape()), model.embedding());
+  }
+
   @Override
   public ModelKind table(TablePreparation table) {
     return new TableKind(table);
@@ -40,7 +48,7 @@ public final class ModelKinds implements Preparation.Cases<ModelKind> {
 
   @Override
   public ModelKind picture(PicturePreparation picture) {
-    return picture.boxLabel() == null ? new PictureKind(picture) : new DetectionKind(picture);
+    return LabelKind.of(picture).hasBoxes() ? new DetectionKind(picture) : new PictureKind(picture);
   }
 
   @Override

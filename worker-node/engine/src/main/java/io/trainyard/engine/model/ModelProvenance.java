@@ -6,7 +6,6 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
@@ -86,8 +85,7 @@ public record ModelProvenance(
     if (temperature != null && !TemperatureScaling.isValid(temperature)) {
       throw new IllegalArgumentException("a temperature of " + temperature);
     }
-    if (shift != null
-        && !(Double.isFinite(shift) && LabelKind.of(preparation) == LabelKind.NUMBER)) {
+    if (shift != null && !(Double.isFinite(shift) && !LabelKind.of(preparation).hasClasses())) {
       throw new IllegalArgumentException("a shift of " + shift);
     }
     if (boxThreshold != null && !(boxThreshold > 0 && boxThreshold < 1)) {
@@ -97,7 +95,7 @@ public record ModelProvenance(
       throw new IllegalArgumentException(labels.size() + " labels for " + classes + " classes");
     }
     tags = tags == null ? null : List.copyOf(tags);
-    if (tags != null && (tags.size() != classes || LabelKind.of(preparation) != LabelKind.TAGS)) {
+    if (tags != null && (tags.size() != classes || !LabelKind.of(preparation).isList())) {
       throw new IllegalArgumentException("the calibration does not fit the tags");
     }
   }
@@ -226,7 +224,8 @@ public record ModelProvenance(
   /** Returns the target of a regression model, without the cost of building its {@link #layout}. */
   public RegressionTarget regressionTarget() {
     return RegressionTarget.of(
-        ((OneNumber) label()).scale(), hyperparameters.get(HyperparameterCatalog.ANSWER, model));
+        label().numberScale().orElseThrow(),
+        hyperparameters.get(HyperparameterCatalog.ANSWER, model));
   }
 
   /**

@@ -19,7 +19,7 @@ public final class ModelReadme {
     Templates shared = templates(model, null);
     return model.embedding().isPresent()
         ? shared.fill("head-only.md")
-        : ModelExports.kind(model, model.preparation()).readme().over(shared).fill("README.md");
+        : ModelKinds.export(model, model.preparation()).readme().over(shared).fill("README.md");
   }
 
   /**
@@ -32,7 +32,7 @@ public final class ModelReadme {
         model.networkCount() == 1
             && model.temperature() == null
             && !model.hyperparameters().trees();
-    return ModelExports.label(model, threshold)
+    return ModelLabels.export(model, threshold)
         .templates()
         .over(Templates.beside(ModelReadme.class))
         .with("model", model.model())

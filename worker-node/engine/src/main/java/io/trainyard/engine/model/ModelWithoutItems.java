@@ -66,7 +66,7 @@ public final class ModelWithoutItems {
   /** A classifier's assessment has only positions and class names, so it needs no cleaning. */
   private static Optional<Assessment> regressionAssessment(Path file, ModelProvenance provenance)
       throws IOException {
-    return ModelExports.label(provenance, null).assessmentRevealsItems()
+    return ModelLabels.export(provenance, null).assessmentRevealsItems()
         ? ModelFile.readAssessment(file, Assessment.class)
         : Optional.empty();
   }

@@ -30,7 +30,7 @@ final class NetworkConfiguration {
                     hyperparameters.learningRate(), rateFactor, layout.architecture().adamBeta2()),
             optimizer.regularization(
                 hyperparameters.get(HyperparameterCatalog.WEIGHT_DECAY, layout.model())),
-            layout.target().outputLayer()),
+            () -> layout.itemTarget().outputLayer()),
         /* forOutputs= */ false);
   }
 

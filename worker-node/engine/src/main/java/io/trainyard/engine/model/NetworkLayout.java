@@ -1,11 +1,11 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -15,19 +15,16 @@ import io.trainyard.engine.architecture.InputFormat;
 import io.trainyard.engine.architecture.NetworkArchitecture;
 import io.trainyard.engine.architecture.OwnLayersArchitecture;
 import io.trainyard.engine.architecture.ShapeObstacle;
-import io.trainyard.engine.detection.DetectionTarget;
 import io.trainyard.engine.kind.ModelKind;
 import io.trainyard.engine.network.LayerMemory;
 import io.trainyard.engine.network.NetworkDescription;
 import io.trainyard.engine.probe.LayerRows;
-import io.trainyard.engine.tags.MultiLabelTarget;
-import io.trainyard.engine.targets.ClassificationTarget;
-import io.trainyard.engine.targets.RegressionTarget;
+import io.trainyard.engine.targets.ItemTarget;
 import io.trainyard.engine.targets.Target;
 import io.trainyard.simd.optimizer.ParameterTensor;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -85,8 +82,7 @@ public record NetworkLayout(
       int classes,
       @Nullable Preparation preparation,
       Hyperparameters hyperparameters) {
-    LabelKind label = LabelKind.of(preparation);
-    if (classes < (label == LabelKind.CLASSES ? 2 : 1) || classes > MAX_CLASSES) {
+    if (classes < (LabelKind.of(preparation).isOneClass() ? 2 : 1) || classes > MAX_CLASSES) {
       throw new UnsupportedShapeException(
           model,
           item,
@@ -97,20 +93,12 @@ public record NetworkLayout(
     NetworkArchitecture architecture = kind.architecture(model, hyperparameters);
     refuse(model, item, architecture.obstacle(item));
     Target target =
-        switch (label) {
-          case CLASSES ->
-              new ClassificationTarget(
-                  classes,
-                  labelSmoothing(
-                      architecture,
-                      hyperparameters.get(HyperparameterCatalog.LABEL_SMOOTHING, model)));
-          case BOXES -> DetectionTarget.of(classes, item);
-          case TAGS -> new MultiLabelTarget(classes);
-          case NUMBER ->
-              RegressionTarget.of(
-                  Objects.requireNonNull(NumberLabel.of(preparation)),
-                  hyperparameters.get(HyperparameterCatalog.ANSWER, model));
-        };
+        ModelLabels.target(
+            LabelType.of(preparation, Collections.nCopies(classes, "")),
+            item,
+            labelSmoothing(
+                architecture, hyperparameters.get(HyperparameterCatalog.LABEL_SMOOTHING, model)),
+            hyperparameters.get(HyperparameterCatalog.ANSWER, model));
     NetworkLayout layout = new NetworkLayout(model, item, target, architecture);
     if (layout.hasLargeLayers()) {
       // A file must not describe layers that would fill the heap of a master either.
@@ -178,9 +166,14 @@ public record NetworkLayout(
             MAX_TRAINABLE_PARAMETERS));
   }
 
+  /** For work that needs a dense output layer, and that no run without one can ask for. */
+  public ItemTarget itemTarget() {
+    return target.perItem().orElseThrow();
+  }
+
   /** Returns whether the network classifies pictures from their pixels, without an encoder. */
   public boolean classifiesPictures() {
-    return target instanceof ClassificationTarget
+    return target.classCount() > 0
         && itemShape.pictureChannels() > 0
         && architecture.inputFormat() != InputFormat.CHANNELS_BY_STEPS;
   }
@@ -199,12 +192,9 @@ public record NetworkLayout(
    * differ.
    */
   public boolean hasSameNetworkAs(NetworkLayout other) {
-    Target comparable =
-        target instanceof ClassificationTarget classes
-                && other.target instanceof ClassificationTarget others
-            ? new ClassificationTarget(classes.classCount(), others.labelSmoothing())
-            : target;
-    return other.equals(new NetworkLayout(model, itemShape, comparable, architecture, description));
+    return target.withoutSmoothing().equals(other.target.withoutSmoothing())
+        && other.equals(
+            new NetworkLayout(model, itemShape, other.target, architecture, description));
   }
 
   /** Estimates the multiply-adds that Muon needs in each step; 0 for another optimizer. */
@@ -222,7 +212,7 @@ public record NetworkLayout(
 
   /** Returns whether the memory of the layers has no bound but {@link LayerMemory#check}. */
   public boolean hasLargeLayers() {
-    return hasOwnLayers() || target instanceof DetectionTarget;
+    return hasOwnLayers() || description.output().isPicture();
   }
 
   public boolean hasOwnLayers() {
@@ -237,7 +227,7 @@ public record NetworkLayout(
 
   /** Returns whether these are the settings of a run of 0.6.0 whose dropout has never acted. */
   public boolean ignoresDropout(Hyperparameters settings) {
-    return !(target instanceof DetectionTarget)
+    return !description.output().isPicture()
         && LayerSettings.lacksOutputDropout(settings.additional());
   }
 

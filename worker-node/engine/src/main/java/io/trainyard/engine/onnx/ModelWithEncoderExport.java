@@ -7,8 +7,8 @@ import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.export.OnnxInputs;
 import io.trainyard.engine.export.OnnxRefusedException;
 import io.trainyard.engine.export.Templates;
-import io.trainyard.engine.model.ModelExports;
 import io.trainyard.engine.model.ModelFile;
+import io.trainyard.engine.model.ModelKinds;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.ModelReadme;
 import io.trainyard.engine.model.ModelWithoutItems;
@@ -39,7 +39,7 @@ public final class ModelWithEncoderExport {
       Path modelFile, Preparation preparation, WeightsSource weights, OutputStream to)
       throws IOException {
     ModelProvenance provenance = ModelFile.check(modelFile);
-    OnnxInputs inputs = ModelExports.kind(provenance, preparation).onnx();
+    OnnxInputs inputs = ModelKinds.export(provenance, preparation).onnx();
     ModelProto encoder =
         OnnxConverter.encoder(provenance, inputs, weights.with(ModelFile.readAdapters(modelFile)));
     Map<String, Path> tokenizer = OnnxPackage.tokenizer(provenance, weights);

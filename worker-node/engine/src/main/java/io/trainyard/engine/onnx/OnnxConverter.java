@@ -6,7 +6,7 @@ import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.export.OnnxInputs;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.graph.TensorType;
-import io.trainyard.engine.model.ModelExports;
+import io.trainyard.engine.model.ModelLabels;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.NetworkLayout;
@@ -36,7 +36,7 @@ final class OnnxConverter {
     String outputs =
         calibrated(
             graph, meanOutputs(graph, model, inNetworkOrder(graph, layout, items)), provenance);
-    ModelExports.label(provenance, model.threshold()).addOutputs(graph, outputs);
+    ModelLabels.export(provenance, model.threshold()).addOutputs(graph, outputs);
     NoveltyDetector noveltyDetector = model.familiarity();
     if (noveltyDetector != null) {
       String rows = graph.apply("Flatten", items);

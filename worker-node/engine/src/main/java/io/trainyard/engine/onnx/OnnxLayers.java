@@ -1,7 +1,6 @@
 package io.trainyard.engine.onnx;
 
 import io.trainyard.contract.internal.layers.LayerSpec;
-import io.trainyard.engine.detection.DetectionTarget;
 import io.trainyard.engine.graph.OnnxAttribute;
 import io.trainyard.engine.graph.OnnxGraph;
 import io.trainyard.engine.model.NetworkLayout;
@@ -46,10 +45,10 @@ final class OnnxLayers {
       throw new IllegalArgumentException("the network has other parameters than were given");
     }
     String logits = new OnnxLayers(graph, parameters).addAll(layout.description().layers(), items);
-    if (layout.target() instanceof DetectionTarget) {
+    if (layout.target().perItem().isEmpty()) {
       return logits;
     }
-    IActivation activation = layout.target().outputLayer().getActivationFn();
+    IActivation activation = layout.itemTarget().outputLayer().getActivationFn();
     return activation instanceof ActivationIdentity
         ? logits
         : graph.apply(activation instanceof ActivationSoftmax ? "Softmax" : "Sigmoid", logits);

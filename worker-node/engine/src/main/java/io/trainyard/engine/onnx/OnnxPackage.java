@@ -9,7 +9,7 @@ import io.trainyard.engine.export.KindExport;
 import io.trainyard.engine.export.OnnxInputs;
 import io.trainyard.engine.export.OnnxRefusedException;
 import io.trainyard.engine.export.Templates;
-import io.trainyard.engine.model.ModelExports;
+import io.trainyard.engine.model.ModelKinds;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
 import java.io.IOException;
@@ -37,7 +37,7 @@ public final class OnnxPackage {
   public static void write(
       ModelParameters model, Preparation preparation, WeightsSource weights, OutputStream to)
       throws IOException {
-    write(model, ModelExports.kind(model.provenance(), preparation), weights, to);
+    write(model, ModelKinds.export(model.provenance(), preparation), weights, to);
   }
 
   static void write(ModelParameters model, KindExport kind, WeightsSource weights, OutputStream to)

@@ -10,10 +10,10 @@ import io.trainyard.engine.targets.EnsemblePredictions;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.Evaluator;
 import io.trainyard.engine.targets.HeldOutPrediction;
+import io.trainyard.engine.targets.ItemTarget;
 import io.trainyard.engine.targets.PlattScaling;
 import io.trainyard.engine.targets.ScoredPrediction;
 import io.trainyard.engine.targets.Scorer;
-import io.trainyard.engine.targets.Target;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -31,7 +31,10 @@ import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
  *
  * @param outputSize the number of tags
  */
-public record MultiLabelTarget(int outputSize) implements Target {
+public record MultiLabelTarget(int outputSize) implements ItemTarget {
+
+  /** A float cannot be closer to 1. */
+  private static final double MIN_PROBABILITY = 6e-8;
 
   /** Returns the tags whose calibrated probabilities reach their thresholds. */
   public static PredictedTags prediction(
@@ -103,11 +106,6 @@ public record MultiLabelTarget(int outputSize) implements Target {
     return new MultiLabelEvaluator(outputSize);
   }
 
-  @Override
-  public int classCount() {
-    return 0;
-  }
-
   /** Stratifies by the rarest tag of each item, because that is the one that a fold could lack. */
   @Override
   public int[] strata(int items, IntFunction<double[]> labelOf) {
@@ -123,11 +121,6 @@ public record MultiLabelTarget(int outputSize) implements Target {
 
   static IntStream tagsOf(double[] label) {
     return IntStream.range(0, label.length).filter(tag -> label[tag] > 0);
-  }
-
-  @Override
-  public boolean hasOrderedStrata() {
-    return false;
   }
 
   /**
@@ -151,6 +144,12 @@ public record MultiLabelTarget(int outputSize) implements Target {
   @Override
   public Scorer scorer(List<String> tagNames, Calibration calibration) {
     return new MultiLabelScorer(tagNames, calibration);
+  }
+
+  @Override
+  public double evidence(float[] outputs, int tag, double margin) {
+    return Math.log(
+        Math.max(outputs[tag], MIN_PROBABILITY) / Math.max(1 - outputs[tag], MIN_PROBABILITY));
   }
 
   /** Computes the micro F1 at the fitted thresholds. */

@@ -6,6 +6,7 @@ import io.trainyard.data.item.Batch;
 import io.trainyard.engine.vectors.Vectors;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
@@ -23,7 +24,7 @@ import org.nd4j.linalg.lossfunctions.impl.LossMCXENT;
  * @param labelSmoothing the fraction of each target that is spread evenly over all classes; it
  *     applies to training, but not to evaluation
  */
-public record ClassificationTarget(int classCount, float labelSmoothing) implements Target {
+public record ClassificationTarget(int classCount, float labelSmoothing) implements ItemTarget {
 
   public ClassificationTarget(int classCount) {
     this(classCount, 0);
@@ -60,9 +61,14 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
     }
   }
 
-  /** Returns DL4J's cross-entropy with a weight for each class. */
-  public ILossFunction weightedLoss(float[] classWeights) {
-    return new LossMCXENT(Nd4j.createFromArray(classWeights));
+  @Override
+  public Optional<ILossFunction> weightedLoss(float[] classWeights) {
+    return Optional.of(new LossMCXENT(Nd4j.createFromArray(classWeights)));
+  }
+
+  @Override
+  public Target withoutSmoothing() {
+    return new ClassificationTarget(classCount);
   }
 
   @Override
@@ -96,11 +102,6 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
   }
 
   @Override
-  public boolean hasOrderedStrata() {
-    return false;
-  }
-
-  @Override
   public Calibration calibrate(List<HeldOutPrediction> heldOut) {
     return new Calibration(TemperatureFitter.fit(heldOut), null, null);
   }
@@ -115,6 +116,19 @@ public record ClassificationTarget(int classCount, float labelSmoothing) impleme
   @Override
   public Scorer scorer(List<String> classNames, Calibration calibration) {
     return new ClassificationScorer(classNames, calibration::apply);
+  }
+
+  @Override
+  public double evidence(float[] outputs, int output, double margin) {
+    // The sum of the others is still exact when the probability has been rounded to 1.
+    double others =
+        IntStream.range(0, outputs.length)
+            .filter(i -> i != output)
+            .mapToDouble(i -> outputs[i])
+            .sum();
+    return Math.log(
+        Math.max(outputs[output], TemperatureScaling.MIN_PROBABILITY)
+            / Math.max(others, TemperatureScaling.MIN_PROBABILITY));
   }
 
   int mostProbable(float[] outputs, int offset) {

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.deeplearning4j.nn.conf.layers.OutputLayer;
 import org.deeplearning4j.nn.weights.WeightInit;
 import org.nd4j.linalg.activations.Activation;
+import org.nd4j.linalg.lossfunctions.ILossFunction;
 import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
 
 /**
@@ -25,7 +26,7 @@ import org.nd4j.linalg.lossfunctions.LossFunctions.LossFunction;
  *     up to the total of their labels
  */
 public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean biasCorrected)
-    implements Target {
+    implements ItemTarget {
   /** The margin of a network that was not validated. It covers 90 % of standard normal targets. */
   public static final double BASELINE_MARGIN = 1.645;
 
@@ -59,6 +60,11 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
       return Sums.EXPECTED;
     }
     return TweedieLoss.suits(label) ? Sums.TYPICAL : Sums.MEAN;
+  }
+
+  @Override
+  public Optional<ILossFunction> dl4jLoss() {
+    return deviance().map(Dl4jTweedieLoss::new);
   }
 
   @Override
@@ -117,11 +123,6 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   @Override
   public Evaluator newEvaluator() {
     return new RegressionEvaluator(this);
-  }
-
-  @Override
-  public int classCount() {
-    return 0;
   }
 
   @Override
@@ -187,6 +188,16 @@ public record RegressionTarget(NumberLabel label, RegressionLoss loss, boolean b
   public PredictedNumber prediction(float output, double margin) {
     return new PredictedNumber(
         valueAt(output, 0), valueAt(output, -margin), valueAt(output, margin));
+  }
+
+  @Override
+  public double value(float[] outputs, int output, double margin) {
+    return valueAt(outputs[0], 0);
+  }
+
+  @Override
+  public double evidence(float[] outputs, int output, double margin) {
+    return outputs[0] / Math.max(margin, Math.ulp(1f));
   }
 
   private double valueAt(float output, double margin) {

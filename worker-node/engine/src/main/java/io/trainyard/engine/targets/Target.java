@@ -6,13 +6,11 @@ import io.trainyard.data.item.Batch;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
-import org.deeplearning4j.nn.conf.layers.OutputLayer;
+import org.nd4j.linalg.lossfunctions.ILossFunction;
 
 /**
- * The task of a network: classification, regression, multi-label classification or object
- * detection. It decides how labels become targets, which output layer and loss the network has, and
- * how predictions are calibrated and scored. The rest of the engine does not depend on the task.
+ * What training needs to know of a task: how labels become targets, the loss, the metric and the
+ * calibration. Folds, heat maps and most of the assessment need an {@link ItemTarget}.
  * Implementations are immutable.
  */
 public interface Target {
@@ -45,9 +43,6 @@ public interface Target {
     return Optional.empty();
   }
 
-  /** Returns DL4J's output layer with its activation and loss. */
-  OutputLayer.Builder outputLayer();
-
   /**
    * Encodes the labels of a batch as the targets of the loss.
    *
@@ -74,22 +69,31 @@ public interface Target {
   Evaluator newEvaluator();
 
   /** Returns the number of classes for single-label classification, and 0 for other tasks. */
-  int classCount();
+  default int classCount() {
+    return 0;
+  }
 
-  /** Returns the stratum of each item for stratified folds. */
-  int[] strata(int items, IntFunction<double[]> labelOf);
+  /** Returns the fraction of each target that training spreads evenly over all classes. */
+  default float labelSmoothing() {
+    return 0;
+  }
 
-  /** Returns whether strata with neighbouring numbers are similar, as the ranks of a number are. */
-  boolean hasOrderedStrata();
+  default Target withoutSmoothing() {
+    return this;
+  }
+
+  /** Returns the loss that replaces that of DL4J's last layer, if DL4J lacks the right one. */
+  default Optional<ILossFunction> dl4jLoss() {
+    return Optional.empty();
+  }
+
+  /** Returns this target if each item has one prediction that can be scored by itself. */
+  default Optional<ItemTarget> perItem() {
+    return Optional.empty();
+  }
 
   /** Fits a calibration for the model that made these predictions. It needs at least one. */
   Calibration calibrate(List<HeldOutPrediction> heldOut);
-
-  /** Fits a calibration for the mean of several networks from their out-of-fold predictions. */
-  Calibration calibrateEnsemble(List<HeldOutPrediction> outOfFold, EnsemblePredictions ensemble);
-
-  /** Returns the scorer for a model with this calibration. */
-  Scorer scorer(List<String> classNames, Calibration calibration);
 
   /** Returns the result on the test split after calibration, which changes it for some tasks. */
   default EvaluationResult calibratedTestResult(

@@ -18,8 +18,8 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.calibration.ModelCalibrator;
-import io.trainyard.engine.model.ModelExports;
 import io.trainyard.engine.model.ModelFile;
+import io.trainyard.engine.model.ModelKinds;
 import io.trainyard.engine.model.ModelParameters;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TestModels;
@@ -109,7 +109,7 @@ record CalibratedModel(TrainedModel model, ModelParameters parameters) {
     byte[] file =
         OnnxConverter.of(
                 parameters.withThreshold(threshold),
-                ModelExports.kind(model.provenance(), preparation).onnx(),
+                ModelKinds.export(model.provenance(), preparation).onnx(),
                 TrainedSamples.NO_WEIGHTS)
             .toByteArray();
     float[][] expected = model.predict(items);

@@ -8,7 +8,7 @@ import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.engine.model.ModelExports;
+import io.trainyard.engine.model.ModelKinds;
 import io.trainyard.engine.model.TrainedModel;
 import java.io.IOException;
 import java.util.Map;
@@ -25,7 +25,7 @@ record OnnxAnswers(String[] labels, float[][] probabilities) {
     byte[] file =
         OnnxConverter.of(
                 TrainedSamples.parameters(model),
-                ModelExports.kind(model.provenance(), preparation).onnx(),
+                ModelKinds.export(model.provenance(), preparation).onnx(),
                 TrainedSamples.NO_WEIGHTS)
             .toByteArray();
     try (OrtSession session = OrtEnvironment.getEnvironment().createSession(file);

@@ -20,8 +20,8 @@ import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.checkpoint.Checkpoints;
 import io.trainyard.engine.checkpoint.TrainingCheckpoint;
-import io.trainyard.engine.model.ModelExports;
 import io.trainyard.engine.model.ModelFile;
+import io.trainyard.engine.model.ModelKinds;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.ParameterHash;
 import io.trainyard.engine.model.TestModels;
@@ -190,7 +190,7 @@ class TabularRecipeTest {
     byte[] onnx =
         OnnxConverter.of(
                 TrainedSamples.parameters(model),
-                ModelExports.kind(model.provenance(), TABLE).onnx(),
+                ModelKinds.export(model.provenance(), TABLE).onnx(),
                 TrainedSamples.NO_WEIGHTS)
             .toByteArray();
 

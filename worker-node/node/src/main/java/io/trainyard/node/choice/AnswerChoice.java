@@ -4,7 +4,6 @@ import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Recommendation;
 import io.trainyard.contract.score.Sums;
@@ -31,8 +30,10 @@ record AnswerChoice(TrainingData data) {
         data.kind().wholeTablePredictor().isEmpty()
             && !given.values().containsKey(HyperparameterCatalog.ANSWER.key());
     return open
-            && LabelType.of(data.manifest()) instanceof OneNumber number
-            && isAmount(number.scale())
+            && LabelType.of(data.manifest())
+                .numberScale()
+                .filter(AnswerChoice::isAmount)
+                .isPresent()
         ? FoldChoice.with(
             chosen,
             HyperparameterCatalog.ANSWER,

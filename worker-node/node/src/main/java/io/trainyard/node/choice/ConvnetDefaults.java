@@ -4,7 +4,6 @@ import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneClass;
 import io.trainyard.contract.internal.layers.LayerPreset;
 import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.internal.layers.LayerText;
@@ -81,7 +80,7 @@ record ConvnetDefaults(TrainingData data, GivenSettings given) {
             .with(HyperparameterCatalog.SCHEDULE, "linear")
             .with(HyperparameterCatalog.WARMUP_EPOCHS, warmupEpochs())
             .with(HyperparameterCatalog.SHIFT, SHIFT);
-    if (!(LabelType.of(data.view()) instanceof OneClass)) {
+    if (!LabelType.of(data.view()).kind().isOneClass()) {
       // Without classes, nothing shows whether a mirror image has the same label.
       return recipe;
     }

@@ -17,7 +17,6 @@ import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.engine.model.NetworkLayout;
-import io.trainyard.engine.targets.ClassificationTarget;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -51,10 +50,7 @@ public record IdleSettings(RunSpec run, Collection<String> given, TrainingData d
               && warmup > 0
               && warmup * maxIterationsPerEpoch() <= 1
               && value(SCHEDULE).equals("constant");
-      case IDLE_SMOOTHING ->
-          isGiven(LABEL_SMOOTHING, 0.0)
-              && layout.target() instanceof ClassificationTarget classes
-              && classes.labelSmoothing() > 0;
+      case IDLE_SMOOTHING -> isGiven(LABEL_SMOOTHING, 0.0) && layout.target().labelSmoothing() > 0;
       case IDLE_SHIFT ->
           isGiven(SHIFT) && value(SHIFT) > 0 && layout.hasOwnLayers() && shiftInPixels() < 0.5;
       case IDLE_PATIENCE -> isGiven(PATIENCE) && value(PATIENCE) >= epochs;

@@ -3,6 +3,7 @@ package io.trainyard.node.dataset;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TagLabel;
@@ -246,7 +247,7 @@ public final class DatasetPublisher {
   public static @Nullable Boolean foldsLearnAll(
       @Nullable Preparation preparation, boolean testDrawn, long items, int classes) {
     return (testDrawn
-            && BoxLabel.of(preparation) == null
+            && !LabelKind.of(preparation).hasBoxes()
             && HeldOutSample.keepsAll(items, Math.max(1, classes)))
         ? true
         : null;

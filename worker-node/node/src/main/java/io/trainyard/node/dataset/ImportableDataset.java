@@ -6,22 +6,14 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberFormat;
-import io.trainyard.contract.detection.BoundingBox;
-import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.label.BoxSet;
-import io.trainyard.contract.internal.label.ClassBox;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneNumber;
-import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.CorruptChunkException;
-import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.kind.DataKind;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.node.dataset.loading.CachedChunkSource;
@@ -35,9 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,21 +134,16 @@ public record ImportableDataset(
     require(
         manifest.labels().stream().flatMapToInt(String::codePoints).allMatch(Words::isPrintable),
         "a label has characters that cannot be printed");
-    boolean number = LabelType.of(manifest) instanceof OneNumber;
-    require(!number || manifest.classes() == 1, "it has both classes and a number as its label");
+    LabelType label = LabelType.of(manifest);
     require(
-        LabelType.of(manifest) instanceof BoxSet
-            ? fitsBoxes(manifest)
-            : manifest.labelFloats() == null || (manifest.labelFloats() == 1 && number),
-        "its labels do not fit what it predicts");
+        label.kind().hasClasses() || manifest.classes() == 1,
+        "it has both classes and a number as its label");
+    require(label.fits(manifest), "its labels do not fit what it predicts");
     var features = manifest.features();
     require(
         features == null || features.size() == manifest.itemSize(),
         "it does not have a name for each column");
-    Optional<String> fault = kind.importFault(manifest);
-    if (fault.isPresent()) {
-      throw invalid(fault.get(), null);
-    }
+    kind.importFault(manifest).ifPresent(ImportableDataset::refuse);
   }
 
   /**
@@ -170,6 +154,7 @@ public record ImportableDataset(
       DatasetSplit split, DatasetManifest manifest, ChunkReader chunks, long[] classItems)
       throws IOException {
     ChunkCodec codec = CachedChunkSource.codecOf(manifest);
+    LabelType label = LabelType.of(manifest);
     long items = 0;
     Map<String, Integer> occurrences = new LinkedHashMap<>();
     split.chunks().forEach(id -> occurrences.merge(id, 1, Integer::sum));
@@ -182,7 +167,9 @@ public record ImportableDataset(
       // items.
       require(last || chunk.items() == codec.itemsPerChunk(), "a chunk is not full");
       for (int i = 0; i < chunk.items(); i++) {
-        classesOf(chunk, i, manifest).forEach(at -> classItems[at] += times);
+        double[] values = chunk.labelOf(i);
+        label.fault(values).ifPresent(ImportableDataset::refuse);
+        label.classesOf(values).forEach(at -> classItems[at] += times);
         if (manifest.numberFormat() == NumberFormat.FLOAT) {
           checkFinite(chunk.item(i).asFloatBuffer());
         }
@@ -190,42 +177,6 @@ public record ImportableDataset(
       items += (long) times * chunk.items();
     }
     return items;
-  }
-
-  private static IntStream classesOf(Chunk chunk, int item, DatasetManifest manifest) {
-    return switch (LabelKind.of(manifest.preparation())) {
-      case CLASSES, NUMBER -> IntStream.of(chunk.label(item));
-      case TAGS ->
-          IntStream.range(0, manifest.classes()).filter(tag -> chunk.labelValue(item, tag) > 0);
-      case BOXES -> {
-        PictureBoxes label = PictureBoxes.ofLabel(chunk.labelOf(item));
-        require(isInItem(label.picture()), "a picture lies outside its item");
-        for (ClassBox box :
-            Stream.concat(label.boxes().stream(), label.crowds().stream()).toList()) {
-          require(
-              box.classIndex() >= 0
-                  && box.classIndex() < manifest.classes()
-                  && isInItem(box.bounds()),
-              "a box is impossible");
-        }
-        yield label.boxes().stream().mapToInt(ClassBox::classIndex);
-      }
-    };
-  }
-
-  /** Rounding may put an edge just outside. */
-  private static boolean isInItem(BoundingBox box) {
-    return box.iou(box.clippedTo(BoundingBox.WHOLE)) > 0.999;
-  }
-
-  private static boolean fitsBoxes(DatasetManifest manifest) {
-    Integer values = manifest.labelFloats();
-    return values != null
-        && manifest.version() == null
-        && new ItemShape(manifest.itemShape()).pictureChannels() == 3
-        && IntStream.rangeClosed(1, PredictedObjects.MAX_BOXES)
-            .map(PictureBoxes::valuesFor)
-            .anyMatch(values::equals);
   }
 
   private static void checkFinite(FloatBuffer numbers) {
@@ -238,6 +189,10 @@ public record ImportableDataset(
     if (!holds) {
       throw invalid(fault, null);
     }
+  }
+
+  private static void refuse(String fault) {
+    throw invalid(fault, null);
   }
 
   private static TrainyardException invalid(String fault, @Nullable Throwable cause) {

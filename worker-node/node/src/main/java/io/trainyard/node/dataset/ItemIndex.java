@@ -7,7 +7,6 @@ import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.score.AssessedItem.Place;
 import io.trainyard.data.item.Split;
 import io.trainyard.node.dataset.loading.SplitChunks;
-import io.trainyard.node.dataset.version.LabelTexts;
 import io.trainyard.node.dataset.version.VersionChain;
 import java.io.IOException;
 import java.util.BitSet;
@@ -25,11 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ItemIndex {
   private final StoredItems items;
-  private final LabelTexts labels;
 
   public ItemIndex(VersionChain dataset) {
     this.items = new StoredItems(dataset.manifest(), dataset.blobs());
-    this.labels = new LabelTexts(dataset.manifest());
   }
 
   /**
@@ -48,8 +45,9 @@ public final class ItemIndex {
     }
     if (label != null) {
       requireClass("label", label);
+      int wanted = items.manifest().labels().indexOf(label);
       for (int at = found.nextSetBit(0); at >= 0; at = found.nextSetBit(at + 1)) {
-        found.set(at, labels.classes(items.label(at)).contains(label));
+        found.set(at, items.countsFor(at, wanted));
       }
     }
     return found;

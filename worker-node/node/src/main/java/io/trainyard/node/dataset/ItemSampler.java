@@ -2,10 +2,7 @@ package io.trainyard.node.dataset;
 
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.ItemSample;
-import io.trainyard.contract.detection.ObjectBox;
-import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.IndexedItems;
@@ -78,22 +75,18 @@ public final class ItemSampler {
   private static ItemSample sample(
       DataKind kind, LabelType type, double[] label, StoredItem item, int side) throws IOException {
     ItemSample plain = kind.sample(type.text(label), item, side);
-    if (!(type instanceof BoxSet classes)) {
+    if (!type.kind().hasBoxes()) {
       return plain;
     }
-    List<ObjectBox> boxes =
-        PictureBoxes.ofLabel(label).boxes().stream()
-            .map(box -> ObjectBox.of(classes.names().get(box.classIndex()), null, box.bounds()))
-            .toList();
     return new ItemSample(
-        plain.label(), plain.png(), null, null, null, null, null, null, null, boxes);
+        plain.label(), plain.png(), null, null, null, null, null, null, null, type.boxesOf(label));
   }
 
   private static int most(LabelType type) {
-    return type instanceof BoxSet ? SAMPLES_WITH_BOXES : DataKind.MAX_SAMPLES;
+    return type.kind().hasBoxes() ? SAMPLES_WITH_BOXES : DataKind.MAX_SAMPLES;
   }
 
   private static int side(LabelType type) {
-    return type instanceof BoxSet ? SIDE_WITH_BOXES : PICTURE_SIDE;
+    return type.kind().hasBoxes() ? SIDE_WITH_BOXES : PICTURE_SIDE;
   }
 }

@@ -3,6 +3,7 @@ package io.trainyard.node.dataset;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.StoredOrigins;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.data.item.Chunk;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ItemGroups;
@@ -12,7 +13,6 @@ import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginPage;
 import io.trainyard.node.dataset.loading.CachedChunkSource;
 import io.trainyard.node.dataset.loading.SplitChunks;
-import io.trainyard.node.dataset.version.LabelTexts;
 import io.trainyard.node.dataset.version.VersionItems;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,7 +42,7 @@ public final class StoredItems {
   private final Map<Split, DatasetSplit> splits = new EnumMap<>(Split.class);
   private final ChunkCodec codec;
   private final int labelBytes;
-  private final @Nullable String[] labels;
+  private final @Nullable Label[] labels;
   private final Map<String, Chunk> held = new LinkedHashMap<>(HELD_CHUNKS, 1, true);
 
   public StoredItems(DatasetManifest manifest, Function<String, byte[]> blobs) {
@@ -52,8 +53,10 @@ public final class StoredItems {
         .forEach(split -> splits.put(split, SplitChunks.of(manifest, split).split()));
     this.codec = CachedChunkSource.codecOf(manifest);
     this.labelBytes = LabelCodec.of(manifest).bytes();
-    this.labels = new String[Math.toIntExact(manifest.items())];
+    this.labels = new Label[Math.toIntExact(manifest.items())];
   }
+
+  private record Label(String text, Set<Integer> classes) {}
 
   @FunctionalInterface
   public interface OriginReceiver {
@@ -84,15 +87,27 @@ public final class StoredItems {
     return split.name().toLowerCase(Locale.ROOT) + ":" + (position - history.position(split, 0));
   }
 
-  /** Returns the label in the form of {@link LabelTexts}. */
+  /** Returns the {@link LabelType#exactText} of the label. */
   public String label(int position) {
+    return labelAt(position).text();
+  }
+
+  boolean countsFor(int position, int classIndex) {
+    return labelAt(position).classes().contains(classIndex);
+  }
+
+  private Label labelAt(int position) {
     if (labels[position] == null) {
       Chunk chunk = chunk(position);
       int first = position - indexInChunk(position);
-      LabelTexts texts = new LabelTexts(manifest);
-      Map<String, String> shared = new HashMap<>();
+      LabelType type = LabelType.of(manifest);
+      Map<String, Label> shared = new HashMap<>();
       for (int item = 0; item < chunk.items(); item++) {
-        labels[first + item] = shared.computeIfAbsent(texts.of(chunk, item), Function.identity());
+        double[] values = chunk.labelOf(item);
+        labels[first + item] =
+            shared.computeIfAbsent(
+                type.exactText(values),
+                text -> new Label(text, Set.copyOf(type.classesOf(values).boxed().toList())));
       }
     }
     return Objects.requireNonNull(labels[position]);

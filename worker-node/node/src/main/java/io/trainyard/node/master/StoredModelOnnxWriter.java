@@ -1,7 +1,6 @@
 package io.trainyard.node.master;
 
 import io.trainyard.contract.dataset.Preparation;
-import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.export.OnnxRefusedException;
 import io.trainyard.engine.model.ModelFile;
@@ -44,7 +43,7 @@ public record StoredModelOnnxWriter(
         file -> {
           ModelProvenance provenance = ModelFile.check(file);
           // Plain DL4J cannot decode boxes, so the README of a detector refers to the ONNX export.
-          if (provenance.embedding().isEmpty() || provenance.label() instanceof BoxSet) {
+          if (provenance.embedding().isEmpty() || provenance.label().kind().hasBoxes()) {
             return false;
           }
           try {

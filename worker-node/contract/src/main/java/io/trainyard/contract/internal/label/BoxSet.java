@@ -1,7 +1,10 @@
 package io.trainyard.contract.internal.label;
 
+import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.contract.detection.BoxLabel;
+import io.trainyard.contract.detection.ObjectBox;
 import io.trainyard.contract.detection.PredictedObjects;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -10,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Each picture has any number of boxes of these classes, also none. */
@@ -25,11 +28,6 @@ public record BoxSet(List<String> names, BoxLabel source) implements LabelType {
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
         .map(count -> count.getValue() + " " + count.getKey())
         .collect(Collectors.joining(", "));
-  }
-
-  /** Returns whether a text from {@link #countsOf} has this name. */
-  public static boolean counts(String text, String name) {
-    return Pattern.compile("(^|, )\\d+ " + Pattern.quote(name) + "(, \\d|$)").matcher(text).find();
   }
 
   @Override
@@ -53,14 +51,62 @@ public record BoxSet(List<String> names, BoxLabel source) implements LabelType {
   }
 
   @Override
+  public int format() {
+    return 6;
+  }
+
+  @Override
+  public IntStream classesOf(double[] label) {
+    return PictureBoxes.ofLabel(label).boxes().stream().mapToInt(ClassBox::classIndex);
+  }
+
+  @Override
+  public List<ObjectBox> boxesOf(double[] label) {
+    return PictureBoxes.ofLabel(label).boxes().stream()
+        .map(box -> ObjectBox.of(names.get(box.classIndex()), null, box.bounds()))
+        .toList();
+  }
+
+  @Override
+  public boolean fits(DatasetManifest manifest) {
+    Integer values = manifest.labelFloats();
+    List<Integer> shape = manifest.itemShape();
+    boolean coloured = shape.size() == 3 && shape.get(2) == 3;
+    return values != null
+        && manifest.version() == null
+        && coloured
+        && IntStream.rangeClosed(1, PredictedObjects.MAX_BOXES)
+            .map(PictureBoxes::valuesFor)
+            .anyMatch(values::equals);
+  }
+
+  @Override
+  public Optional<String> fault(double[] label) {
+    PictureBoxes picture = PictureBoxes.ofLabel(label);
+    if (!isInItem(picture.picture())) {
+      return Optional.of("a picture lies outside its item");
+    }
+    return Stream.concat(picture.boxes().stream(), picture.crowds().stream())
+        .filter(
+            box ->
+                box.classIndex() < 0 || box.classIndex() >= names.size() || !isInItem(box.bounds()))
+        .findAny()
+        .map(box -> "a box is impossible");
+  }
+
+  /** Rounding may put an edge just outside. */
+  private static boolean isInItem(BoundingBox box) {
+    return box.iou(box.clippedTo(BoundingBox.WHOLE)) > 0.999;
+  }
+
+  @Override
   public String brief() {
     return names.size() + " (boxes)";
   }
 
   @Override
   public String text(double[] label) {
-    return countsOf(
-        PictureBoxes.ofLabel(label).boxes().stream().map(box -> names.get(box.classIndex())));
+    return countsOf(classesOf(label).mapToObj(names::get));
   }
 
   @Override

@@ -13,7 +13,7 @@ public final class ClassColumns {
 
   /** Returns the names of the columns; none unless the label has two classes. */
   public static List<String> names(LabelType label) {
-    return label instanceof OneClass && label.names().size() == 2
+    return label.kind().isOneClass() && label.names().size() == 2
         ? label.names().stream().map(PredictedTags.COLUMN_PREFIX::concat).toList()
         : List.of();
   }

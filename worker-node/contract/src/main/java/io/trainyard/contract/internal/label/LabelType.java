@@ -9,6 +9,7 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.detection.BoxLabel;
+import io.trainyard.contract.detection.ObjectBox;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ModelInputs;
@@ -17,6 +18,7 @@ import io.trainyard.contract.score.ScoreMetric;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** What a dataset or model predicts, and how its labels and answers are written. Immutable. */
@@ -111,6 +113,39 @@ public sealed interface LabelType permits BoxSet, OneClass, OneNumber, TagSet {
     return true;
   }
 
+  /** The unit of a label that is measured, and its range; empty if it has classes. */
+  default Optional<NumberLabel> numberScale() {
+    return Optional.empty();
+  }
+
+  /** What stands between the names in a cell of the data, if the label {@link LabelKind#isList}. */
+  default String separator() {
+    return "";
+  }
+
+  /** The oldest format in which exports can hold such labels, and workers can read them. */
+  default int format() {
+    return 2;
+  }
+
+  /** The classes that an item with these values counts for, each as often as it occurs. */
+  IntStream classesOf(double[] label);
+
+  /** The boxes to draw into the picture of an item. */
+  default List<ObjectBox> boxesOf(double[] label) {
+    return List.of();
+  }
+
+  /** Whether a manifest from another cluster stores its labels as this kind needs them. */
+  default boolean fits(DatasetManifest manifest) {
+    return manifest.labelFloats() == null;
+  }
+
+  /** Describes what is impossible about values from another cluster that their codec accepts. */
+  default Optional<String> fault(double[] label) {
+    return Optional.empty();
+  }
+
   /** The classes or tags; none for a number. */
   List<String> names();
 
@@ -119,6 +154,11 @@ public sealed interface LabelType permits BoxSet, OneClass, OneNumber, TagSet {
 
   /** A label as users see it, from its values in a chunk. */
   String text(double[] label);
+
+  /** A text that loses nothing and is the same in each version of a dataset. */
+  default String exactText(double[] label) {
+    return text(label);
+  }
 
   /**
    * An answer as users see it beside its label. Both are the indices of a class or of tags, or a

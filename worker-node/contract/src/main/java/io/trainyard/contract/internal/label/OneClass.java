@@ -22,6 +22,11 @@ public record OneClass(List<String> names) implements LabelType {
   }
 
   @Override
+  public IntStream classesOf(double[] label) {
+    return IntStream.of((int) label[0]);
+  }
+
+  @Override
   public String brief() {
     return Integer.toString(names.size());
   }

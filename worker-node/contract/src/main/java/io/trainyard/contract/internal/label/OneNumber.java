@@ -1,6 +1,7 @@
 package io.trainyard.contract.internal.label;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.error.ReasonCode;
@@ -8,7 +9,9 @@ import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Each item has a number from this column. */
 public record OneNumber(String column, NumberLabel scale) implements LabelType {
@@ -25,6 +28,28 @@ public record OneNumber(String column, NumberLabel scale) implements LabelType {
   @Override
   public List<String> names() {
     return List.of();
+  }
+
+  @Override
+  public Optional<NumberLabel> numberScale() {
+    return Optional.of(scale);
+  }
+
+  /** A number counts as one class with the name of its column. */
+  @Override
+  public IntStream classesOf(double[] label) {
+    return IntStream.of(0);
+  }
+
+  /** Older datasets store levels in place of floats. */
+  @Override
+  public boolean fits(DatasetManifest manifest) {
+    return Objects.requireNonNullElse(manifest.labelFloats(), 1) == 1;
+  }
+
+  @Override
+  public String exactText(double[] label) {
+    return Double.toString(label[0]);
   }
 
   @Override

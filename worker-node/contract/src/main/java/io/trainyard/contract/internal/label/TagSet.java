@@ -8,6 +8,8 @@ import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Each item has any of these tags, also none. */
 public record TagSet(List<String> names, TagLabel source) implements LabelType {
@@ -19,6 +21,30 @@ public record TagSet(List<String> names, TagLabel source) implements LabelType {
   @Override
   public LabelKind kind() {
     return LabelKind.TAGS;
+  }
+
+  @Override
+  public String separator() {
+    return source.separator();
+  }
+
+  /** Tags that were read from vectors have no separator. */
+  @Override
+  public int format() {
+    return separator().isEmpty() ? 4 : 3;
+  }
+
+  @Override
+  public IntStream classesOf(double[] label) {
+    return IntStream.range(0, label.length).filter(tag -> label[tag] > 0);
+  }
+
+  @Override
+  public String exactText(double[] label) {
+    return classesOf(label)
+        .mapToObj(names::get)
+        .sorted()
+        .collect(Collectors.joining(TagLabel.JOINER));
   }
 
   @Override

@@ -1,12 +1,12 @@
 package io.trainyard.data.picture.ink;
 
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberFormat;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparationFinder;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.picture.PictureStyle;
 import io.trainyard.contract.dataset.picture.PictureStyle.Measure;
-import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.InterleavedOrder;
 import io.trainyard.data.item.ItemShape;
@@ -67,7 +67,7 @@ public final class StyleMeasurement {
     ItemShape shape = training.itemShape();
     Preparation stored = dataset.preparation();
     if ((stored != null && !(stored instanceof PicturePreparation))
-        || BoxLabel.of(stored) != null
+        || LabelKind.of(stored).hasBoxes()
         || !arePictures(training)) {
       return dataset;
     }
@@ -78,7 +78,7 @@ public final class StyleMeasurement {
       return dataset;
     }
     StyleMeasurement measurement = new StyleMeasurement(paper.get());
-    measurement.observe(training, MAX_TYPICAL_PICTURES, known.tagLabel() == null);
+    measurement.observe(training, MAX_TYPICAL_PICTURES, LabelKind.of(known).isOneValue());
     for (IndexedItems held : heldOut(dataset)) {
       measurement.observe(held, 0, false);
     }

@@ -305,7 +305,7 @@ final class ClassColumn {
     }
     boolean refused =
         column.use() == ColumnUse.NUMBER
-            ? kind == LabelKind.CLASSES && column.profile().hasManyTexts()
+            ? kind != null && kind.isOneClass() && column.profile().hasManyTexts()
             : kind != LabelKind.NUMBER && isQuantity(column);
     if (refused && kind != LabelKind.TAGS) {
       throw DatasetErrors.invalidOption(

@@ -80,7 +80,7 @@ public final class PredictionRowPreparer {
       @Nullable NumericColumnFormat[] syntaxes,
       List<String> meanings) {
     this.meanings = meanings;
-    this.answersWithRange = LabelKind.of(preparation) == LabelKind.NUMBER;
+    this.answersWithRange = !LabelKind.of(preparation).hasClasses();
     this.inputs = preparation.inputs();
     this.texts = preparation.texts();
     this.names = names;

@@ -132,9 +132,7 @@ public final class TableItemPreparer implements ItemPreparer {
     return index < 0
         ? null
         : new ItemSink.LabelColumn(
-            name,
-            index,
-            LabelKind.of(preparation) == LabelKind.NUMBER ? table.numbers(index) : null);
+            name, index, LabelKind.of(preparation).hasClasses() ? null : table.numbers(index));
   }
 
   /** Without names, the column is the same one only in a table of the same width. */

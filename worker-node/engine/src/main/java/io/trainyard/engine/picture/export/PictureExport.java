@@ -1,5 +1,6 @@
 package io.trainyard.engine.picture.export;
 
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.PicturePreparation.Fit;
 import io.trainyard.contract.dataset.picture.PictureStyle;
@@ -69,7 +70,7 @@ public record PictureExport(
         shape.pictureChannels() > 0
             ? forPictures()
             : Templates.beside(PictureExport.class, "bytes/").with("argument", " ITEM");
-    if (preparation.boxLabel() != null) {
+    if (LabelKind.of(preparation).hasBoxes()) {
       own = Templates.beside(PictureExport.class, "detector/").over(own);
     }
     return own.over(Templates.beside(PictureExport.class))

@@ -12,7 +12,7 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.targets.HeldOutPrediction;
-import io.trainyard.engine.targets.Target;
+import io.trainyard.engine.targets.ItemTarget;
 import io.trainyard.engine.train.TrainingJob;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,7 +46,7 @@ public record Fold(int number, SplitData training, SplitData validation, List<It
   public static List<Fold> allOf(TrainingJob job) {
     PooledItems pool = pool(job);
     int count = job.hyperparameters().folds();
-    Target target = job.layout().target();
+    ItemTarget target = job.layout().itemTarget();
     FoldAssignment assignment =
         FoldAssignment.of(
             target.strata(pool.items(), pool::labelOf),

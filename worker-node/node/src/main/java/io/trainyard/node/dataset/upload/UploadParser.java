@@ -35,8 +35,8 @@ public record UploadParser(FreeDiskCheck disk) {
   public ParsedDataset read(DatasetUpload upload, Path folder) {
     try {
       ParsedDataset dataset = readOrGuess(upload, folder);
-      if (upload.options().predict() == LabelKind.TAGS
-          && LabelKind.of(dataset.preparation()) != LabelKind.TAGS) {
+      LabelKind asked = upload.options().predict();
+      if (asked != null && asked.isList() && LabelKind.of(dataset.preparation()) != asked) {
         dataset.close();
         throw DatasetErrors.invalidOption("predict", ReasonCode.TAGS_NEED_TABLE, upload.name());
       }
@@ -72,7 +72,7 @@ public record UploadParser(FreeDiskCheck disk) {
       throws IOException {
     StagingLimits limits = new StagingLimits(StagingLimits.MAX_FILE_BYTES, disk::check);
     if (content instanceof Content.Idx idx) {
-      if (options.predict() == LabelKind.BOXES) {
+      if (options.predict() != null && options.predict().hasBoxes()) {
         throw BoxRefusal.NONE.of(idx.name());
       }
       IdxDatasetReader.checkOptions(options, "IDX files");

@@ -241,7 +241,7 @@ final class AdditionReader {
       if (one.item() == null
           && (label == null
               || (GapWords.isNoLabel(label, manifest.labels())
-                  && LabelKind.of(preparation) != LabelKind.TAGS))) {
+                  && !LabelKind.of(preparation).isList()))) {
         unlabelled++;
         return;
       }

@@ -3,12 +3,12 @@ package io.trainyard.node.dataset.version;
 import io.trainyard.contract.dataset.AllowedChanges;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
-import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.BoxRefusal;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.split.SplitChoice;
 import io.trainyard.node.dataset.DatasetName;
@@ -19,7 +19,7 @@ public final class ChangeRules {
   private ChangeRules() {}
 
   public static AllowedChanges of(DatasetView dataset, DatasetManifest manifest) {
-    if (BoxLabel.of(manifest.preparation()) != null) {
+    if (!LabelType.of(manifest).hasVersions()) {
       return AllowedChanges.none(BoxRefusal.NO_VERSIONS.reason());
     }
     AllowedChanges otherwise =

@@ -5,8 +5,6 @@ import static io.trainyard.node.dataset.version.VersionErrors.invalid;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneNumber;
-import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.table.cell.WordIndex;
 import java.util.ArrayList;
@@ -38,7 +36,7 @@ final class ClassChanges {
     this.base = base.labels();
     this.between = between;
     this.requested = requested;
-    if (!requested.isEmpty() && LabelType.of(base) instanceof OneNumber) {
+    if (!requested.isEmpty() && !LabelType.of(base).kind().hasClasses()) {
       throw invalid("classes", "The label of this dataset is a number, so it has no classes.");
     }
     requested.forEach((old, name) -> rename(old, name.strip(), parent));
@@ -52,7 +50,7 @@ final class ClassChanges {
           "classes", "There is no class \"%s\"; the classes are %s.", old, String.join(", ", base));
     }
     if (!ClassNumbering.isValidName(name)
-        || (LabelType.of(parent) instanceof TagSet && name.contains(TagLabel.JOINER))) {
+        || (LabelType.of(parent).kind().isList() && name.contains(TagLabel.JOINER))) {
       throw invalid(
           "classes",
           "The new name of \"%s\" must have 1 to 80 printable characters, and a tag no |.",

@@ -7,11 +7,8 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.NumericColumnFormat;
 import io.trainyard.contract.dataset.TagLabel;
-import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.data.DataKinds;
-import io.trainyard.data.item.Chunk;
 import io.trainyard.data.staging.ClassNumbering;
 import io.trainyard.data.table.cell.CellParser;
 import io.trainyard.data.tags.TagCells;
@@ -20,51 +17,35 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Labels as texts that mean the same in each version of a dataset: the name of a class, the sorted
- * names of tags, or a number. Equal labels have equal texts.
+ * Works with the {@link LabelType#exactText} of labels that have versions: the name of a class, the
+ * sorted names of tags, or a number.
  */
-public record LabelTexts(DatasetManifest manifest) {
+record LabelTexts(DatasetManifest manifest) {
   LabelKind kind() {
     return LabelKind.of(manifest.preparation());
   }
 
-  public String of(Chunk chunk, int item) {
-    return switch (kind()) {
-      case CLASSES -> manifest.labels().get(chunk.label(item));
-      case NUMBER -> Double.toString(chunk.labelValue(item, 0));
-      case BOXES -> LabelType.of(manifest).text(chunk.labelOf(item));
-      case TAGS ->
-          joined(
-              IntStream.range(0, manifest.classes())
-                  .filter(tag -> chunk.labelValue(item, tag) > 0)
-                  .mapToObj(manifest.labels()::get));
-    };
-  }
-
   /** Returns the classes that an item with this label counts for. */
-  public List<String> classes(String label) {
-    return switch (kind()) {
-      case CLASSES -> List.of(label);
-      case NUMBER -> manifest.labels();
-      case BOXES -> manifest.labels().stream().filter(name -> BoxSet.counts(label, name)).toList();
-      case TAGS -> TagCells.split(label);
-    };
+  List<String> classes(String label) {
+    if (!kind().hasClasses()) {
+      return manifest.labels();
+    }
+    return kind().isList() ? TagCells.split(label) : List.of(label);
   }
 
   String renamed(String label, UnaryOperator<String> names) {
-    return kind() == LabelKind.NUMBER ? label : joined(classes(label).stream().map(names));
+    return kind().hasClasses() ? joined(classes(label).stream().map(names)) : label;
   }
 
   /** Returns the values of a label, given the index of each class. */
   double[] values(String label, Map<String, Integer> indices) {
-    if (kind() == LabelKind.NUMBER) {
+    if (!kind().hasClasses()) {
       return new double[] {Double.parseDouble(label)};
     }
-    if (kind() == LabelKind.CLASSES) {
+    if (kind().isOneClass()) {
       return new double[] {Objects.requireNonNull(indices.get(label))};
     }
     double[] tags = new double[indices.size()];
@@ -74,12 +55,12 @@ public record LabelTexts(DatasetManifest manifest) {
 
   /** Reads what a person wrote as the label of an item; throws INVALID_REQUEST if it is none. */
   String parse(String written, String item) {
-    if (kind() == LabelKind.NUMBER) {
+    if (!kind().hasClasses()) {
       return Double.toString(number(written, item));
     }
     List<String> names =
-        LabelType.of(manifest) instanceof TagSet tags
-            ? TagCells.parse(written, tags.source().separator())
+        kind().isList()
+            ? TagCells.parse(written, LabelType.of(manifest).separator())
             : List.of(written.strip());
     if (!names.stream().allMatch(ClassNumbering::isValidName)) {
       throw invalid("label", "The label of %s must have 1 to 80 printable characters.", item);

@@ -2,7 +2,6 @@ package io.trainyard.node.dataset.version;
 
 import io.trainyard.contract.dataset.FoldBasis;
 import io.trainyard.contract.dataset.TagLabel;
-import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.assessment.DataChanges;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,15 +91,15 @@ public final class OriginalLabels {
       return Optional.of(UNKNOWN);
     }
     String label = oldest.label(position);
-    Stream<String> kept = texts.classes(label).stream().map(names::get).filter(Objects::nonNull);
-    Optional<String> present =
-        switch (texts.kind()) {
-          case NUMBER -> Optional.of(label);
-          case CLASSES -> kept.findFirst();
-          case BOXES -> throw BoxRefusal.NO_VERSIONS.of();
-          case TAGS -> Optional.of(kept.collect(Collectors.joining(TagLabel.JOINER)));
-        };
-    return present.map(text -> texts.values(text, indices));
+    if (texts.kind().hasClasses()) {
+      List<String> kept =
+          texts.classes(label).stream().map(names::get).filter(Objects::nonNull).toList();
+      if (kept.isEmpty() && texts.kind().isOneClass()) {
+        return Optional.empty();
+      }
+      label = String.join(TagLabel.JOINER, kept);
+    }
+    return Optional.of(texts.values(label, indices));
   }
 
   private static Split splitOf(int id, FoldBasis basis) {

@@ -1,8 +1,6 @@
 package io.trainyard.node.dataset.version;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.data.item.IndexedItems;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.LabelCodec;
@@ -34,6 +32,7 @@ final class VersionLayout implements IndexedItems {
   private final LabelTexts texts;
   private final Map<Split, int[]> splits = new EnumMap<>(Split.class);
   private final int[] sources;
+  private final LabelCodec codec;
   private final Map<String, Long> classItems = new LinkedHashMap<>();
   private final Map<String, Integer> indices = new HashMap<>();
 
@@ -51,10 +50,11 @@ final class VersionLayout implements IndexedItems {
     }
     classItems.values().removeIf(items -> items == 0);
     classItems.keySet().forEach(name -> indices.put(name, indices.size()));
-    if (classes() < (texts.kind() == LabelKind.CLASSES ? 2 : 1)) {
+    if (classes() < (texts.kind().isOneClass() ? 2 : 1)) {
       throw VersionErrors.refused(
           "These changes leave too few classes to learn from. Keep at least two.");
     }
+    this.codec = LabelCodec.of(before).withClasses(classes());
   }
 
   /**
@@ -145,12 +145,7 @@ final class VersionLayout implements IndexedItems {
 
   @Override
   public LabelCodec labelCodec() {
-    return switch (texts.kind()) {
-      case CLASSES -> new LabelCodec.ClassIndex(classes());
-      case BOXES -> throw BoxRefusal.NO_VERSIONS.of();
-      case TAGS -> new LabelCodec.Tags(classes());
-      case NUMBER -> LabelCodec.of(before);
-    };
+    return codec;
   }
 
   @Override

@@ -6,11 +6,11 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.VersionChanges;
 import io.trainyard.contract.dataset.VersionInfo;
 import io.trainyard.contract.dataset.VersionRequest;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.node.dataset.DatasetDetails;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.dataset.NoteCodes;
@@ -158,17 +158,15 @@ public record VersionMaker(
       notes.add(ImportNote.ADDED_CLASSES.sentence(Words.some(fresh, 10)));
     }
     notes.addAll(added.notes());
-    if (LabelType.of(before) instanceof OneNumber number
+    NumberLabel.Targets range =
+        LabelType.of(before).numberScale().map(NumberLabel::targets).orElse(null);
+    if (range != null
         && added.all().stream()
             .mapToDouble(item -> Double.parseDouble(item.label()))
-            .anyMatch(
-                value ->
-                    value < number.scale().targets().lowest()
-                        || value > number.scale().targets().highest())) {
+            .anyMatch(value -> value < range.lowest() || value > range.highest())) {
       notes.add(
           ImportNote.ADDED_BEYOND_RANGE.sentence(
-              Words.amount(number.scale().targets().lowest()),
-              Words.amount(number.scale().targets().highest())));
+              Words.amount(range.lowest()), Words.amount(range.highest())));
     }
     return notes;
   }

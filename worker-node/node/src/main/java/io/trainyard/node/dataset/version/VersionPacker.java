@@ -3,15 +3,12 @@ package io.trainyard.node.dataset.version;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.FoldBasis;
-import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.dataset.NumberLabel;
 import io.trainyard.contract.dataset.StoredGroups;
 import io.trainyard.contract.dataset.StoredOrigins;
 import io.trainyard.contract.dataset.StoredVersion;
 import io.trainyard.contract.dataset.VersionInfo;
-import io.trainyard.contract.internal.label.BoxRefusal;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneNumber;
+import io.trainyard.contract.score.Sums;
 import io.trainyard.data.DataKinds;
 import io.trainyard.data.item.ChunkCodec;
 import io.trainyard.data.item.ItemGroups;
@@ -19,10 +16,8 @@ import io.trainyard.data.item.Split;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.data.origin.ItemOrigin;
 import io.trainyard.data.origin.OriginFile;
-import io.trainyard.engine.tags.MultiLabelTarget;
-import io.trainyard.engine.targets.ClassificationTarget;
-import io.trainyard.engine.targets.RegressionTarget;
-import io.trainyard.engine.targets.Target;
+import io.trainyard.engine.model.ModelLabels;
+import io.trainyard.engine.targets.ItemTarget;
 import io.trainyard.node.dataset.DatasetPacker.PackedDataset;
 import io.trainyard.node.dataset.DatasetPublisher;
 import io.trainyard.node.dataset.ItemMetadata;
@@ -97,7 +92,7 @@ record VersionPacker(
   /** Numbers the groups of the added items label by label, so that each fold gets its share. */
   private int[] turns() {
     Comparator<Added> byLabel =
-        LabelType.of(plan.parent().manifest()).kind() != LabelKind.NUMBER
+        LabelType.of(plan.parent().manifest()).kind().hasClasses()
             ? Comparator.comparing(Added::label)
             : Comparator.comparingDouble(item -> Double.parseDouble(item.label()));
     Map<String, Integer> turns = new HashMap<>();
@@ -173,9 +168,7 @@ record VersionPacker(
     List<String> cells = new ArrayList<>(origin.cells());
     cells.set(
         column,
-        type instanceof OneNumber number
-            ? number.scale().textOf(Double.parseDouble(label))
-            : label);
+        type.numberScale().map(scale -> scale.textOf(Double.parseDouble(label))).orElse(label));
     return new ItemOrigin(origin.file(), origin.line(), cells);
   }
 
@@ -200,16 +193,12 @@ record VersionPacker(
     Map<String, Integer> indices = new HashMap<>();
     first.labels().forEach(name -> indices.put(name, indices.size()));
     IntFunction<double[]> labels = at -> texts.values(plan.parent().label(at), indices);
-    Target target =
-        switch (texts.kind()) {
-          case CLASSES -> new ClassificationTarget(first.classes(), 0);
-          case BOXES -> throw BoxRefusal.NO_VERSIONS.of();
-          case TAGS -> new MultiLabelTarget(first.classes());
-          case NUMBER ->
-              new RegressionTarget(Objects.requireNonNull(NumberLabel.of(first.preparation())));
-        };
+    ItemTarget target =
+        ModelLabels.target(LabelType.of(first), layout.itemShape(), 0, Sums.TYPICAL)
+            .perItem()
+            .orElseThrow();
     int[] strata = target.strata(plan.parent().count(), labels);
-    if (texts.kind() == LabelKind.TAGS
+    if (texts.kind().isList()
         && DatasetPublisher.foldsLearnAll(
                 first.preparation(), first.testDrawn() != null, first.items(), first.classes())
             == null) {

@@ -3,7 +3,6 @@ package io.trainyard.node.helper.adaptive;
 import io.trainyard.data.item.parts.ItemParts;
 import io.trainyard.engine.archive.FloatArray;
 import io.trainyard.engine.assessment.Assessor;
-import io.trainyard.engine.detection.DetectionTarget;
 import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.train.TrainingJob;
 import io.trainyard.node.helper.ExchangeArray;
@@ -78,8 +77,7 @@ public final class HelperPredictions implements KnownPredictions, AutoCloseable 
      * take longer to send than to compute.
      */
     public static Wanted of(TrainingJob job) throws IOException {
-      boolean none =
-          job.hyperparameters().trees() || job.layout().target() instanceof DetectionTarget;
+      boolean none = job.hyperparameters().trees() || job.layout().target().perItem().isEmpty();
       return new Wanted(
           epochs -> none ? 0 : Assessor.trainingSampleSize(job, epochs),
           none ? 0 : job.test().items(),

@@ -8,6 +8,7 @@ import io.trainyard.contract.dataset.StoreAnswer;
 import io.trainyard.contract.dataset.WarmAnswer;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.data.item.Split;
 import io.trainyard.node.http.RequestExecutors;
@@ -73,7 +74,8 @@ public record DatasetRoutes(Datasets datasets) {
     }
     // Small objects show only at the size of the item, but many such pictures would fill the heap.
     boolean boxes =
-        items.size() <= MAX_FULL_SIZE_ITEMS && datasets.find(ref(request)).boxLabel() != null;
+        items.size() <= MAX_FULL_SIZE_ITEMS
+            && LabelType.of(datasets.find(ref(request))).kind().hasBoxes();
     return datasets.items(
         ref(request),
         split.orElse(Split.TRAINING),

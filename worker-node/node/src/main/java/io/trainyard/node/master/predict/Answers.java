@@ -1,11 +1,9 @@
 package io.trainyard.node.master.predict;
 
-import io.trainyard.contract.internal.label.BoxSet;
-import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneClass;
-import io.trainyard.contract.internal.label.OneNumber;
-import io.trainyard.contract.internal.label.TagSet;
+import io.trainyard.contract.detection.PredictedObjects;
+import io.trainyard.contract.model.ClassProbability;
 import io.trainyard.contract.model.ItemPrediction;
+import io.trainyard.contract.model.PredictedNumber;
 import io.trainyard.contract.model.PredictedTags;
 import io.trainyard.data.kind.PreparedItem;
 import io.trainyard.engine.model.ModelProvenance;
@@ -15,7 +13,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns what a network answers into predictions. */
+/** Turns outputs into predictions. This is the node's list of the kinds of label. */
 final class Answers {
   private Answers() {}
 
@@ -38,29 +36,50 @@ final class Answers {
       return new ItemPrediction(
           name, List.of(), item.picture(), "Its numbers are too large for the model.");
     }
-    LabelType label = model.label();
-    PredictedTags tags =
-        label instanceof TagSet
-            ? MultiLabelTarget.prediction(answer, model.labels(), model.calibration())
-            : null;
+    Parts parts =
+        switch (model.label().kind()) {
+          case CLASSES ->
+              new Parts(
+                  ClassRanking.best(answer, model.labels(), top, open.threshold()),
+                  null,
+                  null,
+                  null);
+          case NUMBER ->
+              new Parts(
+                  List.of(),
+                  model.regressionTarget().prediction(answer[0], model.rangeMargin()),
+                  null,
+                  null);
+          case TAGS -> ofTags(model, answer);
+          case BOXES ->
+              new Parts(
+                  List.of(),
+                  null,
+                  null,
+                  DetectedObjects.of(model, answer, item.picture(), boxThreshold));
+        };
     return new ItemPrediction(
         name,
-        tags != null
-            ? ClassRanking.ofTags(answer, model.labels(), tags)
-            : label instanceof OneClass
-                ? ClassRanking.best(answer, model.labels(), top, open.threshold())
-                : List.of(),
+        parts.classes(),
         item.picture(),
         null,
-        label instanceof OneNumber
-            ? model.regressionTarget().prediction(answer[0], model.rangeMargin())
-            : null,
+        parts.number(),
         judgement == null ? null : judgement.unfamiliar(),
         judgement == null ? null : judgement.cells(),
         item.notes(judgement != null && judgement.unfamiliar()),
-        tags,
-        label instanceof BoxSet
-            ? DetectedObjects.of(model, answer, item.picture(), boxThreshold)
-            : null);
+        parts.tags(),
+        parts.objects());
   }
+
+  private static Parts ofTags(ModelProvenance model, float[] answer) {
+    PredictedTags tags = MultiLabelTarget.prediction(answer, model.labels(), model.calibration());
+    return new Parts(ClassRanking.ofTags(answer, model.labels(), tags), null, tags, null);
+  }
+
+  /** The fields of a prediction that depend on the kind of label. */
+  private record Parts(
+      List<ClassProbability> classes,
+      @Nullable PredictedNumber number,
+      @Nullable PredictedTags tags,
+      @Nullable PredictedObjects objects) {}
 }

@@ -7,7 +7,6 @@ import io.trainyard.contract.detection.DetectorRefusal;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.label.OneNumber;
 import io.trainyard.contract.model.Explanation;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.data.DataKinds;
@@ -65,7 +64,7 @@ final class Explainer {
       @Nullable String label,
       int wantedStep)
       throws IOException {
-    if (model.detectsObjects()) {
+    if (!model.provenance().label().canBeExplained()) {
       throw DetectorRefusal.DETECTOR_WITHOUT_HEAT_MAP.exception();
     }
     double gigaflops = gigaflops(model, item.content());
@@ -89,9 +88,9 @@ final class Explainer {
             .max(Comparator.comparingDouble(part -> Math.abs(effects[part])))
             .orElse(-1);
     return new Explanation(
-        model.provenance().label() instanceof OneNumber
-            ? null
-            : model.provenance().labels().get(evidence.output()),
+        model.provenance().label().kind().hasClasses()
+            ? model.provenance().labels().get(evidence.output())
+            : null,
         evidence.value(whole),
         evidence.value(outputs.get(1 + strongest)),
         Evidence.isFlat(effects),

@@ -1,6 +1,5 @@
 package io.trainyard.node.master.predict;
 
-import io.trainyard.contract.internal.label.BoxSet;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.Prediction;
 import io.trainyard.contract.model.PredictionList;
@@ -38,7 +37,7 @@ record OpenModel(
   }
 
   boolean detectsObjects() {
-    return provenance.label() instanceof BoxSet;
+    return provenance.label().kind().hasBoxes();
   }
 
   /** Returns null if the more probable class wins. */

@@ -5,7 +5,6 @@ import io.trainyard.contract.dataset.ImportNote;
 import io.trainyard.contract.error.ErrorType;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.kind.ItemSink;
@@ -70,8 +69,8 @@ final class PredictionBatch implements ItemSink {
     LabelType label = model.provenance().label();
     if (column != null && !model.detectsObjects()) {
       agreement =
-          label instanceof TagSet tags
-              ? new TagAgreement(tags.names(), tags.source().separator(), column)
+          label.kind().isList()
+              ? new TagAgreement(label.names(), label.separator(), column)
               : new ClassAgreement(model.provenance().labels(), column);
     }
     receiver.begin(columns, label);

@@ -1,15 +1,12 @@
 package io.trainyard.node.master.predict;
 
 import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.SampleList;
 import io.trainyard.contract.detection.DetectorRefusal;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
-import io.trainyard.contract.internal.label.BoxSet;
-import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.label.OneClass;
-import io.trainyard.contract.internal.label.TagSet;
 import io.trainyard.contract.model.Explanation;
 import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemPrediction;
@@ -189,12 +186,12 @@ public final class PredictionService implements Predictor {
     if (open.detectsObjects()) {
       throw DetectorRefusal.DETECTOR_WITHOUT_CONFUSION.exception();
     }
-    LabelType label = open.provenance().label();
-    if (!(label instanceof OneClass)) {
+    LabelKind label = open.provenance().label().kind();
+    if (!label.isOneClass()) {
       throw new TrainyardException(
           ErrorCode.INVALID_REQUEST,
           "The model predicts %s, so it has no classes."
-              .formatted(label instanceof TagSet ? "tags" : "a number"));
+              .formatted(label.hasClasses() ? label.word() : "a number"));
     }
     DatasetManifest manifest = manifests.apply(open.provenance().datasetId());
     return new TestItemFinder(networks, open, manifest, testData).find(actual, predicted);
@@ -250,7 +247,7 @@ public final class PredictionService implements Predictor {
 
   private ItemPreparer preparerOf(ModelProvenance model) {
     ItemShape shape = new ItemShape(model.itemShape());
-    if (shape.size() > MAX_ITEM_SIZE && !(model.label() instanceof BoxSet)) {
+    if (shape.size() > MAX_ITEM_SIZE && !model.label().kind().hasBoxes()) {
       throw new TrainyardException(
           ErrorCode.MODEL_TOO_LARGE,
           "The master accepts items of up to " + MAX_ITEM_SIZE + " numbers, not " + shape + ".");

@@ -1,7 +1,7 @@
 package io.trainyard.node.worker.training;
 
 import io.trainyard.contract.dataset.DatasetManifest;
-import io.trainyard.contract.dataset.NumberLabel;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunProgress;
@@ -217,7 +217,7 @@ final class EngineTrainingSession implements TrainingSession, Runnable {
   }
 
   private DatasetLabels labels(Prepared prepared, TrainingJob baseJob) {
-    boolean isRegression = NumberLabel.of(prepared.manifest().preparation()) != null;
+    boolean isRegression = !LabelType.of(prepared.manifest()).kind().hasClasses();
     return new DatasetLabels(
         baseJob,
         isRegression
