@@ -8,6 +8,7 @@ import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.Rights;
 import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.text.RunTexts;
 import java.time.Instant;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param searches all searches without their trials, newest first
  * @param datasets the names of the datasets
  * @param at time of the last answer
- * @param me whose token the window has
+ * @param rights whose token the window has, and what the master allows them
  */
 public record ClusterSnapshot(
     @Nullable ClusterView cluster,
@@ -33,8 +34,9 @@ public record ClusterSnapshot(
     List<SearchView> searches,
     DatasetNames datasets,
     Instant at,
-    Person me) {
-  public static final Person HOST = new Person(Person.HOST, Role.ADMIN, null, null, List.of());
+    Rights rights) {
+  public static final Rights HOST =
+      Rights.unlimited(new Person(Person.HOST, Role.ADMIN, null, null, List.of()));
 
   public static final ClusterSnapshot EMPTY =
       new ClusterSnapshot(null, null, List.of(), List.of(), DatasetNames.NONE, Instant.EPOCH, HOST);
@@ -44,19 +46,23 @@ public record ClusterSnapshot(
     searches = List.copyOf(searches);
   }
 
+  public Person me() {
+    return rights.person();
+  }
+
   /** Whether owners are worth showing: the user is not the host, or others have runs. */
   public boolean hasPeople() {
-    return me.submitter() != null || runs.stream().anyMatch(run -> run.submittedBy() != null);
+    return me().submitter() != null || runs.stream().anyMatch(run -> run.submittedBy() != null);
   }
 
   public List<RunView> ownRuns() {
-    return runs.stream().filter(run -> me.owns(run.submittedBy())).toList();
+    return runs.stream().filter(run -> me().owns(run.submittedBy())).toList();
   }
 
   /** Whether the master would take this name of a dataset for one of the user's own. */
   public boolean isShadowed(String dataset) {
-    return me.submitter() != null
-        && datasets.all().contains(me.name() + Person.SEPARATOR + dataset);
+    return me().submitter() != null
+        && datasets.all().contains(me().name() + Person.SEPARATOR + dataset);
   }
 
   public Optional<RunView> run(String runId) {

@@ -10,6 +10,8 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.Rights;
 import io.trainyard.desktop.live.LogBuffer;
 import io.trainyard.desktop.preferences.DesktopSettings;
 import io.trainyard.localcluster.process.DaemonThreads;
@@ -138,7 +140,7 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
                   last.searches(),
                   last.datasets(),
                   last.at(),
-                  last.me()));
+                  last.rights()));
         });
   }
 
@@ -246,7 +248,7 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
               searches,
               datasetNames.names(),
               clock.instant(),
-              at.isPersonal() ? now.people().me() : ClusterSnapshot.HOST);
+              at.isPersonal() ? rights(now) : ClusterSnapshot.HOST);
       ConnectionState up =
           lastState instanceof ConnectionState.Connected
               ? lastState
@@ -256,6 +258,15 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
     } catch (TrainyardException e) {
       handleFailure(at, e);
     }
+  }
+
+  /** The rights are long, so they are fetched only for another role, or after an interruption. */
+  private Rights rights(TrainyardClient now) {
+    Rights known = lastSnapshot.rights();
+    Person me = now.people().me();
+    return lastState instanceof ConnectionState.Connected && me.role() == known.person().role()
+        ? new Rights(me, known.denied(), known.ownOnly())
+        : now.people().rights();
   }
 
   private ClusterView viewOf(ClusterAddress at) {

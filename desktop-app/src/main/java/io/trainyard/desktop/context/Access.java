@@ -1,16 +1,11 @@
 package io.trainyard.desktop.context;
 
 import io.trainyard.contract.api.Route;
-import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.team.Denial;
 import io.trainyard.contract.team.Person;
-import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
-import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
@@ -19,27 +14,16 @@ import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the user's role allows, and whose things are whose. The master decides; this keeps the
- * window from offering what it would refuse. Use it on the JavaFX thread.
+ * Shows what the master allows the user, and whose things are whose. Use it on the JavaFX thread.
  */
 public record Access(PageContext context) {
-  /** Returns why the user may not call a route on a thing with this name and submitter. */
-  public Optional<CodedReason> denial(Route route, String thing, @Nullable String submittedBy) {
-    Person me = context.snapshot().me();
-    Role least = route.caller().leastRole();
-    if (!me.role().includes(least)) {
-      Denial why = least == Role.ADMIN ? Denial.NEEDS_ADMIN : Denial.NEEDS_MEMBER;
-      return Optional.of(new CodedReason(why.name(), List.of(me.name())));
-    }
-    return route.caller() == Route.Caller.OWNER && !me.mayChange(submittedBy)
-        ? Optional.of(
-            new CodedReason(Denial.NOT_OWNER.name(), List.of(thing, Person.nameOf(submittedBy))))
-        : Optional.empty();
-  }
 
-  /** Words the {@link #denial}; empty if the call is allowed. */
+  /** Words why the user may not call a route on a thing; empty if the call is allowed. */
   public String refusal(Route route, String thing, @Nullable String submittedBy) {
-    return denial(route, thing, submittedBy)
+    return context
+        .snapshot()
+        .rights()
+        .denial(route, thing, submittedBy)
         .flatMap(reason -> ReasonTexts.text(context.texts(), reason))
         .orElse("");
   }

@@ -8,13 +8,16 @@ import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.team.Denial;
 import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.Rights;
 import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.cluster.ConnectionState.Connected;
 import io.trainyard.desktop.cluster.ConnectionState.Lost;
 import io.trainyard.desktop.cluster.ConnectionState.NoCluster;
 import io.trainyard.desktop.cluster.ConnectionState.Stopping;
+import io.trainyard.desktop.page.run.SampleRights;
 import io.trainyard.desktop.page.run.TestMaster;
 import io.trainyard.desktop.preferences.DesktopSettings;
 import io.trainyard.localcluster.Topology;
@@ -118,7 +121,7 @@ class PollingClusterConnectionTest {
   void aRemovedPersonSeesNoOldData() throws Exception {
     Person alice = new Person("alice", Role.VIEWER, null, null, List.of());
     AtomicReference<Object> me = new AtomicReference<>(alice);
-    master.onEach(Route.ME.path(), me::get);
+    master.onEach(Route.ME.path(), me::get).on(Route.MY_RIGHTS.path(), Rights.unlimited(alice));
     cluster.token = Person.TOKEN_PREFIX + "secret";
     serve("UP");
     assertThat(stateAfterPoll()).isInstanceOf(Connected.class);
@@ -128,6 +131,47 @@ class PollingClusterConnectionTest {
 
     assertThat(stateAfterPoll()).isInstanceOf(ConnectionState.Refused.class);
     assertThat(connection.snapshot().get()).isEqualTo(ClusterSnapshot.EMPTY);
+  }
+
+  @Test
+  void asksForTheRightsAgainOnlyWhenTheRoleChanges() throws Exception {
+    AtomicReference<Rights> rights = new AtomicReference<>(SampleRights.of(Role.MEMBER));
+    master
+        .onEach(Route.ME.path(), () -> rights.get().person())
+        .onEach(Route.MY_RIGHTS.path(), rights::get);
+    cluster.token = Person.TOKEN_PREFIX + "secret";
+    serve("UP");
+    assertThat(stateAfterPoll()).isInstanceOf(Connected.class);
+    BlockingQueue<ClusterSnapshot> polled = new LinkedBlockingQueue<>();
+    connection.snapshot().addListener((property, before, now) -> polled.add(now));
+    assertThat(connection.snapshot().get().rights()).isEqualTo(rights.get());
+
+    connection.refresh();
+    assertThat(polled.poll(30, TimeUnit.SECONDS))
+        .extracting(ClusterSnapshot::rights)
+        .isEqualTo(rights.get());
+    assertThat(master.requests()).filteredOn(request -> request.contains("/rights")).hasSize(1);
+
+    rights.set(SampleRights.of(Role.VIEWER));
+    connection.refresh();
+    ClusterSnapshot next = polled.poll(30, TimeUnit.SECONDS);
+    while (next != null && next.me().role() == Role.MEMBER) {
+      next = polled.poll(30, TimeUnit.SECONDS);
+    }
+    assertThat(next).extracting(ClusterSnapshot::rights).isEqualTo(rights.get());
+  }
+
+  @Test
+  void leavesRefusalsToAnOlderMaster() throws Exception {
+    Person alice = SampleRights.of(Role.VIEWER).person();
+    master
+        .on(Route.ME.path(), alice)
+        .on(Route.MY_RIGHTS.path(), Problem.of(ErrorCode.NOT_FOUND, "No such route."));
+    cluster.token = Person.TOKEN_PREFIX + "secret";
+    serve("UP");
+
+    assertThat(stateAfterPoll()).isInstanceOf(Connected.class);
+    assertThat(connection.snapshot().get().rights()).isEqualTo(Rights.unlimited(alice));
   }
 
   private void serve(String health) throws IOException {

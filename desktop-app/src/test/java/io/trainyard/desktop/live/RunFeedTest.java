@@ -63,7 +63,7 @@ class RunFeedTest {
   private final List<FeedStatus> statuses = new CopyOnWriteArrayList<>();
   private volatile TrainyardClient client = master.client();
   private volatile Object view = "";
-  private volatile Person me = ClusterSnapshot.HOST;
+  private volatile Person me = ClusterSnapshot.HOST.person();
   private final RunFeed feed =
       new RunFeed(
           () -> this.client,

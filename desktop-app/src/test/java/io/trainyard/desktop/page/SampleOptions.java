@@ -33,7 +33,14 @@ public final class SampleOptions {
               CodedReason.of(ReasonCode.CHOSE_PHOTO_ENCODER, "dinov2-small"),
               CodedReason.of(ReasonCode.ENCODING_SECONDS, 150, 20)));
 
+  private static final List<String> DEPENDENT = List.of("weightDecay", "warmupEpochs", "mirror");
+
   private SampleOptions() {}
+
+  /** A dataset that is not stored yet. */
+  public static ModelOptions planned() {
+    return new ModelOptions(null, List.of(), null, null, List.of(), DEPENDENT);
+  }
 
   /** Large photos, for which the CNN has more convolutions than usual. */
   public static ModelOptions photos() {
@@ -59,7 +66,8 @@ public final class SampleOptions {
         List.of(),
         new Recommendation(ModelType.MLP, TabularRecipe.defaultsFor(table), CHOICE),
         null,
-        List.of(applicable(ModelType.MLP, Encoder.NONE, false, "recipe trees patience folds")));
+        List.of(applicable(ModelType.MLP, Encoder.NONE, false, "recipe trees patience folds")),
+        DEPENDENT);
   }
 
   /** A CNN that takes minutes and mirrors, and its quick run, which does not mirror. */
@@ -80,7 +88,8 @@ public final class SampleOptions {
         List.of(cnn),
         new Recommendation(ModelType.MLP, Hyperparameters.defaultsOf(best, dataset), CHOICE),
         null,
-        withEncoders(best.input()));
+        withEncoders(best.input()),
+        DEPENDENT);
   }
 
   private static List<ApplicableSettings> withEncoders(Encoder.Input input) {

@@ -9,6 +9,7 @@ import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.PersonList;
 import io.trainyard.contract.team.PersonRequest;
 import io.trainyard.contract.team.PersonToken;
+import io.trainyard.contract.team.Rights;
 import io.trainyard.contract.team.Role;
 import java.util.List;
 import java.util.Objects;
@@ -32,6 +33,21 @@ public final class PeopleClient {
         throw e;
       }
       return new Person(Person.HOST, Role.ADMIN, null, null, List.of());
+    }
+  }
+
+  /**
+   * Returns what the caller may do. A master up to 0.6.0 does not say, so nothing is denied until
+   * it refuses a request.
+   */
+  public Rights rights() {
+    try {
+      return calls.json(Call.of(Route.MY_RIGHTS), Rights.class);
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.NOT_FOUND) {
+        throw e;
+      }
+      return Rights.unlimited(me());
     }
   }
 

@@ -59,7 +59,7 @@ public final class DatasetsViewModel implements UploadPreviewViewModel.UploadLis
   private UploadList stagedUploads = new UploadList(List.of());
   private final Selection selection = new Selection();
   private @Nullable String savedId;
-  private Person me = ClusterSnapshot.HOST;
+  private Person me = ClusterSnapshot.HOST.person();
   private boolean onlyMine;
 
   /** {@code failureListener} receives the title and the cause of each failed action. */

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.search;
 
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.search.SearchState;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -129,7 +130,7 @@ public final class SearchPage extends Page {
     submittedBy = now.submittedBy();
     owner.setText(context.access().byline(submittedBy));
     state.setVisible(true);
-    boolean mayChange = context.snapshot().me().mayChange(submittedBy);
+    boolean mayChange = context.access().refusal(Route.SEARCH_CANCEL, "", submittedBy).isEmpty();
     ButtonPlace.offer(
         actions(), mayChange ? commandsFor(now.state()) : List.of(), /* keep= */ mayChange);
     details.show(now);

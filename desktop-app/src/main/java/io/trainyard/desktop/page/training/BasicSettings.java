@@ -2,6 +2,10 @@ package io.trainyard.desktop.page.training;
 
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.desktop.text.LocalFormats;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import org.jspecify.annotations.Nullable;
@@ -18,55 +22,59 @@ final class BasicSettings {
 
   private final LocalFormats formats;
 
-  /** Null while the fields have the settings of a run to clone. */
-  private @Nullable Hyperparameters defaults;
+  /** The text that each following field would have without the user. */
+  private final Map<StringProperty, String> usual = new HashMap<>();
 
   BasicSettings(LocalFormats formats) {
     this.formats = formats;
   }
 
   /** Replaces all input by these defaults. */
-  void reset(Hyperparameters usual) {
-    fix(usual);
-    defaults = usual;
-  }
-
-  /** Replaces all input by values that other defaults do not change. */
-  void fix(Hyperparameters settings) {
-    defaults = null;
-    epochs.set(Integer.toString(settings.epochs()));
-    batchSize.set(Integer.toString(settings.batchSize()));
-    learningRate.set(formats.shortest(settings.learningRate()));
-    seed.set(Long.toString(settings.seed()));
+  void reset(Hyperparameters defaults) {
+    Stream.of(epochs, batchSize, learningRate).forEach(field -> usual.put(field, field.get()));
+    follow(defaults);
+    seed.set(Long.toString(defaults.seed()));
   }
 
   /** Gives the fields that the user has not edited other defaults. */
-  void follow(Hyperparameters fresh) {
-    Hyperparameters old = defaults;
-    if (old != null) {
-      update(epochs, Integer.toString(old.epochs()), Integer.toString(fresh.epochs()));
-      update(batchSize, Integer.toString(old.batchSize()), Integer.toString(fresh.batchSize()));
-      update(
-          learningRate,
-          formats.shortest(old.learningRate()),
-          formats.shortest(fresh.learningRate()));
-      defaults = fresh;
+  void follow(Hyperparameters defaults) {
+    follow(epochs, Integer.toString(defaults.epochs()));
+    follow(batchSize, Integer.toString(defaults.batchSize()));
+    follow(learningRate, formats.shortest(defaults.learningRate()));
+  }
+
+  private void follow(StringProperty field, String text) {
+    if (field.get().equals(usual.put(field, text))) {
+      field.set(text);
     }
   }
 
   /** Whether epochs, batch size and learning rate are unedited. */
   boolean hasDefaults() {
-    Hyperparameters usual = defaults;
-    return usual != null
-        && epochs.get().equals(Integer.toString(usual.epochs()))
-        && batchSize.get().equals(Integer.toString(usual.batchSize()))
-        && learningRate.get().equals(formats.shortest(usual.learningRate()));
+    return usual.keySet().stream().noneMatch(this::isEdited);
   }
 
-  private static void update(StringProperty field, String old, String fresh) {
-    if (field.get().equals(old)) {
-      field.set(fresh);
-    }
+  boolean isEdited(StringProperty field) {
+    return !field.get().equals(usual.get(field));
+  }
+
+  /** The number in a valid field; null unless the user has edited it. */
+  @Nullable Integer edited(StringProperty field) {
+    return isEdited(field) ? Integer.valueOf((int) whole(field)) : null;
+  }
+
+  /** A preview repeats the edited epochs and batch size, so their defaults stay as they are. */
+  Hyperparameters defaultsIn(Hyperparameters preview) {
+    return new Hyperparameters(
+        isEdited(epochs)
+            ? Integer.parseInt(Objects.requireNonNull(usual.get(epochs)))
+            : preview.epochs(),
+        isEdited(batchSize)
+            ? Integer.parseInt(Objects.requireNonNull(usual.get(batchSize)))
+            : preview.batchSize(),
+        preview.learningRate(),
+        preview.seed(),
+        preview.additional());
   }
 
   static long whole(StringProperty field) {

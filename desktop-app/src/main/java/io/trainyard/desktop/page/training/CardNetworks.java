@@ -1,10 +1,11 @@
 package io.trainyard.desktop.page.training;
 
+import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.NetworkPreview;
+import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.page.training.layers.LayerEditorDialog;
@@ -16,7 +17,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
+import org.jspecify.annotations.Nullable;
 
 /** The networks of the form's models, as the master describes them, and their editors. */
 final class CardNetworks {
@@ -24,16 +27,21 @@ final class CardNetworks {
   private final NewTrainingViewModel form;
   private final Runnable onAnswer;
   private final Map<ModelOption, NetworkPreviews> previews = new HashMap<>();
+  private final NetworkPreviews ofClone;
+  private long freeWorkers;
 
   CardNetworks(PageContext context, NewTrainingViewModel form, Runnable onAnswer) {
     this.context = context;
     this.form = form;
     this.onAnswer = onAnswer;
+    this.ofClone = new NetworkPreviews(context, onAnswer);
     form.dataset().addListener((o, before, now) -> previews.clear());
   }
 
   /** Asks about each model whose settings have changed, once the form has its defaults. */
   void update(boolean ready) {
+    forgetIfWorkersChanged();
+    updateClone(ready && context.isConnected() && form.firstError().isEmpty());
     for (ModelOption model : ModelOption.all()) {
       NetworkPreviews preview =
           previews.computeIfAbsent(model, any -> new NetworkPreviews(context, onAnswer));
@@ -47,6 +55,34 @@ final class CardNetworks {
         preview.pause();
       }
     }
+  }
+
+  /** The time and the default epochs depend on the computers that can help. */
+  private void forgetIfWorkersChanged() {
+    ClusterView cluster = context.snapshot().cluster();
+    long free =
+        cluster == null
+            ? 0
+            : cluster.workers().stream()
+                .filter(one -> one.isUp() && one.freeSlots() > 0 && one.helpedRunId() == null)
+                .count();
+    if (free != freeWorkers) {
+      freeWorkers = free;
+      previews.values().forEach(NetworkPreviews::pause);
+      ofClone.pause();
+    }
+  }
+
+  private void updateClone(boolean ready) {
+    CloneEdits clone = form.cloneEdits().filter(any -> ready).orElse(null);
+    if (clone == null) {
+      ofClone.pause();
+      return;
+    }
+    RunView parent = clone.parent();
+    ofClone.askAboutClone(
+        parent.runId(), clone.request(context.snapshot().datasets().of(parent), null));
+    ofClone.current().map(NetworkPreview::hyperparameters).ifPresent(clone::follow);
   }
 
   private boolean canTrain(ModelOption model) {
@@ -113,15 +149,14 @@ final class CardNetworks {
   private TaskRequest request(ModelOption model, Map<String, Object> settings) {
     Map<String, Object> additional = new HashMap<>(settings);
     // The answer then has the defaults that suit the other settings.
-    DependentDefaults.NUMBERS.forEach(setting -> additional.remove(setting.key()));
+    form.options().dependent().forEach(additional::remove);
     boolean typed =
         model.equals(form.model().get()) && form.epochsError().or(form::batchError).isEmpty();
-    Hyperparameters usual = form.options().defaultsOf(model);
     DatasetView stored = form.options().dataset();
     return new TaskRequest(
         stored == null ? form.dataset().get() : stored.id(),
-        typed ? (int) BasicSettings.whole(form.epochs()) : usual.epochs(),
-        typed ? (int) BasicSettings.whole(form.batchSize()) : usual.batchSize(),
+        typed ? stated(form.epochs()) : null,
+        typed ? stated(form.batchSize()) : null,
         null,
         null,
         null,
@@ -129,5 +164,12 @@ final class CardNetworks {
         null,
         null,
         additional);
+  }
+
+  /** The master fills in the unedited fields of a new run, but a clone has them from its parent. */
+  private @Nullable Integer stated(StringProperty field) {
+    return form.parent().isEmpty()
+        ? form.basic().edited(field)
+        : Integer.valueOf((int) BasicSettings.whole(field));
   }
 }

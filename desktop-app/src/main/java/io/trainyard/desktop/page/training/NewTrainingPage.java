@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.training;
 
+import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
@@ -200,13 +201,16 @@ public final class NewTrainingPage extends Page {
     String suggested = suggestedName(model, List.of());
     TaskRequest request =
         open ? form.requests().openRequest(suggested) : form.requests().request(suggested);
-    RunView parent = form.parent().orElse(null);
-    Optional<QuickTraining> quick = form.quick();
-    startRun(
-        progress ->
-            parent == null
-                ? new RunStarter(context).submit(open ? null : model.type(), request, quick)
-                : starter.submitClone(model.type(), request, parent));
+    CloneEdits clone = form.cloneEdits().orElse(null);
+    if (clone == null) {
+      Optional<QuickTraining> quick = form.quick();
+      startRun(
+          progress -> new RunStarter(context).submit(open ? null : model.type(), request, quick));
+    } else {
+      CloneRequest edits =
+          clone.request(context.snapshot().datasets().of(clone.parent()), request.name());
+      startRun(progress -> starter.submitClone(model.type(), request, clone.parent(), edits));
+    }
   }
 
   private void startQuick(QuickTraining quick) {

@@ -1,8 +1,6 @@
 package io.trainyard.desktop.page.training;
 
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.error.CodedReason;
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.run.FineTuningRecipe;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -19,11 +17,10 @@ import io.trainyard.desktop.shared.choice.QuickTraining;
 import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.Translations;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -44,13 +41,16 @@ final class NewTrainingViewModel {
   private final StringProperty dataset = new SimpleStringProperty(TaskRequest.DEFAULT_DATASET);
   private final StringProperty name = new SimpleStringProperty("");
   private final StringProperty tags = new SimpleStringProperty("");
-  private final DependentDefaults dependent = new DependentDefaults();
+
+  /** The master's last completion of the settings of each model. */
+  private final Map<ModelOption, Hyperparameters> previews = new HashMap<>();
+
   private ModelOptions options = ModelOptions.UNKNOWN;
 
   private boolean modelChosen;
 
   private long items;
-  private @Nullable RunView parent;
+  private @Nullable CloneEdits clone;
 
   NewTrainingViewModel(Translations texts) {
     this.texts = texts;
@@ -67,8 +67,8 @@ final class NewTrainingViewModel {
 
   /** What suits one dataset rarely suits another. Only a clone takes its settings along. */
   private void datasetChanged() {
-    dependent.clear();
-    if (parent == null) {
+    previews.clear();
+    if (clone == null) {
       modelChosen = false;
       resetSettings();
     }
@@ -88,7 +88,7 @@ final class NewTrainingViewModel {
   void useDefaults(ModelOptions fitting, long trainingItems) {
     items = trainingItems;
     options = fitting;
-    additional.use(options, encoders(), parent);
+    additional.use(options, encoders(), parent().orElse(null));
     if (!suitsDataset(model.get()) || (!modelChosen && !fitting.models().isEmpty())) {
       modelChosen = false;
       model.set(fitting.best());
@@ -143,28 +143,12 @@ final class NewTrainingViewModel {
   /** Why the master recommends the selected model and encoder; empty if it recommends others. */
   Optional<ModelChoice> choice() {
     return Optional.ofNullable(options.recommendation())
-        .filter(best -> parent == null && isRecommended(model.get()))
+        .filter(best -> clone == null && isRecommended(model.get()))
         .filter(best -> Encoder.of(best.hyperparameters()).equals(additional.encoder(model.get())))
-        .filter(best -> !changesTheMethod())
-        .map(best -> withoutOutdated(best.choice()));
-  }
-
-  /** Leaves out the sentences on the time and on mirroring once the user has changed these. */
-  private ModelChoice withoutOutdated(ModelChoice choice) {
-    Set<String> outdated = new HashSet<>();
-    if (!hasDefaultSettings()) {
-      outdated.addAll(
-          List.of(
-              ReasonCode.TRAINING_MINUTES.name(),
-              ReasonCode.SHARED_EPOCHS.name(),
-              ReasonCode.SHARED_MINUTES.name()));
-    }
-    if (additional.changed(model.get()).containsKey(HyperparameterCatalog.MIRROR.key())) {
-      outdated.addAll(List.of(ReasonCode.MIRRORS.name(), ReasonCode.DOES_NOT_MIRROR.name()));
-    }
-    List<CodedReason> valid =
-        choice.codedReasons().stream().filter(why -> !outdated.contains(why.code())).toList();
-    return valid.equals(choice.codedReasons()) ? choice : ModelChoice.of(valid);
+        .flatMap(
+            best ->
+                new ChangedSettings(additional.changed(model.get()).keySet(), !hasDefaultSettings())
+                    .stillValid(best.choice()));
   }
 
   private boolean hasDefaultSettings() {
@@ -175,16 +159,6 @@ final class NewTrainingViewModel {
   Optional<QuickTraining> quick() {
     return QuickTraining.of(options.recommendation())
         .filter(offer -> choice().isPresent() && hasDefaultSettings());
-  }
-
-  /** Whether the user has changed something that the sentence about the recommendation names. */
-  private boolean changesTheMethod() {
-    Set<String> changed = additional.changed(model.get()).keySet();
-    return changed.contains(HyperparameterCatalog.RECIPE.key())
-        || changed.contains(HyperparameterCatalog.FINE_TUNE.key())
-        || changed.contains(HyperparameterCatalog.LAYERS.key())
-        || changed.contains(HyperparameterCatalog.TREES.key())
-        || changed.contains(HyperparameterCatalog.FOLDS.key());
   }
 
   boolean usesTabularRecipe() {
@@ -212,7 +186,7 @@ final class NewTrainingViewModel {
 
   /** For a clone, the settings that its parent did not state have the model type's defaults. */
   private Hyperparameters additionalDefaults(ModelOption option) {
-    RunView run = parent;
+    RunView run = parent().orElse(null);
     if (run == null || !option.equals(ModelOption.of(run.model(), run.hyperparameters()))) {
       return defaultsOf(option);
     }
@@ -229,12 +203,15 @@ final class NewTrainingViewModel {
   }
 
   private void updateUneditedFields() {
-    basic.follow(defaultsOf(model.get()));
+    if (clone == null) {
+      basic.follow(defaultsOf(model.get()));
+    }
   }
 
   /** Follows the defaults that the master has for the present settings of a model. */
   void fitDefaults(ModelOption option, Hyperparameters completed) {
-    if (parent == null && dependent.update(option, completed)) {
+    Hyperparameters fitted = option.equals(model.get()) ? basic.defaultsIn(completed) : completed;
+    if (clone == null && !fitted.equals(previews.put(option, fitted))) {
       updateUneditedFields();
     }
   }
@@ -243,19 +220,23 @@ final class NewTrainingViewModel {
     Hyperparameters usual = options.defaultsOf(option);
     return additional.fineTunes(option)
         ? FineTuningRecipe.inPlaceOf(usual).without(HyperparameterCatalog.FINE_TUNE)
-        : dependent.applyTo(usual, option);
+        : options.fit(usual, previews.getOrDefault(option, usual));
+  }
+
+  boolean hasPreview(ModelOption option) {
+    return previews.containsKey(option);
   }
 
   /** Fills the form with the settings of a run to clone, and the listed name of its dataset. */
   void fillFrom(RunView run, String datasetName) {
-    parent = run;
-    dependent.clear();
+    clone = new CloneEdits(this, run);
+    previews.clear();
     modelChosen = true;
 
     model.set(ModelOption.of(run.model(), run.hyperparameters()));
     dataset.set(datasetName);
-    basic.fix(run.hyperparameters());
-    additional.use(options, encoders(), parent);
+    basic.reset(run.hyperparameters());
+    additional.use(options, encoders(), run);
     additional.fill(run.hyperparameters().additional(), model.get());
     name.set("");
     tags.set(String.join(", ", run.tags()));
@@ -263,13 +244,17 @@ final class NewTrainingViewModel {
 
   /** Returns the run to clone, if any. */
   Optional<RunView> parent() {
-    return Optional.ofNullable(parent);
+    return cloneEdits().map(CloneEdits::parent);
+  }
+
+  Optional<CloneEdits> cloneEdits() {
+    return Optional.ofNullable(clone);
   }
 
   /** The next training is not a clone and starts with the defaults. */
   void forgetParent() {
-    if (parent != null) {
-      parent = null;
+    if (clone != null) {
+      clone = null;
       resetSettings();
       useDefaults(options, items);
     }
@@ -297,6 +282,10 @@ final class NewTrainingViewModel {
 
   StringProperty seed() {
     return basic.seed;
+  }
+
+  BasicSettings basic() {
+    return basic;
   }
 
   AdditionalSettings additional() {

@@ -7,6 +7,8 @@ import io.trainyard.desktop.text.LocalFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the form into requests. Use it only while the form has no error. */
 record TrainingRequests(NewTrainingViewModel form) {
@@ -32,15 +34,16 @@ record TrainingRequests(NewTrainingViewModel form) {
     boolean alike = model.pretrained() == selected.pretrained();
     Integer epochs = alike ? (int) BasicSettings.whole(form.epochs()) : usual.epochs();
     Integer batch = alike ? (int) BasicSettings.whole(form.batchSize()) : usual.batchSize();
-    if (form.parent().isEmpty() && form.additional().changed(model).isEmpty()) {
+    if (form.parent().isEmpty()
+        && (form.hasPreview(model) || form.additional().changed(model).isEmpty())) {
       // The master chooses the same, and again for a clone on other data.
-      epochs = CloneRequestBuilder.ifChanged(usual.epochs(), epochs);
-      batch = CloneRequestBuilder.ifChanged(usual.batchSize(), batch);
+      epochs = ifChanged(usual.epochs(), epochs);
+      batch = ifChanged(usual.batchSize(), batch);
     }
     if (form.parent().isEmpty()) {
       // The defaults that the form shows may still be those for its previous input.
-      rate = CloneRequestBuilder.ifChanged(usual.learningRate(), rate);
-      DependentDefaults.NUMBERS.forEach(setting -> additional.remove(setting.key()));
+      rate = ifChanged(usual.learningRate(), rate);
+      form.options().dependent().forEach(additional::remove);
       additional.putAll(form.additional().changed(model));
     }
     return new TaskRequest(
@@ -71,8 +74,8 @@ record TrainingRequests(NewTrainingViewModel form) {
     Hyperparameters usual = form.defaultsOf(form.model().get());
     return new TaskRequest(
         all.dataset(),
-        CloneRequestBuilder.ifChanged(usual.epochs(), all.epochs()),
-        CloneRequestBuilder.ifChanged(usual.batchSize(), all.batchSize()),
+        ifChanged(usual.epochs(), all.epochs()),
+        ifChanged(usual.batchSize(), all.batchSize()),
         all.learningRate(),
         all.seed(),
         null,
@@ -80,5 +83,9 @@ record TrainingRequests(NewTrainingViewModel form) {
         all.tags(),
         null,
         form.additional().changed(form.model().get()));
+  }
+
+  static <T> @Nullable T ifChanged(T before, @Nullable T after) {
+    return Objects.equals(before, after) ? null : after;
   }
 }

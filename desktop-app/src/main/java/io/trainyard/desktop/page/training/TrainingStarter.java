@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.training;
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.TaskRequest;
@@ -26,13 +27,11 @@ record TrainingStarter(PageContext context) {
    * Submits a clone. If its parent or the dataset was deleted in the meantime, submits a normal
    * training on the dataset that has this name now. Returns the id of the run.
    */
-  String submitClone(ModelType model, TaskRequest request, RunView parent) {
+  String submitClone(ModelType model, TaskRequest request, RunView parent, CloneRequest edits) {
     RunStarter starter = new RunStarter(context);
     try {
-      String parentDataset = context.snapshot().datasets().of(parent);
-      return starter
-          .vary(parent.runId(), CloneRequestBuilder.of(parent, parentDataset, model, request))
-          .runId();
+
+      return starter.vary(parent.runId(), edits).runId();
     } catch (TrainyardException e) {
       if (e.code() != ErrorCode.RUN_NOT_FOUND && e.code() != ErrorCode.DATASET_NOT_FOUND) {
         throw e;

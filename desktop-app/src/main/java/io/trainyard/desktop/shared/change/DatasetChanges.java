@@ -239,7 +239,10 @@ public final class DatasetChanges implements AutoCloseable {
   /** Returns the allowed changes. Masters up to 0.3.0 do not tell them, so they are guessed. */
   private AllowedChanges allowed(DatasetView dataset) {
     Optional<CodedReason> denial =
-        context.access().denial(Route.DATASET_VERSION_ADD, dataset.name(), dataset.submittedBy());
+        context
+            .snapshot()
+            .rights()
+            .denial(Route.DATASET_VERSION_ADD, dataset.name(), dataset.submittedBy());
     if (denial.isPresent()) {
       return AllowedChanges.none(denial.get());
     } else if (dataset.allowedChanges() != null) {

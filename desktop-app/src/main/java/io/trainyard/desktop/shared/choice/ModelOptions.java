@@ -15,7 +15,9 @@ import io.trainyard.contract.run.ModelDefaultsView;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.Recommendation;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,20 +31,24 @@ import org.jspecify.annotations.Nullable;
  * @param recommendation null from a master that has no encoders
  * @param expected null from an older master
  * @param applicable empty from an older master
+ * @param dependent the keys of the settings whose defaults follow from others; empty from an older
+ *     master, to which a form then states what it shows
  */
 public record ModelOptions(
     @Nullable DatasetView dataset,
     List<ModelDefaultsView> models,
     @Nullable Recommendation recommendation,
     @Nullable ExpectedTimes expected,
-    List<ApplicableSettings> applicable) {
+    List<ApplicableSettings> applicable,
+    List<String> dependent) {
   /** The options for a dataset that is not stored yet. */
   public static final ModelOptions UNKNOWN =
-      new ModelOptions(null, List.of(), null, null, List.of());
+      new ModelOptions(null, List.of(), null, null, List.of(), List.of());
 
   public ModelOptions {
     models = List.copyOf(models);
     applicable = List.copyOf(applicable);
+    dependent = List.copyOf(dependent);
   }
 
   public static ModelOptions of(DatasetView dataset, DatasetDefaultsView defaults) {
@@ -51,7 +57,8 @@ public record ModelOptions(
         defaults.models(),
         defaults.recommended(),
         defaults.expected(),
-        applicableOf(defaults));
+        applicableOf(defaults),
+        dependentOf(defaults));
   }
 
   /**
@@ -59,11 +66,24 @@ public record ModelOptions(
    * certain.
    */
   public static ModelOptions ofPlanned(DatasetDefaultsView defaults) {
-    return new ModelOptions(null, defaults.models(), null, null, applicableOf(defaults));
+    return new ModelOptions(
+        null, defaults.models(), null, null, applicableOf(defaults), dependentOf(defaults));
   }
 
   private static List<ApplicableSettings> applicableOf(DatasetDefaultsView defaults) {
     return Objects.requireNonNullElse(defaults.applicable(), List.of());
+  }
+
+  private static List<String> dependentOf(DatasetDefaultsView defaults) {
+    return defaults.rules() == null ? List.of() : defaults.rules().dependent();
+  }
+
+  /** Replaces the dependent defaults by those of the master's preview of a request without them. */
+  public Hyperparameters fit(Hyperparameters usual, Hyperparameters preview) {
+    Map<String, Object> fitted = new HashMap<>(usual.additional());
+    dependent.forEach(key -> fitted.compute(key, (same, old) -> preview.additional().get(key)));
+    return new Hyperparameters(
+        preview.epochs(), preview.batchSize(), preview.learningRate(), usual.seed(), fitted);
   }
 
   /** The option to select for a user who has chosen none. */

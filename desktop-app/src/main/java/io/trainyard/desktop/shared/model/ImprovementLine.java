@@ -2,7 +2,6 @@ package io.trainyard.desktop.shared.model;
 
 import io.trainyard.contract.internal.text.ImprovementSentences;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.RunChanges;
 import io.trainyard.desktop.cluster.ClusterApi;
@@ -11,7 +10,6 @@ import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.task.BackgroundTask;
-import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.SettingChangeTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
@@ -24,7 +22,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +34,6 @@ public final class ImprovementLine extends VBox {
 
   private final PageContext context;
   private List<Optional<String>> asked = List.of();
-  private @Nullable Estimate verdict;
   private volatile boolean besideVerdict;
 
   public ImprovementLine(PageContext context) {
@@ -61,7 +57,9 @@ public final class ImprovementLine extends VBox {
     clear();
     asked = question;
     Consumer<Optional<Node>> answer =
-        node -> node.filter(any -> question.equals(asked)).ifPresent(getChildren()::add);
+        node ->
+            node.filter(any -> question.equals(asked))
+                .ifPresent(line -> getChildren().setAll(line));
     context.start(
         BackgroundTask.unlisted(runId, progress -> load(runId, since))
             .onSuccess(found -> answer.accept(found.get()))
@@ -85,15 +83,13 @@ public final class ImprovementLine extends VBox {
 
   /** Shows the line below the verdict of a run, and does not repeat that verdict. */
   public void showBeside(RunView run) {
-    verdict = EstimateTexts.of(run).orElse(null);
     besideVerdict = true;
     show(run.runId(), Optional.empty());
   }
 
   private boolean tellsSomething(Improvement it) {
-    return !ImprovementSentences.addsNothingTo(verdict, it)
-        && !it.caveats().contains(Improvement.NO_EARLIER_MODEL)
-        && !it.caveats().contains(Improvement.OTHER_DATASET);
+    Improvement.Relevance relevance = it.relevanceOrDefault();
+    return relevance.sameData() && (relevance.addsToVerdict() || !besideVerdict);
   }
 
   private Node lines(String runId, RunChanges.Effect effect, Improvement it) {

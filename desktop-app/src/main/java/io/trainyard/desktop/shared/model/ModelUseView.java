@@ -143,7 +143,7 @@ public final class ModelUseView extends ScrollPane {
     String title = texts.get("models.unlabel", label);
     Button close =
         Buttons.icon(Material2AL.CLOSE, title, () -> change(title, id -> api.unlabel(id, label)));
-    Nodes.setShown(close, context.snapshot().me().mayChange(submittedBy));
+    Nodes.setShown(close, context.access().refusal(Route.MODEL_UNLABEL, "", submittedBy).isEmpty());
     return LabelFactory.line(0, new StatePill(StatusTone.SUCCESS, label), close);
   }
 

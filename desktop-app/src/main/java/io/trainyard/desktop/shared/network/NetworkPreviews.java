@@ -1,8 +1,10 @@
 package io.trainyard.desktop.shared.network;
 
+import io.trainyard.client.RunsClient;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.TaskRequest;
@@ -16,7 +18,23 @@ import org.jspecify.annotations.Nullable;
  * way, and an answer to earlier settings is dropped. Use it on the JavaFX thread.
  */
 public final class NetworkPreviews {
-  private record Question(ModelType model, TaskRequest request) {}
+  private sealed interface Question {
+    NetworkPreview ask(RunsClient runs);
+  }
+
+  private record OfRun(ModelType model, TaskRequest request) implements Question {
+    @Override
+    public NetworkPreview ask(RunsClient runs) {
+      return runs.preview(model, request);
+    }
+  }
+
+  private record OfClone(String parentId, CloneRequest changes) implements Question {
+    @Override
+    public NetworkPreview ask(RunsClient runs) {
+      return runs.previewClone(parentId, changes);
+    }
+  }
 
   private final PageContext context;
   private final Runnable onAnswer;
@@ -32,7 +50,12 @@ public final class NetworkPreviews {
 
   /** Asks about these settings, unless they are the last ones. */
   public void ask(ModelType model, TaskRequest request) {
-    wanted = new Question(model, request);
+    wanted = new OfRun(model, request);
+    send();
+  }
+
+  public void askAboutClone(String parentId, CloneRequest changes) {
+    wanted = new OfClone(parentId, changes);
     send();
   }
 
@@ -61,7 +84,7 @@ public final class NetworkPreviews {
     context.start(
         BackgroundTask.unlisted(
                 context.texts().get("layers.edit"),
-                progress -> context.client().runs().preview(question.model(), question.request()))
+                progress -> question.ask(context.client().runs()))
             .onSuccess(preview -> receive(question, preview))
             .onFailure(
                 failure ->

@@ -4,7 +4,7 @@ import io.trainyard.client.ClientConfig;
 import io.trainyard.client.DatasetNames;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.Rights;
 import io.trainyard.desktop.cluster.ClusterAddress;
 import io.trainyard.desktop.cluster.ClusterConnection;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -44,7 +44,7 @@ public final class FakeConnection implements ClusterConnection {
     setRunsFor(ClusterSnapshot.HOST, runs);
   }
 
-  public void setRunsFor(Person me, RunView... runs) {
+  public void setRunsFor(Rights me, RunView... runs) {
     setSnapshot(
         new ClusterSnapshot(
             null, null, List.of(runs), List.of(), DatasetNames.NONE, Instant.now(), me));

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.run.RunState;
-import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.FakeConnection;
+import io.trainyard.desktop.page.run.SampleRights;
 import io.trainyard.desktop.page.run.TestMaster;
 import io.trainyard.desktop.theme.StyleSheets;
 import io.trainyard.desktop.theme.Theme;
@@ -184,7 +184,7 @@ class RunsPageTest {
 
   private void showTeamTo(Role role) {
     cluster.setRunsFor(
-        new Person("alice", role, null, null, List.of()),
+        SampleRights.of(role),
         SampleRuns.run("c", RunState.SUCCEEDED),
         SampleRuns.run("own", RunState.SUCCEEDED, run -> run.put("submittedBy", "alice")));
   }

@@ -42,7 +42,7 @@ class NewSearchViewModelTest {
     ModelDefaultsView mlp =
         new ModelDefaultsView(ModelType.MLP, Hyperparameters.defaultsOf(ModelType.MLP), null);
     ModelDefaultsView cnn = new ModelDefaultsView(ModelType.CNN, null, "CNN needs pictures.");
-    form.use(new ModelOptions(null, List.of(mlp, cnn), null, null, List.of()));
+    form.use(new ModelOptions(null, List.of(mlp, cnn), null, null, List.of(), List.of()));
 
     assertThat(form.model().get()).isEqualTo(ModelOption.of(ModelType.MLP));
 

@@ -7,6 +7,7 @@ import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.PersonList;
 import io.trainyard.contract.team.PersonRequest;
 import io.trainyard.contract.team.PersonToken;
+import io.trainyard.contract.team.Rights;
 import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -67,12 +68,12 @@ class PeopleCardTest {
 
   @Test
   void isHiddenWithoutPeople() throws Exception {
-    assertThat(cardOf(ClusterSnapshot.HOST).isVisible()).isFalse();
+    assertThat(cardOf(ClusterSnapshot.HOST.person()).isVisible()).isFalse();
   }
 
   @Test
   void showsRoleStorageAndComputersAndLetsOnlyAdminsManage() throws Exception {
-    assertThat(cardOf(ClusterSnapshot.HOST, ALICE).lookupAll(".button")).hasSize(2);
+    assertThat(cardOf(ClusterSnapshot.HOST.person(), ALICE).lookupAll(".button")).hasSize(2);
 
     PeopleCard ofMember = cardOf(ALICE, ALICE);
 
@@ -125,7 +126,7 @@ class PeopleCardTest {
     listed = List.of(people);
     return WindowThread.get(
         () -> {
-          connection.setRunsFor(me);
+          connection.setRunsFor(Rights.unlimited(me));
           PeopleCard card = new PeopleCard(window.context(connection, folder), () -> {});
           card.poll();
           window.tasks().doAll();

@@ -42,7 +42,25 @@ class NewTrainingViewModelTest {
   }
 
   @Test
+  void showsTheEpochsThatTheRunGetsButKeepsEditedOnes() {
+    ModelOption cnn = form.model().get();
+    form.additional().typed(HyperparameterCatalog.DROPOUT, cnn).set("0,2");
+    assertThat(form.requests().request("x").epochs()).as("without a preview").isEqualTo(3);
+
+    form.fitDefaults(cnn, form.defaultsOf(cnn).withEpochs(14));
+
+    assertThat(form.epochs().get()).isEqualTo("14");
+    assertThat(form.requests().request("x").epochs()).isNull();
+
+    form.epochs().set("5");
+    form.fitDefaults(cnn, form.defaultsOf(cnn).withEpochs(5));
+
+    assertThat(form.requests().request("x").epochs()).isEqualTo(5);
+  }
+
+  @Test
   void followsTheMastersDefaultsForOtherSettingsButKeepsInput() {
+    form.useDefaults(SampleOptions.planned(), 0);
     ModelOption cnn = form.model().get();
     Hyperparameters forSgd =
         new Hyperparameters(3, 64, 0.04, 1, Map.of("weightDecay", 0.0005, "warmupEpochs", 0.3));
@@ -126,6 +144,7 @@ class NewTrainingViewModelTest {
             new ModelDefaultsView(ModelType.CNN, null, "CNN needs images.")),
         null,
         null,
+        List.of(),
         List.of());
   }
 

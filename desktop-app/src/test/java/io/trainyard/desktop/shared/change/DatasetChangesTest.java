@@ -14,11 +14,12 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
-import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.Rights;
 import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.page.SampleOptions;
 import io.trainyard.desktop.page.SampleRuns;
 import io.trainyard.desktop.page.run.FakeConnection;
+import io.trainyard.desktop.page.run.SampleRights;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ class DatasetChangesTest {
 
   @Test
   void aMemberCannotChangeTheDatasetOfAnotherFromTheMomentOfTheNewRole() throws Exception {
-    Person alice = new Person("alice", Role.MEMBER, null, null, List.of());
+    Rights alice = SampleRights.of(Role.MEMBER);
     assertThat(own.changes.takesItems()).isTrue();
 
     own.act(() -> ((FakeConnection) own.changes.context().connection()).setRunsFor(alice));

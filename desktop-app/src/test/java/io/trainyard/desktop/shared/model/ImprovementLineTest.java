@@ -104,6 +104,16 @@ class ImprovementLineTest {
   }
 
   @Test
+  void showsOnlyWhatTheMasterFindsRelevant() throws Exception {
+    Improvement unknown =
+        new Improvement(
+            "unknown", "b", 0, null, null, null, null, 0, 0, List.of(Improvement.NO_ANSWERS), "");
+
+    assertThat(shownFor(unknown.with(new Improvement.Relevance(true, false)))).isNotEmpty();
+    assertThat(shownFor(unknown.with(new Improvement.Relevance(false, true)))).isEmpty();
+  }
+
+  @Test
   void offersToAskAgainAfterAFailure() throws Exception {
     assertThat(shownFor(Problem.of(ErrorCode.INTERNAL, "It broke.")))
         .hasSize(2)

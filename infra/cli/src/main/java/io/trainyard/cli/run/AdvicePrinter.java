@@ -3,7 +3,6 @@ package io.trainyard.cli.run;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.text.ImprovementSentences;
-import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Improvement;
@@ -41,10 +40,7 @@ public record AdvicePrinter(TerminalOutput output, RunView run) {
             ? "The settings are those of " + since + "."
             : "Changed since " + since + ":");
     effect.settings().forEach(this::change);
-    RunResult result = run.result();
-    if (it != null
-        && result != null
-        && !ImprovementSentences.addsNothingTo(result.estimate(), it)) {
+    if (it != null && it.relevanceOrDefault().addsToVerdict()) {
       ImprovementSentences words = ImprovementSentences.PLAIN;
       output.printWrapped(
           output.style().bold(words.outcome(it) + ":") + " " + Words.safe(words.evidence(effect)),

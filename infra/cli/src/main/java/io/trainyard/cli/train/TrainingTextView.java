@@ -18,7 +18,6 @@ import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.internal.facts.ComputerSentences;
 import io.trainyard.contract.internal.facts.RunFacts;
 import io.trainyard.contract.internal.facts.WorkerSentences;
-import io.trainyard.contract.internal.text.ImprovementSentences;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.ComputerWork;
@@ -177,9 +176,7 @@ final class TrainingTextView implements TrainingView {
     if (improvement == null && effect != null) {
       terminal.print("");
       new AdvicePrinter(terminal, run).effect(effect);
-    } else if (improvement != null
-        && !ImprovementSentences.addsNothingTo(
-            Objects.requireNonNull(run.result()).estimate(), improvement)) {
+    } else if (improvement != null && improvement.relevanceOrDefault().addsToVerdict()) {
       terminal.print("");
       terminal.printWrapped(terminal.style().bold(Words.safe(improvement.sentence())), 0);
     }

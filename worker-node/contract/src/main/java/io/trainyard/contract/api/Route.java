@@ -121,6 +121,7 @@ public enum Route {
   TOKEN_CREATE("POST", "/api/v1/tokens", ADMIN, MASTER),
   TOKEN_REVOKE("DELETE", "/api/v1/tokens/{token}", ADMIN, MASTER),
   ME("GET", "/api/v1/me", VIEWER, MASTER),
+  MY_RIGHTS("GET", "/api/v1/me/rights", VIEWER, MASTER),
   PEOPLE("GET", "/api/v1/people", VIEWER, MASTER),
   PERSON_SET("PUT", "/api/v1/people/{person}", ADMIN, MASTER),
   PERSON_REMOVE("DELETE", "/api/v1/people/{person}", ADMIN, MASTER),

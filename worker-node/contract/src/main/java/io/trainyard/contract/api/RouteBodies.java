@@ -65,6 +65,7 @@ import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.PersonList;
 import io.trainyard.contract.team.PersonRequest;
 import io.trainyard.contract.team.PersonToken;
+import io.trainyard.contract.team.Rights;
 import io.trainyard.contract.telemetry.LogHistory;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.MetricHistory;
@@ -174,6 +175,7 @@ public final class RouteBodies {
       case IMPORT -> Optional.of(ImportAnswer.class);
       case TOKENS -> Optional.of(TokenList.class);
       case TOKEN_CREATE -> Optional.of(NewToken.class);
+      case MY_RIGHTS -> Optional.of(Rights.class);
       case ME, PERSON_SET -> Optional.of(Person.class);
       case PEOPLE -> Optional.of(PersonList.class);
       case PERSON_TOKEN_CREATE -> Optional.of(PersonToken.class);

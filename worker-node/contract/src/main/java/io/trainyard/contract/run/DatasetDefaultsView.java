@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param expected null from older nodes
  * @param applicable one entry for each model type and encoder that can train on the dataset, and
  *     one more for each encoder that can be fine-tuned on it; null from older nodes
+ * @param rules null from older nodes
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DatasetDefaultsView(
@@ -20,10 +21,34 @@ public record DatasetDefaultsView(
     List<ModelDefaultsView> models,
     @Nullable Recommendation recommended,
     @Nullable ExpectedTimes expected,
-    @Nullable List<ApplicableSettings> applicable) {
+    @Nullable List<ApplicableSettings> applicable,
+    @Nullable Rules rules) {
   public DatasetDefaultsView {
     models = List.copyOf(models);
     applicable = applicable == null ? null : List.copyOf(applicable);
+  }
+
+  /**
+   * How the master completes a request.
+   *
+   * @param dependent the keys of the additional hyperparameters whose defaults follow from other
+   *     settings, as the epochs, the batch size and the learning rate do. A preview of a request
+   *     without them has their values
+   */
+  public record Rules(List<String> dependent) {
+    public Rules {
+      dependent = List.copyOf(dependent);
+    }
+  }
+
+  /** Defaults without rules. */
+  public DatasetDefaultsView(
+      String dataset,
+      List<ModelDefaultsView> models,
+      @Nullable Recommendation recommended,
+      @Nullable ExpectedTimes expected,
+      @Nullable List<ApplicableSettings> applicable) {
+    this(dataset, models, recommended, expected, applicable, null);
   }
 
   /** Defaults that do not say which settings apply. */

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     #CLASSES_ADDED}, {@value #OTHER_SETTINGS} and {@value #GROUPS_UNKNOWN}. Later versions may
  *     add codes
  * @param sentence all this in English
+ * @param relevance null from masters up to 0.6.0
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Improvement(
@@ -35,7 +36,8 @@ public record Improvement(
     int fixed,
     int broken,
     List<String> caveats,
-    String sentence) {
+    String sentence,
+    @Nullable Relevance relevance) {
   public static final String BETTER = "better";
   public static final String WORSE = "worse";
   public static final String WITHIN_NOISE = "withinNoise";
@@ -84,5 +86,62 @@ public record Improvement(
 
   public Improvement {
     caveats = List.copyOf(caveats);
+  }
+
+  /** An improvement that does not say whether it is worth showing. */
+  public Improvement(
+      String outcome,
+      String sinceRunId,
+      long sharedItems,
+      @Nullable Score before,
+      @Nullable Score after,
+      @Nullable Double low,
+      @Nullable Double high,
+      int fixed,
+      int broken,
+      List<String> caveats,
+      String sentence) {
+    this(
+        outcome,
+        sinceRunId,
+        sharedItems,
+        before,
+        after,
+        low,
+        high,
+        fixed,
+        broken,
+        caveats,
+        sentence,
+        null);
+  }
+
+  /**
+   * Whether the comparison is worth showing to a user who has not asked for it.
+   *
+   * @param sameData whether there is an earlier run on this dataset or on a version of it
+   * @param addsToVerdict false if the verdict of the later model already says all that is known
+   */
+  public record Relevance(boolean sameData, boolean addsToVerdict) {}
+
+  /** The {@link #relevance}. Of an older master's answers, those with an outcome are relevant. */
+  public Relevance relevanceOrDefault() {
+    return relevance == null ? new Relevance(!outcome.equals(UNKNOWN), true) : relevance;
+  }
+
+  public Improvement with(Relevance judged) {
+    return new Improvement(
+        outcome,
+        sinceRunId,
+        sharedItems,
+        before,
+        after,
+        low,
+        high,
+        fixed,
+        broken,
+        caveats,
+        sentence,
+        judged);
   }
 }

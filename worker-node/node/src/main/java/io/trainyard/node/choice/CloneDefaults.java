@@ -56,9 +56,10 @@ public record CloneDefaults(
     RunSpec clone = kept;
     if (data.isPresent()) {
       given = given == null ? givenFor(kept, inferred(before.get()), data) : given;
-      clone = new FreshSettings(defaults, data.get()).complete(kept, given);
+      clone = new FreshSettings(defaults, data.get()).asSubmitted(kept, given);
     }
     List<CodedReason> notes = differences(kept, clone);
+    Optional.ofNullable(clone.choice()).ifPresent(added -> notes.addAll(added.codedReasons()));
     if (otherData && inherits(MIRROR, clone) && mirrors(clone) && !suitsMirroring(data)) {
       notes.add(SettingNote.MIRROR_KEPT.reason());
     }

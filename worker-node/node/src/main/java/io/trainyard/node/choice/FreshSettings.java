@@ -63,6 +63,14 @@ record FreshSettings(RunSettings defaults, TrainingData data) {
     return defaults.complete(run.model(), request, GivenSettings.of(request), data);
   }
 
+  /** Also adds epochs for the free computers. The choice of the result says only that. */
+  RunSpec asSubmitted(RunSpec run, List<String> given) {
+    Map<String, Object> values = GivenKeys.valuesOf(run);
+    values.keySet().retainAll(given);
+    RunSpec fresh = run.withHyperparameters(complete(run, given).hyperparameters());
+    return defaults.withSharedEpochs(fresh, new GivenSettings(values, false), data);
+  }
+
   /** For a run without a record, a setting counts as given unless Trainyard would choose it. */
   List<String> inferGiven(RunSpec run) {
     List<String> model = run.choice() == null ? List.of(GivenKeys.MODEL) : List.of();

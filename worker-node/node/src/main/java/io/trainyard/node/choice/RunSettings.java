@@ -3,9 +3,12 @@ package io.trainyard.node.choice;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.DatasetDefaultsView;
 import io.trainyard.contract.run.ExpectedTimes;
 import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
+import io.trainyard.contract.run.HyperparameterType;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelDefaultsView;
@@ -21,6 +24,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Completes what a user has asked for with what suits the dataset. Safe for use by any thread. */
 public record RunSettings(ClusterResources cluster) {
+  /** The numbers of the learning follow the optimizer and the epochs, augmentation the layers. */
+  private static final DatasetDefaultsView.Rules RULES =
+      new DatasetDefaultsView.Rules(
+          HyperparameterCatalog.additional().stream()
+              .filter(
+                  setting ->
+                      setting.group() == HyperparameterDefinition.Group.AUGMENTATION
+                          || (setting.group() == HyperparameterDefinition.Group.LEARNING
+                              && setting.type() instanceof HyperparameterType.DecimalNumber))
+              .map(HyperparameterDefinition::key)
+              .toList());
+
   /** Returns the defaults of each model type, and what a request without one would get. */
   public DatasetDefaultsView defaults(TrainingData data) {
     Recommendation chosen = new ModelChooser(data, cluster).choose(GivenSettings.NONE);
@@ -34,7 +49,7 @@ public record RunSettings(ClusterResources cluster) {
             : new LongRunNotice(data, time).addTo(usual, GivenSettings.NONE);
     ExpectedTimes times = time.of(best, usual, models);
     return new DatasetDefaultsView(
-        data.view().id(), models, best, times, SettingApplicability.of(data));
+        data.view().id(), models, best, times, SettingApplicability.of(data), RULES);
   }
 
   /**
@@ -85,6 +100,17 @@ public record RunSettings(ClusterResources cluster) {
   public RunSpec fitToFreeComputers(RunSpec spec, GivenSettings given, TrainingData data) {
     LongRunNotice notice = new LongRunNotice(data, TrainingTime.on(data, cluster).forRun(spec));
     return explained(spec, run -> notice.addTo(run, given));
+  }
+
+  /** Adds the epochs that {@link #fitToFreeComputers} adds, to a run that is not checked yet. */
+  public RunSpec withSharedEpochs(RunSpec spec, GivenSettings given, TrainingData data) {
+    try {
+      DatasetCompatibility.check(spec, data);
+    } catch (TrainyardException refusal) {
+      return spec; // It has no time, and the caller's own check reports why.
+    }
+    SharedEpochs epochs = new SharedEpochs(data, TrainingTime.on(data, cluster).forRun(spec));
+    return explained(spec, run -> epochs.addTo(run, given));
   }
 
   /** A run has a choice only if there is something to say. */

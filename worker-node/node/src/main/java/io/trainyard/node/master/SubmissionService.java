@@ -120,7 +120,9 @@ public final class SubmissionService {
     } catch (TrainyardException refusal) {
       return NetworkPreview.refused(model, null, refusal.problem());
     }
-    return new NetworkPreviewer(data, settings.cluster()).of(spec);
+    GivenSettings given = GivenSettings.of(request);
+    return new NetworkPreviewer(data, settings.cluster())
+        .of(known.stored().isEmpty() ? spec : settings.withSharedEpochs(spec, given, data));
   }
 
   /** Returns what is hashed to identify a request. It must not depend on the dataset or choice. */

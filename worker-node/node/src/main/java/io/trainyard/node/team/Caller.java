@@ -1,8 +1,15 @@
 package io.trainyard.node.team;
 
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.team.Denial;
 import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.Rights;
 import io.trainyard.contract.team.Role;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Who sends a request.
@@ -23,5 +30,23 @@ public record Caller(Person person, boolean lends) {
 
   public boolean isHost() {
     return person.submitter() == null;
+  }
+
+  /** Both the answer to the caller and the check of their requests come from here. */
+  public Rights rights() {
+    Map<String, CodedReason> denied = new HashMap<>();
+    List<String> ownOnly = new ArrayList<>();
+    for (Route route : Route.values()) {
+      Role least = route.caller().leastRole();
+      if (!person.role().includes(least)) {
+        Denial why = least == Role.ADMIN ? Denial.NEEDS_ADMIN : Denial.NEEDS_MEMBER;
+        denied.put(Rights.nameOf(route), new CodedReason(why.name(), List.of(name())));
+      } else if (route.caller() == Route.Caller.COMPUTER && !lends) {
+        denied.put(Rights.nameOf(route), new CodedReason(Denial.NEEDS_LENDING.name(), List.of()));
+      } else if (route.caller() == Route.Caller.OWNER && person.role() != Role.ADMIN) {
+        ownOnly.add(Rights.nameOf(route));
+      }
+    }
+    return new Rights(person, denied, ownOnly);
   }
 }

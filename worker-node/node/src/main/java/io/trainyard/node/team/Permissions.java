@@ -3,10 +3,12 @@ package io.trainyard.node.team;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.cluster.ClusterEvent.Code;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.team.Denial;
 import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.Rights;
 import io.trainyard.contract.team.Role;
 import io.trainyard.contract.token.TokenView;
 import io.trainyard.node.run.Run;
@@ -157,24 +159,19 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
   private Optional<TrainyardException> refusal(
       Route route, Caller caller, Optional<Thing> thing, Map<String, String> path) {
     Person person = caller.person();
-    Role least = route.caller().leastRole();
-    if (!person.role().includes(least)) {
-      return denied(least == Role.ADMIN ? Denial.NEEDS_ADMIN : Denial.NEEDS_MEMBER, person.name());
-    }
-    if (route.caller() == Route.Caller.COMPUTER && !caller.lends()) {
-      return denied(Denial.NEEDS_LENDING);
-    }
-    if (route.caller() == Route.Caller.OWNER
-        && thing.isPresent()
-        && !person.mayChange(thing.get().submittedBy())) {
-      return denied(
-          Denial.NOT_OWNER, thing.get().title(), Person.nameOf(thing.get().submittedBy()));
+    Rights rights = caller.rights();
+    Optional<CodedReason> denial =
+        thing.isPresent()
+            ? rights.denial(route, thing.get().title(), thing.get().submittedBy())
+            : rights.denial(route, "", person.submitter());
+    if (denial.isPresent()) {
+      return Optional.of(TrainyardException.of(ErrorCode.FORBIDDEN, denial.get()));
     }
     String label = path.get("label");
     return route == Route.MODEL_LABEL && label != null && person.role() != Role.ADMIN
         ? holderOf(label)
             .filter(holder -> !holder.equals(person.name()))
-            .flatMap(holder -> denied(Denial.LABEL_OF_ANOTHER, label, holder))
+            .map(holder -> Denial.LABEL_OF_ANOTHER.of(ErrorCode.FORBIDDEN, label, holder))
         : Optional.empty();
   }
 
@@ -195,10 +192,6 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
                     .filter(row -> label.equals(row.label()))
                     .findAny()
                     .map(row -> Person.HOST));
-  }
-
-  private static Optional<TrainyardException> denied(Denial denial, Object... values) {
-    return Optional.of(denial.of(ErrorCode.FORBIDDEN, values));
   }
 
   private void refuse(Route route, Caller caller, String subject, TrainyardException refusal) {

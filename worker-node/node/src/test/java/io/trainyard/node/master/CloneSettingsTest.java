@@ -21,9 +21,12 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.TaskRequest;
 import io.trainyard.node.choice.FakeResources;
+import io.trainyard.node.choice.FreeComputers;
 import io.trainyard.node.run.Run;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,8 +42,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CloneSettingsTest {
   private final InMemoryJournal journal = new InMemoryJournal();
   private final InMemoryDatasets datasets = new InMemoryDatasets();
+  private final FakeResources cluster = new FakeResources();
   private final SubmissionService submissions =
-      new SubmissionService(journal, datasets, new FakeResources().settings(), new ManualTimer());
+      new SubmissionService(journal, datasets, cluster.settings(), new ManualTimer());
 
   @BeforeEach
   void storeColourPictures() {
@@ -199,6 +203,45 @@ class CloneSettingsTest {
 
     assertThat(choice(parent).reason()).startsWith("Warning: The optimizer adamw has no effect");
     assertThat(cloneOf(parent, "{'weightDecay':0.1}").spec().choice()).isNull();
+  }
+
+  @Test
+  void previewsAndAFreshCloneGetTheEpochsOfANewRunOnManyComputers() throws IOException {
+    datasets.trainingItems = 40_000;
+    Run parent = submit(CNN, "{'dataset':'badges'}");
+    Run given = submit(CNN, "{'dataset':'badges','epochs':3}");
+    cluster.free = new FreeComputers(Collections.nCopies(10, 2), 1000);
+    Hyperparameters shared = settings(submit(CNN, "{'dataset':'flags'}"));
+
+    Run clone = cloneOf(parent, "{'dataset':'flags'}");
+
+    assertThat(shared.epochs()).isGreaterThan(settings(parent).epochs());
+    assertThat(submissions.preview(CNN, TaskRequest.ofDataset("flags")).hyperparameters())
+        .isEqualTo(shared);
+    assertThat(
+            submissions
+                .previewClone(parent.id(), CloneRequest.ofDataset("flags", null))
+                .hyperparameters())
+        .isEqualTo(shared);
+    assertThat(settings(clone)).isEqualTo(shared);
+    assertThat(choice(clone).reason()).contains(shared.epochs() + " epochs instead of");
+    assertThat(settings(cloneOf(parent, "{'seed':42}")).epochs())
+        .isEqualTo(settings(parent).epochs());
+    assertThat(settings(cloneOf(given, "{'dataset':'flags'}")).epochs()).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'optimizer':'sgd'", "'optimizer':'adamw'", "'epochs':200"})
+  void namesTheDefaultsThatFollowFromAnotherSetting(String given) throws IOException {
+    Map<String, Object> usual = settings(submit(CNN, "{'dataset':'badges'}")).additional();
+    Map<String, Object> changed =
+        new HashMap<>(settings(submit(CNN, "{'dataset':'badges'," + given + "}")).additional());
+    changed.entrySet().removeAll(usual.entrySet());
+    changed.remove("optimizer");
+
+    assertThat(Objects.requireNonNull(submissions.defaults("badges").rules()).dependent())
+        .containsAll(changed.keySet())
+        .doesNotContain("optimizer", "layers");
   }
 
   private Run released(RunSpec spec) {

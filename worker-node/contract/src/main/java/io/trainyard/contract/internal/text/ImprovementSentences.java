@@ -1,7 +1,6 @@
 package io.trainyard.contract.internal.text;
 
 import io.trainyard.contract.codec.Words;
-import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.score.Score;
@@ -10,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Words an improvement in one language, from its fields alone. */
 public record ImprovementSentences(Sentences sentences) {
@@ -19,13 +17,6 @@ public record ImprovementSentences(Sentences sentences) {
   /** The caveats that the labels followed a model. A clear outcome already allows for them. */
   private static final Set<String> FOLLOWED_A_MODEL =
       Set.of(Improvement.ONLY_MISTAKES, Improvement.OWN_ANSWERS);
-
-  /** Returns whether the verdict of the later model already says all that is known. */
-  public static boolean addsNothingTo(@Nullable Estimate verdict, Improvement it) {
-    return verdict != null
-        && verdict.changed() != null
-        && it.outcome().equals(Improvement.WITHIN_NOISE);
-  }
 
   private static boolean needsNewItems(Improvement it) {
     return it.outcome().equals(Improvement.WITHIN_NOISE)

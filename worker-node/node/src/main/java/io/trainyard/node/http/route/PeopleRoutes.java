@@ -24,6 +24,10 @@ public record PeopleRoutes(StorageLimit storage) {
             routing ->
                 RouteHandlers.send(
                     routing, RouteResponse.ok(TeamGuard.admission(routing).caller().person())))
+        .onExecutor(
+            Route.MY_RIGHTS,
+            executors.shortCalls(),
+            request -> request.admission().caller().rights())
         .onExecutor(Route.PEOPLE, executors.shortCalls(), this::list)
         .onExecutor(Route.PERSON_SET, executors.shortCalls(), this::set)
         .onExecutor(Route.PERSON_REMOVE, executors.shortCalls(), this::remove)

@@ -76,7 +76,9 @@ record ChangeFinder(ImprovementFinder improvements) {
       Improvement tested = improvements.find(registry, later.id(), earlier.id());
       return new RunChanges.Effect(earlier.id(), settings, tested, null, null);
     }
-    Improvement unknown = Improvements.unknown(earlier.id(), 0, Improvement.NO_MODEL);
+    Improvement unknown =
+        ImprovementFinder.withRelevance(
+            Improvements.unknown(earlier.id(), 0, Improvement.NO_MODEL), later);
     Score before = validationScore(earlier);
     Score after = validationScore(later);
     return before == null

@@ -2,7 +2,9 @@ package io.trainyard.node.master.assessment;
 
 import io.trainyard.contract.dataset.StoredVersion;
 import io.trainyard.contract.run.Lineage;
+import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.assessment.Improvements;
@@ -35,6 +37,25 @@ public record ImprovementFinder(
   Improvement find(RunRegistry registry, String model, @Nullable String since) throws IOException {
     ModelResolver models = new ModelResolver(registry);
     Run run = models.runWithModel(model);
+    return withRelevance(
+        find(registry, run, since == null ? null : models.runWithModel(since)), run);
+  }
+
+  /** The verdict of a model on changed data already warns that a small gain may be noise. */
+  static Improvement withRelevance(Improvement it, Run later) {
+    RunResult result = later.result();
+    Estimate verdict = result == null ? null : result.estimate();
+    boolean sameData =
+        !it.caveats().contains(Improvement.NO_EARLIER_MODEL)
+            && !it.caveats().contains(Improvement.OTHER_DATASET);
+    boolean repeats =
+        verdict != null
+            && verdict.changed() != null
+            && it.outcome().equals(Improvement.WITHIN_NOISE);
+    return it.with(new Improvement.Relevance(sameData, !repeats));
+  }
+
+  private Improvement find(RunRegistry registry, Run run, @Nullable Run since) throws IOException {
     List<VersionChain> chain =
         Optional.ofNullable(run.datasetId())
             .flatMap(datasets)
@@ -45,10 +66,7 @@ public record ImprovementFinder(
             .limit(Math.max(0, chain.size() - 1))
             .map(later -> step(later).info().parent())
             .toList();
-    Run other =
-        since == null
-            ? earlierRun(registry, run, earlier).orElse(null)
-            : models.runWithModel(since);
+    Run other = since == null ? earlierRun(registry, run, earlier).orElse(null) : since;
     if (other == null) {
       return Improvements.unknown("", 0, Improvement.NO_EARLIER_MODEL);
     }

@@ -3,6 +3,8 @@ package io.trainyard.node.master.assessment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.DatasetSplit;
 import io.trainyard.contract.dataset.FoldBasis;
@@ -104,6 +106,9 @@ class ImprovementFinderTest {
     assertUnknown(find("second", null), Improvement.NO_ANSWERS);
     assertUnknown(find("second", "foreign"), Improvement.OTHER_DATASET);
     assertUnknown(find("first", "second"), Improvement.OTHER_DATASET);
+    assertThat(List.of(find("first", null), find("second", null), find("second", "foreign")))
+        .extracting(it -> Objects.requireNonNull(it.relevance()).sameData())
+        .containsExactly(false, true, false);
     manifests.remove("v1");
     assertUnknown(find("second", "first"), Improvement.OTHER_DATASET);
     manifests.remove("v2");
@@ -225,6 +230,28 @@ class ImprovementFinderTest {
   private DatasetManifest stored(String id) {
     return Optional.ofNullable(manifests.get(id))
         .orElseThrow(() -> new TrainyardException(ErrorCode.DATASET_NOT_FOUND, id));
+  }
+
+  @Test
+  void noiseAddsNothingToAVerdictThatKnowsOfTheChangedData() throws IOException {
+    ObjectNode result =
+        (ObjectNode) Json.tree(Json.bytes(RunScenario.result().withAnswers("first")));
+    ObjectNode verdict = result.putObject("estimate").put("metric", "accuracy").put("items", ITEMS);
+    for (ObjectNode score : List.of(verdict, verdict.putObject("changed"))) {
+      score.put("value", 0.9).put("low", 0.8).put("high", 1.0).put("baseline", 0.5);
+    }
+    train("first", "v1", null, answers(at -> at / 10, at -> at / 10));
+    train("poor", "v1", null, answers(at -> at / 10, at -> 0));
+    train(
+        "warned",
+        "v1",
+        null,
+        RunScenario.spec().hyperparameters(),
+        Json.read(Json.bytes(result), RunResult.class));
+
+    assertThat(List.of(find("warned", "first"), find("warned", "poor"), find("first", "warned")))
+        .extracting(it -> Objects.requireNonNull(it.relevance()).addsToVerdict())
+        .containsExactly(false, true, true);
   }
 
   private void train(

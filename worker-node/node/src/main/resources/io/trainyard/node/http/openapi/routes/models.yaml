@@ -148,7 +148,7 @@ routes:
     summary: Show whether a model is better than an earlier one
     description: >-
       Compares two models on the items that both were tested on, with the labels of the newer
-      version of the dataset.
+      version of the dataset. `relevance` says whether that is worth showing beside the verdict.
       {{> model-reference}}
     query:
       - name: since

@@ -4,6 +4,12 @@ routes:
     summary: Show the caller
     description: Shows the name and the role of the token's owner. The cluster's access token is that of the admin `host`.
 
+  MY_RIGHTS:
+    summary: Show what the caller may do
+    description: >-
+      Names routes by their method and path. `denied` has those that the caller may not call, with the
+      reasons. `ownOnly` has those that they may call only for things that they have submitted.
+
   PEOPLE:
     summary: List people
     description: Lists the invited people with their roles and tokens, without the secrets.

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -25,7 +26,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class CloneRequestBuilderTest {
+class CloneEditsTest {
   private final RunView parent =
       SampleRuns.run("a", RunState.SUCCEEDED, run -> run.putArray("tags").add("base"));
   private final NewTrainingViewModel form =
@@ -37,8 +38,7 @@ class CloneRequestBuilderTest {
   }
 
   private CloneRequest changes() {
-    return CloneRequestBuilder.of(
-        parent, parent.dataset(), form.model().get().type(), form.requests().request("x"));
+    return form.cloneEdits().orElseThrow().request(form.dataset().get(), "x");
   }
 
   @Test
@@ -69,8 +69,7 @@ class CloneRequestBuilderTest {
     form.fillFrom(shifted, "mnist");
     form.additional().typed(HyperparameterCatalog.SHIFT, ModelOption.of(ModelType.CNN)).set("");
 
-    CloneRequest changes =
-        CloneRequestBuilder.of(shifted, "mnist", ModelType.CNN, form.requests().request("x"));
+    CloneRequest changes = changes();
 
     assertThat(changes.additional()).isEqualTo(Map.of("shift", 0.0));
   }
@@ -81,8 +80,7 @@ class CloneRequestBuilderTest {
     form.fillFrom(small, "mnist");
     form.model().set(ModelOption.of(ModelType.MLP));
 
-    CloneRequest changes =
-        CloneRequestBuilder.of(small, "mnist", ModelType.MLP, form.requests().request("x"));
+    CloneRequest changes = changes();
 
     assertThat(changes.additional()).isEqualTo(Map.of("units", List.of(512, 256)));
   }
@@ -95,8 +93,7 @@ class CloneRequestBuilderTest {
         .typed(HyperparameterCatalog.LAYERS, ModelOption.of(ModelType.CNN))
         .set("lenet-5");
 
-    CloneRequest changes =
-        CloneRequestBuilder.of(small, "mnist", ModelType.CNN, form.requests().request("x"));
+    CloneRequest changes = changes();
 
     assertThat(changes.additional()).isEqualTo(Map.of("layers", "lenet-5"));
   }
@@ -106,8 +103,7 @@ class CloneRequestBuilderTest {
     RunView own = withHyperparameters("{\"layers\":\"lenet-5\",\"mirror\":true}");
     form.fillFrom(own, "mnist");
 
-    CloneRequest changes =
-        CloneRequestBuilder.of(own, "mnist", ModelType.CNN, form.requests().request("x"));
+    CloneRequest changes = changes();
 
     assertThat(changes.learningRate()).isNull();
     assertThat(changes.additional()).isEmpty();
@@ -137,10 +133,7 @@ class CloneRequestBuilderTest {
     form.fillFrom(plain, "own");
     form.useDefaults(SampleOptions.photos(), 120);
 
-    assertThat(
-            CloneRequestBuilder.of(plain, "own", ModelType.CNN, form.requests().request("x"))
-                .additional())
-        .isEmpty();
+    assertThat(changes().additional()).isEmpty();
   }
 
   @Test
@@ -155,21 +148,16 @@ class CloneRequestBuilderTest {
     form.fillFrom(fast, "own");
     form.useDefaults(ModelOptions.UNKNOWN, 0);
     form.useDefaults(SampleOptions.photos(), 120);
-    assertThat(
-            CloneRequestBuilder.of(fast, "own", ModelType.MLP, form.requests().request("x"))
-                .additional())
-        .isEmpty();
+    assertThat(changes().additional()).isEmpty();
 
     form.choose(ModelOption.of(ModelType.MLP));
-    assertThat(
-            CloneRequestBuilder.of(fast, "own", ModelType.MLP, form.requests().request("x"))
-                .additional())
-        .isEqualTo(Map.of("encoder", "none"));
+    assertThat(changes().additional()).isEqualTo(Map.of("encoder", "none"));
   }
 
   @Test
   void aNewRunDoesNotStateWhatTheUserHasLeftToTheMaster() {
     form.forgetParent();
+    form.useDefaults(SampleOptions.planned(), 0);
     ModelOption cnn = ModelOption.of(ModelType.CNN);
     form.choose(cnn);
     form.fitDefaults(cnn, form.defaultsOf(cnn).with(HyperparameterCatalog.MIRROR, true));
@@ -180,5 +168,44 @@ class CloneRequestBuilderTest {
     assertThat(untouched.additional()).doesNotContainKey("mirror");
     assertThat(untouched.epochs()).isNull();
     assertThat(form.requests().request("x").additional()).containsEntry("mirror", false);
+  }
+
+  @Test
+  void showsWhatTheMasterChoosesAgainWithoutStatingIt() {
+    ModelOption cnn = ModelOption.of(ModelType.CNN);
+    form.fillFrom(withHyperparameters("{\"mirror\":true}"), "mnist");
+    form.additional().typed(HyperparameterCatalog.OPTIMIZER, cnn).set("sgd");
+    form.batchSize().set("7");
+
+    form.cloneEdits()
+        .orElseThrow()
+        .follow(
+            new Hyperparameters(17, 7, 0.04, 1, Map.of("optimizer", "sgd", "weightDecay", 0.5)));
+
+    assertThat(form.epochs().get()).isEqualTo("17");
+    assertThat(form.learningRate().get()).isEqualTo("0.04");
+    assertThat(form.additional().request(cnn))
+        .containsEntry("weightDecay", 0.5)
+        .doesNotContainKey("mirror");
+    assertThat(changes())
+        .isEqualTo(
+            new CloneRequest(
+                null,
+                null,
+                null,
+                7,
+                null,
+                null,
+                null,
+                "x",
+                null,
+                null,
+                Map.of("optimizer", "sgd")));
+
+    form.additional().typed(HyperparameterCatalog.MIRROR, cnn).set("true");
+
+    assertThat(changes().additional())
+        .as("the parent's value is an edit now")
+        .containsEntry("mirror", true);
   }
 }

@@ -1,0 +1,55 @@
+package io.trainyard.node.team;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trainyard.contract.api.Golden;
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.team.Person;
+import io.trainyard.contract.team.Rights;
+import io.trainyard.contract.team.Role;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CallerTest {
+  private static Rights rightsOf(Role role, boolean lends) {
+    return new Caller(new Person("alice", role, null, null, List.of()), lends).rights();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "VIEWER, false, RUNS, bob, ''",
+    "VIEWER, false, SEND_TASK, alice, NEEDS_MEMBER",
+    "VIEWER, false, RUN_REMOVE, alice, NEEDS_MEMBER",
+    "MEMBER, false, RUN_REMOVE, alice, ''",
+    "MEMBER, false, RUN_REMOVE, bob, NOT_OWNER",
+    "MEMBER, false, RUN_CLONE, bob, ''",
+    "MEMBER, false, IMPORT, alice, NEEDS_ADMIN",
+    "ADMIN, false, RUN_REMOVE, bob, ''",
+    "ADMIN, false, KAFKA_CLIENT, alice, NEEDS_LENDING",
+    "VIEWER, true, KAFKA_CLIENT, alice, ''"
+  })
+  void rightsFollowTheRoleTheOwnerAndTheLending(
+      Role role, boolean lends, Route route, String owner, String denial) {
+    assertThat(rightsOf(role, lends).denial(route, "run", owner).map(CodedReason::code).orElse(""))
+        .isEqualTo(denial);
+  }
+
+  @Test
+  void theHostMayDoEverything() {
+    assertThat(Caller.HOST.rights()).isEqualTo(Rights.unlimited(Caller.HOST.person()));
+  }
+
+  @Test
+  void theExampleThatClientsAreTestedWithIsAPartOfTheRightsOfAMember() throws IOException {
+    Rights example = Json.read(Golden.answer(Route.MY_RIGHTS).orElseThrow(), Rights.class);
+    Rights member = rightsOf(Role.MEMBER, false);
+
+    assertThat(member.denied()).containsAllEntriesOf(example.denied());
+    assertThat(member.ownOnly()).containsAll(example.ownOnly());
+  }
+}
