@@ -38,6 +38,7 @@ final class Findings {
   /** From this relative error on, more data can be advised, or a setting be blamed. */
   private static final double POOR_RELATIVE_ERROR = 2.5 * GOOD_RELATIVE_ERROR;
 
+  /** A short run with a lower relative error has had enough steps for its data. */
   private static final double UNTRAINED_RELATIVE_ERROR = 0.5;
 
   /** These are levels of the {@link #generalisationGap}. */
@@ -54,8 +55,12 @@ final class Findings {
   /** More data is advised if doubling it removes this fraction of the held-out error. */
   private static final double MIN_ERROR_REDUCTION = 0.08;
 
+  /**
+   * Typical values of a skewed label add up to less than its total; a tenth less misleads a plan.
+   */
   private static final double MIN_SUM_RATIO = 0.9;
 
+  /** A network is still near its random start after fewer steps, whatever its curve shows. */
   private static final int MIN_ITERATIONS = 50;
 
   private final FinishedTraining training;

@@ -41,12 +41,29 @@ record Causes(
   /** A rate is unusual from this factor above or below the usual one. */
   private static final double UNUSUAL_RATE = 8;
 
+  /** Dead units are evidence of their own, so this factor is enough to blame the rate. */
+  private static final double DEADLY_RATE = 2;
+
+  /**
+   * A long run makes up for a low rate, unless rate times length stays at this share of the usual.
+   * Otherwise a high loss comes from the data.
+   */
+  private static final double MAX_PROGRESS = 0.5;
+
+  /** In a shorter run a higher rate is as bad, down to this share of the usual length. */
+  private static final double SHORT_RUN = 0.5;
+
   // These are levels of LossScale.unlearned.
   private static final double LEARNED = 0.15;
   private static final double PARTLY_LEARNED = 0.25;
 
+  /** A step that changes the median layer by this share overwrites what it has learned. */
   private static final double LARGE_STEP = 0.05;
+
+  /** Healthy ReLU layers have idle units, too, so nearly all of a layer must be dead. */
   private static final double MOSTLY_DEAD = 0.9;
+
+  /** Gradients always differ between layers; from this factor on, the first hardly learns. */
   private static final double VANISHING = 30;
 
   /** Returns the findings, a cause before its consequences. */
@@ -81,11 +98,10 @@ record Causes(
   }
 
   private Optional<Finding> rateTooLow(Optional<Figure> step) {
-    // A long run makes up for a low rate, so that a high loss then comes from the data. In a run of
-    // half the usual length, twice that rate is as bad.
     boolean low =
-        2 * length * rate <= usual.learningRate()
-            && UNUSUAL_RATE * rate * Math.max(0.5, Math.min(1, length)) <= usual.learningRate();
+        length * rate <= MAX_PROGRESS * usual.learningRate()
+            && UNUSUAL_RATE * rate * Math.max(SHORT_RUN, Math.min(1, length))
+                <= usual.learningRate();
     Optional<Figure> quoted =
         step.filter(it -> it.value() > 0 && it.value() < LayerStatistics.LOWEST_USUAL_UPDATE);
     return low && scale.unlearned(loss) >= PARTLY_LEARNED
@@ -128,7 +144,7 @@ record Causes(
                     kind,
                     dead.iteration()));
     List<LayerSpec> wider = LayerRepairs.widened(hidden());
-    if (highestRate > 2 * usual.learningRate()) {
+    if (highestRate > DEADLY_RATE * usual.learningRate()) {
       return finding.apply(steerToUsualRate().withoutSteering(), 0);
     } else if (wider.equals(hidden()) && decay(job.hyperparameters()) > decay(usual)) {
       return finding.apply(

@@ -34,7 +34,10 @@ public final class Diagnosis implements TrainingListener {
 
   private static final double RECENT_SHARE = 0.1;
 
-  /** A warning waits for a tenth of the run, but for no more than so many iterations. */
+  /** Every run starts with a high loss, so a warning waits for one of so many parts of the run. */
+  private static final int SETTLING_PARTS = 10;
+
+  /** In a long run it waits only so many iterations, while steering still saves time. */
   private static final int SETTLING_ITERATIONS = 300;
 
   /** These are levels of the validation loss minus the training loss, by {@link LossScale}. */
@@ -55,7 +58,14 @@ public final class Diagnosis implements TrainingListener {
   /** This is a validation loss as a fraction of that of guessing. */
   private static final double USEFUL = 0.8;
 
+  /** With so many times fewer iterations than usual, the length explains a high loss. */
+  private static final int CUT_SHORT = 3;
+
+  /** After so many times the epochs of the best one, a better one is no longer to be expected. */
+  private static final int LONG_PAST_BEST = 4;
+
   static final double ADVISED_DROPOUT = 0.3;
+  private static final double ADVISED_SHIFT = 0.1;
   private static final int MIN_MORE_EPOCHS = 10;
 
   private final TrainingJob job;
@@ -155,7 +165,7 @@ public final class Diagnosis implements TrainingListener {
   /** Returns the findings of a run that still trains, or empty if it is too early to tell. */
   public Optional<List<Finding>> whileTraining() {
     boolean settled =
-        iteration >= Math.min(SETTLING_ITERATIONS, totalIterations / 10)
+        iteration >= Math.min(SETTLING_ITERATIONS, totalIterations / SETTLING_PARTS)
             || scale.unlearned(loss) > EXPLODING;
     if (iteration - firstIteration < RECENT_ITERATIONS || !settled) {
       return Optional.empty();
@@ -224,7 +234,7 @@ public final class Diagnosis implements TrainingListener {
   }
 
   private Optional<Finding> endsTooEarly() {
-    boolean nearTheEnd = epochs - epochsDone <= Math.max(1, epochs / 4);
+    boolean nearTheEnd = epochs - epochsDone <= ValidationLossCurve.quarterOf(epochs);
     int gain = (int) Math.round(100 * recentGain());
     return nearTheEnd && !quickRun && gain > 0 && isCutShort(epochs) && moreEpochs(epochs) > 0
         ? Optional.of(
@@ -249,7 +259,7 @@ public final class Diagnosis implements TrainingListener {
    * Returns whether a run has at most a third of the usual iterations, and a high training loss.
    */
   public boolean isCutShort(int runEpochs) {
-    return 3 * length(runEpochs) <= 1 && scale.unlearned(loss) > MUCH_TO_LEARN;
+    return CUT_SHORT * length(runEpochs) <= 1 && scale.unlearned(loss) > MUCH_TO_LEARN;
   }
 
   private double length(int runEpochs) {
@@ -283,7 +293,8 @@ public final class Diagnosis implements TrainingListener {
    * Returns whether the last network becomes the model, although the later epochs were of no use.
    */
   public boolean isPastBest() {
-    return !job.keepsBest() && (curve.hasRisen() || 4 * curve.bestEpoch() <= epochsDone);
+    return !job.keepsBest()
+        && (curve.hasRisen() || LONG_PAST_BEST * curve.bestEpoch() <= epochsDone);
   }
 
   /** Returns whether an epoch long before the model's was clearly better than guessing. */
@@ -300,7 +311,7 @@ public final class Diagnosis implements TrainingListener {
     Hyperparameters own = job.hyperparameters();
     ModelType model = job.layout().model();
     if (job.layout().classifiesPictures() && own.get(HyperparameterCatalog.SHIFT, model) == 0) {
-      settings.put(HyperparameterCatalog.SHIFT.key(), 0.1);
+      settings.put(HyperparameterCatalog.SHIFT.key(), ADVISED_SHIFT);
     }
     if (own.get(HyperparameterCatalog.DROPOUT, model) < ADVISED_DROPOUT && !own.fineTunes()) {
       settings.put(HyperparameterCatalog.DROPOUT.key(), ADVISED_DROPOUT);

@@ -38,13 +38,19 @@ record ExtremeSettings(TrainingJob job, Hyperparameters usual) {
 
   private static final int ADVISED_BATCH = 32;
 
-  // A setting is extreme from these values on, if it is also twice the usual one.
+  // A setting is extreme from these values on, if it is also far above the usual one.
   private static final double EXTREME_DROPOUT = 0.7;
   private static final double EXTREME_COUPLED_DECAY = 0.01;
   private static final double EXTREME_DECOUPLED_DECAY = 0.5;
   private static final double EXTREME_ROTATION = 45;
   private static final double EXTREME_SHIFT_OR_ZOOM = 0.3;
   private static final double EXTREME_BRIGHTNESS = 0.5;
+
+  /** A value near the default is never blamed, because the remedy would hardly change it. */
+  private static final double ABOVE_USUAL = 2;
+
+  /** With a warm-up of so many times the epochs, the rate never passes half of its value. */
+  private static final double EXTREME_WARMUP = 2;
 
   /** Only SGD takes smaller steps after clipping, from this norm down. */
   private static final double EXTREME_CLIP_NORM = 0.01;
@@ -67,7 +73,7 @@ record ExtremeSettings(TrainingJob job, Hyperparameters usual) {
             from(EXTREME_SHIFT_OR_ZOOM, SHIFT),
             from(EXTREME_SHIFT_OR_ZOOM, ZOOM),
             from(EXTREME_BRIGHTNESS, BRIGHTNESS),
-            from(2.0 * job.hyperparameters().epochs(), WARMUP_EPOCHS))
+            from(EXTREME_WARMUP * job.hyperparameters().epochs(), WARMUP_EPOCHS))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -85,7 +91,7 @@ record ExtremeSettings(TrainingJob job, Hyperparameters usual) {
   private Optional<Finding> from(double limit, HyperparameterDefinition<Double> setting) {
     double advised = usual.get(setting, job.layout().model());
     Remedy remedy = Remedy.cloneWith(Map.of(setting.key(), advised));
-    return own(setting) >= Math.max(limit, 2 * advised)
+    return own(setting) >= Math.max(limit, ABOVE_USUAL * advised)
         ? Optional.of(
             FindingCode.EXTREME_SETTING.with(remedy, NAMED.indexOf(setting), own(setting)))
         : Optional.empty();

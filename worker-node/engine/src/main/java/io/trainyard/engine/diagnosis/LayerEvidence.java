@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What the samples of a training say about its layers. Not thread-safe. */
 final class LayerEvidence {
+  /** A gradient shrinks from layer to layer, so it cannot vanish in fewer. */
+  private static final int MIN_HIDDEN_LAYERS = 3;
+
   /** The figure of one layer. */
   record Figure(String layer, double value, int iteration) {}
 
@@ -30,7 +33,7 @@ final class LayerEvidence {
     List<Figure> gradients = figures(LayerStatistics::gradient);
     // The output layer of a regression starts at 0, which makes all gradients but its own small.
     // So the last hidden layer is compared, and a gradient of 0 says nothing.
-    if (gradients.size() > 3 && gradients.get(0).value() > 0) {
+    if (gradients.size() > MIN_HIDDEN_LAYERS && gradients.get(0).value() > 0) {
       Figure last = gradients.get(gradients.size() - 2);
       shrinkages.add(
           new Shrinkage(

@@ -18,6 +18,9 @@ import java.util.stream.IntStream;
  *     is far below {@link Target#baselineLoss}
  */
 record LossScale(double perfect, double guessing) {
+  /** If nearly all labels are equal, guessing is as good as knowing, which gives no scale. */
+  private static final double MIN_SPAN = 1e-3;
+
   private static final int ITEMS = 2000;
 
   /** Measures it on the labels of the first training items. */
@@ -49,7 +52,7 @@ record LossScale(double perfect, double guessing) {
             .orElse(0);
     boolean balanced = ClassWeights.isBalancingRequested(job.layout(), job.hyperparameters());
     return new LossScale(
-        perfect, balanced || guessing < perfect + 1e-3 ? target.baselineLoss() : guessing);
+        perfect, balanced || guessing < perfect + MIN_SPAN ? target.baselineLoss() : guessing);
   }
 
   /** Returns 1 for the loss of guessing, and 0 for that of the right answers. */

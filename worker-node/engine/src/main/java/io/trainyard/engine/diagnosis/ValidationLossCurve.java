@@ -15,6 +15,9 @@ final class ValidationLossCurve {
 
   private static final double LARGE_GAIN = 0.1;
 
+  /** A loss that falls at less than this share of its mean pace is levelling off. */
+  private static final double MIN_PACE = 0.5;
+
   /** The loss has risen if the last one is this many times the lowest. */
   private static final double OVERFITTING_RATIO = 1.3;
 
@@ -26,7 +29,12 @@ final class ValidationLossCurve {
 
   /** Returns the number of epochs in the last quarter of the training. */
   int recentEpochs() {
-    return losses.isEmpty() ? 0 : Math.max(1, losses.lastKey() / 4);
+    return losses.isEmpty() ? 0 : quarterOf(losses.lastKey());
+  }
+
+  /** The end of a run is its last quarter, because single epochs are noisy. */
+  static int quarterOf(int epochs) {
+    return Math.max(1, epochs / 4);
   }
 
   /**
@@ -50,8 +58,8 @@ final class ValidationLossCurve {
     double reductionPerEpoch =
         (losses.firstEntry().getValue() - losses.lastEntry().getValue())
             / Math.max(1, last - losses.firstKey());
-    boolean keepsHalfItsPace = reduction >= 0.5 * reductionPerEpoch * recentEpochs();
-    boolean steady = reduction > MIN_GAIN * before && keepsHalfItsPace && isFalling();
+    boolean keepsItsPace = reduction >= MIN_PACE * reductionPerEpoch * recentEpochs();
+    boolean steady = reduction > MIN_GAIN * before && keepsItsPace && isFalling();
     return reduction > LARGE_GAIN * before || steady ? reduction / before : 0;
   }
 

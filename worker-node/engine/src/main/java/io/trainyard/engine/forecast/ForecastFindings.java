@@ -18,8 +18,17 @@ import org.jspecify.annotations.Nullable;
  * Diagnoses what limits a forecast. Only other data would help, so no finding has a remedy to run.
  */
 record ForecastFindings(ForecastPreparation model, List<Series> all, BacktestMetrics metrics) {
+
+  /** With errors above this share of the values, more history or columns would hardly help. */
   private static final double NOISY_RELATIVE_ERROR = 0.5;
+
+  /** Christmas is one week of a year, so a model needs several years to learn it. */
   private static final int WEEKS_FOR_CHRISTMAS = 3 * 52;
+
+  private static final int CHRISTMAS_DAY = 25;
+
+  /** A yearly pattern differs from a trend only once it has repeated. */
+  private static final int MIN_YEARS = 2;
 
   List<Finding> of(@Nullable Shock shock) {
     List<Finding> found = new ArrayList<>();
@@ -55,7 +64,7 @@ record ForecastFindings(ForecastPreparation model, List<Series> all, BacktestMet
   }
 
   private static boolean weekHasChristmasDay(Month month, int firstDay) {
-    return month == Month.DECEMBER && firstDay >= 19 && firstDay <= 25;
+    return month == Month.DECEMBER && firstDay <= CHRISTMAS_DAY && CHRISTMAS_DAY < firstDay + 7;
   }
 
   private Optional<Finding> advice() {
@@ -65,9 +74,10 @@ record ForecastFindings(ForecastPreparation model, List<Series> all, BacktestMet
     // With many series, the model stores a shorter history than it was trained on.
     int steps = all.stream().mapToInt(Series::length).reduce(model.scaling().longest(), Math::max);
     for (int season : model.step().seasons()) {
-      if (model.step().wordForSteps(season).equals(Optional.of("year")) && steps < 2 * season) {
+      if (model.step().wordForSteps(season).equals(Optional.of("year"))
+          && steps < MIN_YEARS * season) {
         return Optional.of(
-            FindingCode.FORECAST_SHORT_HISTORY.with(Remedy.none(), steps, 2 * season));
+            FindingCode.FORECAST_SHORT_HISTORY.with(Remedy.none(), steps, MIN_YEARS * season));
       }
     }
     return model.source().inputColumns(true).isEmpty()

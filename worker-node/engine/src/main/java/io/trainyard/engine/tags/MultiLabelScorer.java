@@ -26,6 +26,11 @@ import java.util.stream.Stream;
 
 /** Scores the predictions of a multi-label model by their micro F1. */
 record MultiLabelScorer(List<String> tagNames, Calibration calibration) implements Scorer {
+  /** More standard deviations than for classes, because one of many tags can be lucky. */
+  private static final double MIN_Z_SCORE = 4;
+
+  /** A rare tag has hardly any variance, so that a few lucky hits would pass the test. */
+  private static final int LUCKY_HITS = 2;
 
   /** A label is doubtful if it lacks a tag that has at least this probability. */
   private static final double MIN_DOUBTFUL_PROBABILITY = 0.97;
@@ -147,12 +152,12 @@ record MultiLabelScorer(List<String> tagNames, Calibration calibration) implemen
         .anyMatch(tag -> tagBeatsChance(tag, predictions.size()));
   }
 
-  /** Requires four standard deviations, because one of many tags can be lucky. */
   private static boolean tagBeatsChance(ClassFigures tag, double items) {
     double prevalence = tag.items() / items;
     double variance =
         tag.predicted() * prevalence * (1 - prevalence) * (1 - tag.predicted() / items);
-    return tag.correct() - tag.predicted() * prevalence > 4 * Math.sqrt(variance) + 2;
+    return tag.correct() - tag.predicted() * prevalence
+        > MIN_Z_SCORE * Math.sqrt(variance) + LUCKY_HITS;
   }
 
   @Override

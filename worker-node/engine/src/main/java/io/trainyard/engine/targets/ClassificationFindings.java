@@ -18,8 +18,28 @@ import java.util.TreeMap;
 record ClassificationFindings(
     List<ClassFigures> classes, List<ScoredPrediction.ClassPrediction> predictions) {
 
+  /** With fewer items of a class, or fewer confusions of a pair, single items decide. */
   private static final int MIN_RARE_ITEMS = 5;
+
   private static final int MIN_CONFUSIONS = 8;
+
+  /** Chance exceeds its mean by so many standard errors about once in 700 runs. */
+  private static final double MIN_Z_SCORE = 3;
+
+  /** With so many times fewer items than usual, a class hardly shows in the accuracy. */
+  private static final double RARITY = 3;
+
+  /** Below this recall, the model misses a class more often than it finds it. */
+  private static final double MIN_RECALL = 0.5;
+
+  /** Telling a pair apart is worth the work only if that removes this share of all mistakes. */
+  private static final double MIN_SHARE_OF_MISTAKES = 0.25;
+
+  /** With few classes every pair has a large share, so it must also be this many times the mean. */
+  private static final double ABOVE_AVERAGE_PAIR = 2;
+
+  /** A good model has a worst pair, too. It is named if one in so many of its items is confused. */
+  private static final long CONFUSED_ONE_IN = 5;
 
   /**
    * Returns whether significantly more predictions are correct than if they were shuffled among the
@@ -37,7 +57,7 @@ record ClassificationFindings(
     double accuracy = classes.stream().mapToLong(ClassFigures::correct).sum() / items;
     double standardError =
         Math.sqrt(Math.max(0, chanceAccuracy + chanceAccuracy * chanceAccuracy - overlap) / items);
-    return accuracy - chanceAccuracy > 3 * standardError + 1 / items;
+    return accuracy - chanceAccuracy > MIN_Z_SCORE * standardError + 1 / items;
   }
 
   /**
@@ -48,11 +68,11 @@ record ClassificationFindings(
     double sumOfSquares =
         classes.stream().mapToDouble(other -> (double) other.items() * other.items()).sum();
     return figures.items() >= MIN_RARE_ITEMS
-        && 3.0 * figures.items() * predictions.size() <= sumOfSquares;
+        && RARITY * figures.items() * predictions.size() <= sumOfSquares;
   }
 
   static boolean isMissed(ClassFigures figures) {
-    return 2 * figures.correct() < figures.items();
+    return figures.correct() < MIN_RECALL * figures.items();
   }
 
   /**
@@ -103,7 +123,8 @@ record ClassificationFindings(
                     1,
                     Integer::sum));
     int mistakes = confusionsByPair.values().stream().mapToInt(Integer::intValue).sum();
-    double minFraction = Math.max(0.25, 2.0 / (classCount * (classCount - 1) / 2.0));
+    double pairs = classCount * (classCount - 1) / 2.0;
+    double minFraction = Math.max(MIN_SHARE_OF_MISTAKES, ABOVE_AVERAGE_PAIR / pairs);
     return confusionsByPair.entrySet().stream()
         .filter(pair -> pair.getValue() >= Math.max(MIN_CONFUSIONS, minFraction * mistakes))
         .max(Map.Entry.comparingByValue())
@@ -118,8 +139,8 @@ record ClassificationFindings(
 
   private static Optional<Finding> confusionFinding(
       ClassFigures figures, ClassFigures other, int confusions, int mistakes) {
-    boolean underAFifth = 5L * confusions < figures.items() + other.items();
-    return underAFifth
+    boolean seldom = CONFUSED_ONE_IN * confusions < figures.items() + other.items();
+    return seldom
         ? Optional.empty()
         : Optional.of(
             FindingCode.CLASSES_CONFUSED.with(

@@ -30,6 +30,12 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
    */
   private static final double DOUBTFUL_RESIDUAL_FACTOR = 3;
 
+  /** One in so many residuals exceeds that percentile. */
+  private static final int USUAL_ONE_IN = 10;
+
+  /** A label that is hard to predict can have a long tail, so only values far beyond it count. */
+  private static final int TAIL_ONE_IN = 100;
+
   /** A label counts as predictable if the residuals are at most this fraction of the baseline's. */
   private static final double MAX_RELATIVE_RESIDUAL = 0.5;
 
@@ -102,19 +108,18 @@ record RegressionScorer(RegressionTarget target, Calibration calibration) implem
   @Override
   public Stream<ScoredPrediction> doubtfulLabels(
       List<ScoredPrediction> predictions, List<ScoredPrediction> heldOut) {
-    double usualResidual = upperQuantile(10, heldOut, NumberPrediction::residual);
+    double usualResidual = upperQuantile(USUAL_ONE_IN, heldOut, NumberPrediction::residual);
     double baseline = baselinePrediction(heldOut);
     boolean predictable =
         usualResidual
             <= MAX_RELATIVE_RESIDUAL
                 * upperQuantile(
-                    10, heldOut, item -> target.loss().distance(baseline, item.actual()));
-    // A label that is hard to predict can have a long tail, so only values far beyond it count.
+                    USUAL_ONE_IN, heldOut, item -> target.loss().distance(baseline, item.actual()));
     double limit =
         DOUBTFUL_RESIDUAL_FACTOR
             * (predictable
                 ? usualResidual
-                : upperQuantile(100, heldOut, NumberPrediction::residual));
+                : upperQuantile(TAIL_ONE_IN, heldOut, NumberPrediction::residual));
     return largestFirst(predictions, NumberPrediction::residual)
         .filter(prediction -> prediction.residual() > limit)
         .map(ScoredPrediction.class::cast);

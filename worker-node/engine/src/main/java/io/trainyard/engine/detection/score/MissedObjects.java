@@ -27,7 +27,10 @@ public record MissedObjects(DetectorScores scores, int rows, int columns) {
   private static final double ADVISED_ZOOM = 1.5;
   private static final double MIN_ZOOM = 1.2;
 
+  /** With fewer objects, single ones decide a recall. */
   private static final int MIN_OBJECTS = 5;
+
+  /** A smaller gap can be significant among many objects, but is not worth new data. */
   private static final double MIN_RECALL_GAP = 0.1;
 
   /** This stands for the recall of other objects, if there are hardly any. */
@@ -39,6 +42,10 @@ public record MissedObjects(DetectorScores scores, int rows, int columns) {
   /** A class is rare if the largest one has this many times its objects. */
   private static final int RARITY = 3;
 
+  /** Below this recall, the detector misses a class more often than it finds it. */
+  private static final double MIN_RECALL = 0.5;
+
+  /** With a better AP50, only the threshold hides the objects. */
   private static final double POOR_AP50 = 0.6;
 
   /** Advises a larger size of the items, or tiles if they can hardly be larger. */
@@ -70,8 +77,8 @@ public record MissedObjects(DetectorScores scores, int rows, int columns) {
     List<ClassFigures> classes = scores.classes();
     ClassFigures largest = Collections.max(classes, Comparator.comparingLong(ClassFigures::items));
     return classes.stream()
-        .filter(row -> RARITY * row.items() <= largest.items() && 2 * row.correct() < row.items())
-        // With a good AP50, only the threshold hides the objects.
+        .filter(row -> RARITY * row.items() <= largest.items())
+        .filter(row -> row.correct() < MIN_RECALL * row.items())
         .filter(row -> row.ap50() != null && row.ap50() < POOR_AP50)
         .filter(row -> isClearlyBelow(recall(row), recall(largest).value()))
         .min(Comparator.comparingDouble(row -> recall(row).value()))
