@@ -218,9 +218,12 @@ final class NewTrainingViewModel {
 
   Hyperparameters defaultsOf(ModelOption option) {
     Hyperparameters usual = options.defaultsOf(option);
-    return additional.fineTunes(option)
-        ? FineTuningRecipe.inPlaceOf(usual).without(HyperparameterCatalog.FINE_TUNE)
-        : options.fit(usual, previews.getOrDefault(option, usual));
+    boolean tunes = additional.fineTunes(option);
+    if (tunes) {
+      usual = FineTuningRecipe.inPlaceOf(usual).without(HyperparameterCatalog.FINE_TUNE);
+    }
+    Hyperparameters preview = previews.get(option);
+    return preview == null || preview.fineTunes() != tunes ? usual : options.fit(usual, preview);
   }
 
   boolean hasPreview(ModelOption option) {

@@ -45,7 +45,9 @@ class NewTrainingViewModelTest {
   void showsTheEpochsThatTheRunGetsButKeepsEditedOnes() {
     ModelOption cnn = form.model().get();
     form.additional().typed(HyperparameterCatalog.DROPOUT, cnn).set("0,2");
-    assertThat(form.requests().request("x").epochs()).as("without a preview").isEqualTo(3);
+    assertThat(form.requests().request("x").epochs())
+        .as("without a preview")
+        .isEqualTo(form.defaultsOf(cnn).epochs());
 
     form.fitDefaults(cnn, form.defaultsOf(cnn).withEpochs(14));
 
