@@ -13,6 +13,8 @@ import io.trainyard.contract.team.PersonRequest;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The calls that ask the master about the cluster's computers and services. They block. */
 public record ClusterApi(ClusterConnection connection) {
@@ -20,6 +22,18 @@ public record ClusterApi(ClusterConnection connection) {
   public static boolean isNotFound(Exception failure) {
     return failure instanceof TrainyardException known
         && known.problem().status() == HttpURLConnection.HTTP_NOT_FOUND;
+  }
+
+  /** Returns the answer of a call; empty if it is {@linkplain #isNotFound not found}. */
+  public static <T> Optional<T> ifFound(Supplier<T> call) {
+    try {
+      return Optional.of(call.get());
+    } catch (TrainyardException e) {
+      if (!isNotFound(e)) {
+        throw e;
+      }
+      return Optional.empty();
+    }
   }
 
   public List<ComputerView> computers() {

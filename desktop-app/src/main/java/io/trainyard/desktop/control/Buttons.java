@@ -2,7 +2,12 @@ package io.trainyard.desktop.control;
 
 import java.util.List;
 import java.util.function.Supplier;
+import javafx.event.ActionEvent;
 import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBar.ButtonData;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ButtonType;
+import javafx.scene.control.Dialog;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
@@ -85,5 +90,25 @@ public final class Buttons {
     MenuItem item = new MenuItem(text);
     item.setOnAction(event -> action.run());
     return item;
+  }
+
+  /** Adds a button that leaves the dialog open. */
+  public static ButtonBase inDialog(
+      Dialog<?> dialog, String text, ButtonData role, Runnable action) {
+    ButtonType type = new ButtonType(text, role);
+    dialog.getDialogPane().getButtonTypes().add(type);
+    ButtonBase button = (ButtonBase) dialog.getDialogPane().lookupButton(type);
+    button.addEventFilter(
+        ActionEvent.ACTION,
+        event -> {
+          event.consume();
+          action.run();
+        });
+    return button;
+  }
+
+  /** Adds the button that closes a dialog, as Escape does. */
+  public static void addClose(Dialog<?> dialog, String text) {
+    dialog.getDialogPane().getButtonTypes().add(new ButtonType(text, ButtonData.CANCEL_CLOSE));
   }
 }

@@ -1,9 +1,9 @@
 package io.trainyard.desktop.kind.boxes;
 
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
-import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
@@ -33,27 +33,14 @@ final class LargePictureDialog {
     VBox.setVgrow(view, Priority.ALWAYS);
     addButton("shell.previous", ButtonBar.ButtonData.BACK_PREVIOUS, -1);
     addButton("shell.next", ButtonBar.ButtonData.NEXT_FORWARD, 1);
-    dialog
-        .getDialogPane()
-        .getButtonTypes()
-        .add(new ButtonType(texts.get("shell.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
+    Buttons.addClose(dialog, texts.get("shell.close"));
     dialog.getDialogPane().setContent(new VBox(8, view, counts, BoxLegend.of(pictures, texts)));
     dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
     dialog.setResizable(true);
   }
 
   private void addButton(String key, ButtonBar.ButtonData role, int step) {
-    ButtonType type = new ButtonType(texts.get(key), role);
-    dialog.getDialogPane().getButtonTypes().add(type);
-    dialog
-        .getDialogPane()
-        .lookupButton(type)
-        .addEventFilter(
-            ActionEvent.ACTION,
-            event -> {
-              event.consume();
-              moveTo(index + step);
-            });
+    Buttons.inDialog(dialog, texts.get(key), role, () -> moveTo(index + step));
   }
 
   private void pressed(KeyEvent key) {

@@ -7,6 +7,7 @@ import io.trainyard.desktop.chart.ItemAxis;
 import io.trainyard.desktop.chart.PlainChart;
 import io.trainyard.desktop.chart.TimeMarks;
 import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
@@ -29,7 +30,6 @@ import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
-import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.Dialog;
 import javafx.scene.layout.FlowPane;
@@ -73,10 +73,7 @@ final class LoadDialog {
     ranges.getStyleClass().add("view-tabs");
     StyleSheets.addTo(dialog.getDialogPane(), "page/run/run.css");
     dialog.getDialogPane().setContent(new VBox(12, ranges, charts));
-    dialog
-        .getDialogPane()
-        .getButtonTypes()
-        .add(new ButtonType(texts.get("shell.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
+    Buttons.addClose(dialog, texts.get("shell.close"));
   }
 
   void show(String name, String title, boolean computer) {

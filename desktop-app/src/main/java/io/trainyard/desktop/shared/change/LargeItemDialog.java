@@ -2,12 +2,12 @@ package io.trainyard.desktop.shared.change;
 
 import io.trainyard.contract.model.Explanation;
 import io.trainyard.desktop.context.PageContext;
+import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.shared.explain.AnswerPane;
 import io.trainyard.desktop.text.Translations;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import javafx.beans.value.ChangeListener;
-import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.ButtonBar;
@@ -40,24 +40,12 @@ final class LargeItemDialog {
     ButtonBar.setButtonUniformSize(explain, false);
     previous = button("shell.previous", ButtonBar.ButtonData.BACK_PREVIOUS, () -> move(-1));
     next = button("shell.next", ButtonBar.ButtonData.NEXT_FORWARD, () -> move(1));
-    dialog
-        .getDialogPane()
-        .getButtonTypes()
-        .add(new ButtonType(texts.get("shell.close"), ButtonBar.ButtonData.CANCEL_CLOSE));
+    Buttons.addClose(dialog, texts.get("shell.close"));
     dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
   }
 
   private ButtonBase button(String key, ButtonBar.ButtonData role, Runnable action) {
-    ButtonType type = new ButtonType(texts.get(key), role);
-    dialog.getDialogPane().getButtonTypes().add(type);
-    ButtonBase button = (ButtonBase) dialog.getDialogPane().lookupButton(type);
-    button.addEventFilter(
-        ActionEvent.ACTION,
-        event -> {
-          event.consume();
-          action.run();
-        });
-    return button;
+    return Buttons.inDialog(dialog, texts.get(key), role, action);
   }
 
   private void pressed(KeyEvent key) {

@@ -4,7 +4,6 @@ import io.trainyard.client.ModelsClient;
 import io.trainyard.client.PictureFile;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.detection.PredictedObjects;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.Explanation;
 import io.trainyard.contract.model.HeardClip;
 import io.trainyard.contract.model.ItemPrediction;
@@ -106,32 +105,25 @@ public class ModelApi {
 
   /** Returns the accuracy of each class on the items of the verdict. */
   private List<ClassAccuracy> classes(String runId, RunResult result, List<String> names) {
-    try {
-      return models().assessment(runId, 0, 0).current().classes().stream()
-          .map(
-              figures ->
-                  new ClassAccuracy(
-                      figures.name(), figures.items(), figures.correct(), figures.predicted()))
-          .toList();
-    } catch (TrainyardException e) {
-      if (!ClusterApi.isNotFound(e)) {
-        throw e;
-      }
-      // The master is too old to assess a model.
-      return ClassAccuracy.of(result, names);
-    }
+    return ClusterApi.ifFound(
+            () ->
+                models().assessment(runId, 0, 0).current().classes().stream()
+                    .map(
+                        figures ->
+                            new ClassAccuracy(
+                                figures.name(),
+                                figures.items(),
+                                figures.correct(),
+                                figures.predicted()))
+                    .toList())
+        // The master is too old to assess a model.
+        .orElseGet(() -> ClassAccuracy.of(result, names));
   }
 
   /** What a run has changed since the run that it comes from; empty if the master is too old. */
   Optional<RunChanges.Effect> effect(String runId) {
-    try {
-      return Optional.ofNullable(connection.client().runs().changes(runId).effect());
-    } catch (TrainyardException e) {
-      if (!ClusterApi.isNotFound(e)) {
-        throw e;
-      }
-      return Optional.empty();
-    }
+    return ClusterApi.ifFound(() -> connection.client().runs().changes(runId))
+        .map(RunChanges::effect);
   }
 
   Improvement improvement(String runId, Optional<String> since) {

@@ -137,18 +137,9 @@ final class ResultViewModel {
 
   /** If the dataset was deleted, the classes keep their numbers. */
   private List<String> classNames(RunView of) {
-    try {
-      return context
-          .client()
-          .datasets()
-          .find(Objects.requireNonNullElse(of.datasetId(), of.dataset()))
-          .labels();
-    } catch (TrainyardException e) {
-      if (!ClusterApi.isNotFound(e)) {
-        throw e;
-      }
-      return List.of();
-    }
+    String dataset = Objects.requireNonNullElse(of.datasetId(), of.dataset());
+    return ClusterApi.ifFound(() -> context.client().datasets().find(dataset).labels())
+        .orElse(List.of());
   }
 
   /** Returns why the user may not store a threshold; empty if they may. */
