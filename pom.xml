@@ -229,6 +229,10 @@
             <printSummary>${test.progress}</printSummary>
             <systemPropertyVariables>
               <awaitility.defaultTimeout>${test.patience}</awaitility.defaultTimeout>
+              <!-- By default, each wait takes at least 100 ms. -->
+              <awaitility.defaultPollInterval>PT0.02S</awaitility.defaultPollInterval>
+              <!-- Otherwise each answer of a stub server waits 40 ms between its head and its body. -->
+              <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
             </systemPropertyVariables>
             <environmentVariables>
               <!-- As in a worker: more native threads make small networks slower. -->

@@ -53,6 +53,7 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
   private final Supplier<DesktopSettings> settings;
   private final Executor ui;
   private final Clock clock;
+  private final Executor afterSilence;
   private final ScheduledExecutorService executor;
   private final ReadOnlyObjectWrapper<ConnectionState> state;
   private final ReadOnlyObjectWrapper<ClusterSnapshot> snapshot =
@@ -80,10 +81,25 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
   /** {@link #start} begins polling. The polling thread calls {@code settings}. */
   public PollingClusterConnection(
       ClusterFinder discovery, Supplier<DesktopSettings> settings, Executor ui, Clock clock) {
+    this(
+        discovery,
+        settings,
+        ui,
+        clock,
+        CompletableFuture.delayedExecutor(SILENCE.toMillis(), TimeUnit.MILLISECONDS, ui));
+  }
+
+  PollingClusterConnection(
+      ClusterFinder discovery,
+      Supplier<DesktopSettings> settings,
+      Executor ui,
+      Clock clock,
+      Executor afterSilence) {
     this.discovery = discovery;
     this.settings = settings;
     this.ui = ui;
     this.clock = clock;
+    this.afterSilence = afterSilence;
     // Whether a cluster runs is unknown before the first poll.
     this.lastState = new ConnectionState.Connecting(discovery.localClusterName());
     this.state = new ReadOnlyObjectWrapper<>(lastState);
@@ -284,9 +300,7 @@ public final class PollingClusterConnection implements ClusterConnection, AutoCl
       return new CompletableFuture<>();
     }
     ConnectionState lost = new ConnectionState.Lost(at.name(), lastSnapshot.at(), "");
-    return CompletableFuture.runAsync(
-        () -> state.set(lost),
-        CompletableFuture.delayedExecutor(SILENCE.toMillis(), TimeUnit.MILLISECONDS, ui));
+    return CompletableFuture.runAsync(() -> state.set(lost), afterSilence);
   }
 
   private void handleFailure(ClusterAddress at, TrainyardException e) {

@@ -42,9 +42,10 @@ class PollingClusterConnectionTest {
   private final TestMaster master = new TestMaster();
   private final LocalCluster cluster = new LocalCluster();
   private final BlockingQueue<ConnectionState> states = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Runnable> silences = new LinkedBlockingQueue<>();
   private final PollingClusterConnection connection =
       new PollingClusterConnection(
-          cluster, () -> DesktopSettings.DEFAULTS, Runnable::run, Clock.systemUTC());
+          cluster, () -> DesktopSettings.DEFAULTS, Runnable::run, Clock.systemUTC(), silences::add);
 
   private volatile CompletableFuture<Boolean> network = CompletableFuture.completedFuture(true);
 
@@ -110,7 +111,10 @@ class PollingClusterConnectionTest {
     assertThat(stateAfterPoll()).isInstanceOf(Connected.class);
 
     network = new CompletableFuture<>();
-    ConnectionState silent = stateAfterPoll();
+    connection.refresh();
+    await().until(() -> !silences.isEmpty());
+    silences.remove().run();
+    ConnectionState silent = states.poll();
     network.complete(true);
 
     assertThat(silent).isInstanceOfSatisfying(Lost.class, lost -> assertThat(lost.why()).isEmpty());

@@ -91,10 +91,14 @@ class LocalClusterCommandsTest {
 
   private String stopSilentSupervisor(TrainyardHome active) throws Exception {
     Process supervisor = new ProcessBuilder("sleep", "600").start();
-    try (ServerSocket silent = new ServerSocket(0, 4, InetAddress.getLoopbackAddress())) {
+    int port;
+    try (ServerSocket closed = new ServerSocket(0, 4, InetAddress.getLoopbackAddress())) {
+      port = closed.getLocalPort();
+    }
+    try {
       ProcessIdentity process = ProcessIdentity.of(supervisor.pid()).orElseThrow();
       Path file = active.supervisorFile();
-      Files.writeString(file, Json.text(Map.of("process", process, "port", silent.getLocalPort())));
+      Files.writeString(file, Json.text(Map.of("process", process, "port", port)));
       CommandSession commandSession = new CommandSession(home, false, "");
 
       assertThat(commandSession.run("down")).as("%s", commandSession.err()).isZero();

@@ -111,7 +111,7 @@ class DesktopIT {
         new HashSet<>(window().on(() -> AccessibilityCheck.focusable(window().root())));
     expected.removeIf(DesktopIT::isReachedByArrows);
     Set<Node> reached = new HashSet<>();
-    for (int i = 0; i < 2 * expected.size(); i++) {
+    for (int i = 0; i < 2 * expected.size() && !reached.containsAll(expected); i++) {
       window().press(KeyCode.TAB);
       reached.add(window().on(() -> window().stage().getScene().getFocusOwner()));
     }

@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +45,7 @@ final class WorkerExitReporter implements ChildProcessListener {
   private final ServiceEndpoints endpoints;
   private final String nodeIdPrefix;
   private final LocalAccessToken token;
+  private final Function<Duration, Executor> timer;
   private final List<String> abruptEnds = new CopyOnWriteArrayList<>();
 
   /** The client is created at its first use, because creating it would delay the master's start. */
@@ -58,10 +61,25 @@ final class WorkerExitReporter implements ChildProcessListener {
       ServiceEndpoints endpoints,
       String nodeIdPrefix,
       LocalAccessToken token) {
+    this(
+        startedProcesses,
+        endpoints,
+        nodeIdPrefix,
+        token,
+        delay -> CompletableFuture.delayedExecutor(delay.toSeconds(), TimeUnit.SECONDS));
+  }
+
+  WorkerExitReporter(
+      StartedProcessesFile startedProcesses,
+      ServiceEndpoints endpoints,
+      String nodeIdPrefix,
+      LocalAccessToken token,
+      Function<Duration, Executor> timer) {
     this.startedProcesses = startedProcesses;
     this.endpoints = endpoints;
     this.nodeIdPrefix = nodeIdPrefix;
     this.token = token;
+    this.timer = timer;
   }
 
   @Override
@@ -131,7 +149,8 @@ final class WorkerExitReporter implements ChildProcessListener {
             .thenAccept(
                 accepted -> {
                   if (!accepted && delay.compareTo(LONGEST_RETRY_DELAY) <= 0) {
-                    CompletableFuture.delayedExecutor(delay.toSeconds(), TimeUnit.SECONDS)
+                    timer
+                        .apply(delay)
                         .execute(
                             () -> reportUntilAccepted(master, worker, exit, delay.multipliedBy(2)));
                   }

@@ -21,6 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -76,12 +78,17 @@ class SupervisorClientTest {
           });
       TrainyardHome home = homeWithSupervisorAt(supervisor.address().getPort());
 
-      assertThat(new SupervisorClient(home).status()).contains(STATUS);
+      SupervisorClient client = new SupervisorClient(home, Duration.ofMillis(500));
+
+      // A watch has so many attempts that a busy computer answers one of them in time.
+      assertThat(client.statusAfter(SupervisorServer.NO_REVISION, Duration.ZERO))
+          .map(SupervisorClient.Answer::status)
+          .contains(STATUS);
     }
   }
 
   @Test
-  void explainsWhatToDoIfTheSupervisorNeverAnswers() throws Exception {
+  void asksAgainAndExplainsWhatToDoIfTheSupervisorNeverAnswers() throws Exception {
     try (ServerSocket supervisor = new ServerSocket(0, 4, InetAddress.getLoopbackAddress())) {
       TrainyardHome home = homeWithSupervisorAt(supervisor.getLocalPort());
       SupervisorClient client = new SupervisorClient(home, Duration.ofMillis(50));
@@ -89,6 +96,25 @@ class SupervisorClientTest {
       assertThatThrownBy(client::status)
           .isInstanceOf(LocalClusterException.class)
           .hasMessageContaining("trainyard down");
+      supervisor.setSoTimeout(60_000);
+      for (int attempt = 0; attempt < 2; attempt++) {
+        supervisor.accept().close();
+      }
+    }
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the local cluster does not run there")
+  void aShutdownEndsASupervisorThatDoesNotAnswer() throws Exception {
+    Process supervisor = new ProcessBuilder("sleep", "600").start();
+    try (ServerSocket silent = new ServerSocket(0, 4, InetAddress.getLoopbackAddress())) {
+      TrainyardHome home = homeWithSupervisor(supervisor.pid(), silent.getLocalPort());
+
+      new LocalClusterShutdown(new SupervisorClient(home, Duration.ofMillis(50))).requestShutdown();
+
+      assertThat(supervisor.onExit()).succeedsWithin(Duration.ofMinutes(1));
+    } finally {
+      supervisor.destroyForcibly();
     }
   }
 
@@ -98,9 +124,12 @@ class SupervisorClientTest {
   }
 
   private TrainyardHome homeWithSupervisorAt(int port) throws IOException {
+    return homeWithSupervisor(ProcessHandle.current().pid(), port);
+  }
+
+  private TrainyardHome homeWithSupervisor(long pid, int port) throws IOException {
     TrainyardHome home = TrainyardHome.open(folder);
-    ProcessIdentity self = ProcessIdentity.of(ProcessHandle.current().pid()).orElseThrow();
-    new SupervisorFile(self, port).write(home.supervisorFile());
+    new SupervisorFile(ProcessIdentity.of(pid).orElseThrow(), port).write(home.supervisorFile());
     return home;
   }
 

@@ -44,7 +44,8 @@ class WorkerExitReporterTest {
             new StartedProcessesFile(folder.resolve("processes.json")),
             endpoints,
             "",
-            TrainyardHome.open(folder).token());
+            TrainyardHome.open(folder).token(),
+            delay -> Runnable::run);
 
     reporter.removed(WORKER, 7);
 

@@ -28,6 +28,7 @@ public final class NodeHealth implements HealthProbe, AutoCloseable {
   private final IntSupplier replicationFactor;
   private final List<HealthCheck> checks;
   private final LongSupplier nanos;
+  private final Duration timeout;
   private final ExecutorService threads;
   private final List<HealthCheckRunner> runners;
   private @Nullable Health last;
@@ -51,10 +52,20 @@ public final class NodeHealth implements HealthProbe, AutoCloseable {
       IntSupplier replicationFactor,
       List<HealthCheck> checks,
       LongSupplier nanos) {
+    this(identity, replicationFactor, checks, nanos, TIMEOUT);
+  }
+
+  NodeHealth(
+      Identity identity,
+      IntSupplier replicationFactor,
+      List<HealthCheck> checks,
+      LongSupplier nanos,
+      Duration timeout) {
     this.identity = identity;
     this.replicationFactor = replicationFactor;
     this.checks = List.copyOf(checks);
     this.nanos = nanos;
+    this.timeout = timeout;
     this.runners = checks.stream().map(check -> new HealthCheckRunner(check, nanos)).toList();
     this.threads =
         Executors.newFixedThreadPool(checks.size(), task -> NamedThreads.daemon("health", task));
@@ -81,7 +92,7 @@ public final class NodeHealth implements HealthProbe, AutoCloseable {
 
   private Health checkAll() {
     runners.forEach(runner -> runner.startIfIdle(threads));
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     List<Health.Dependency> found = new ArrayList<>();
     Health.State worst = Health.State.UP;
     for (int i = 0; i < checks.size(); i++) {

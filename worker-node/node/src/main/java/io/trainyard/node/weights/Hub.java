@@ -32,12 +32,18 @@ public final class Hub {
   private final String endpoint;
   private final String token;
   private final Downloader downloader;
+  private final Duration probeLimit;
 
   public Hub(Map<String, String> environment, Downloader downloader) {
+    this(environment, downloader, PROBE_LIMIT);
+  }
+
+  Hub(Map<String, String> environment, Downloader downloader, Duration probeLimit) {
     String named = environment.getOrDefault("HF_ENDPOINT", "").strip().replaceFirst("/+$", "");
     this.endpoint = named.isEmpty() ? WeightsFile.USUAL_HUB : named;
     this.token = environment.getOrDefault("HF_TOKEN", "");
     this.downloader = downloader.withPatience(PATIENCE);
+    this.probeLimit = probeLimit;
   }
 
   void download(WeightsFile file, Path destination, Download.Progress progress)
@@ -56,7 +62,7 @@ public final class Hub {
 
   /** Throws, within a few seconds, unless the hub begins to send the file. */
   void probe(WeightsFile file) throws WeightsUnavailableException, InterruptedException {
-    long deadline = System.nanoTime() + PROBE_LIMIT.toNanos();
+    long deadline = System.nanoTime() + probeLimit.toNanos();
     request(
         file,
         Obstacle.NO_ANSWER,

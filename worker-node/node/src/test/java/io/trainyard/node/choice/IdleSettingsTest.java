@@ -87,6 +87,8 @@ class IdleSettingsTest {
   static Stream<Arguments> networks() {
     return Stream.concat(
         Stream.of(LayerPreset.values())
+            // It differs from the small one only in its widths.
+            .filter(preset -> preset != LayerPreset.CONVNET_LARGE)
             .map(preset -> arguments("pictures", ModelType.CNN, "layers=" + preset.key())),
         Stream.of(
             arguments("pictures", ModelType.MLP, "units=8"),
@@ -237,7 +239,14 @@ class IdleSettingsTest {
   }
 
   private static TrainingJob job(RunSpec run, TrainingData data) throws IOException {
-    IndexedItems source = new Noise(data.shape());
+    InMemorySplitData heldOut = noise(data, 2);
+    Hyperparameters settings = run.hyperparameters();
+    return TrainingJob.of(
+        data.layout(run.model(), settings), settings, noise(data, 16), heldOut, heldOut);
+  }
+
+  private static InMemorySplitData noise(TrainingData data, int items) throws IOException {
+    IndexedItems source = new Noise(data.shape(), items);
     ChunkCodec codec =
         new ChunkCodec(source.itemShape(), source.format(), source.texts(), source.labelCodec());
     List<Chunk> chunks = new ArrayList<>();
@@ -245,9 +254,7 @@ class IdleSettingsTest {
         source,
         LongStream.range(0, source.items()).iterator(),
         (raw, count) -> chunks.add(codec.unpack(raw)));
-    InMemorySplitData items = new InMemorySplitData(chunks);
-    Hyperparameters settings = run.hyperparameters();
-    return TrainingJob.of(data.layout(run.model(), settings), settings, items, items, items);
+    return new InMemorySplitData(chunks);
   }
 
   private static float[] trained(RunSpec run, TrainingData data) throws IOException {
@@ -262,11 +269,7 @@ class IdleSettingsTest {
   }
 
   /** Random items, of which a quarter have the second class. */
-  private record Noise(ItemShape itemShape) implements IndexedItems {
-    @Override
-    public long items() {
-      return 16;
-    }
+  private record Noise(ItemShape itemShape, long items) implements IndexedItems {
 
     @Override
     public int classes() {

@@ -1,6 +1,7 @@
 package io.trainyard.node.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.error.ReasonCode;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -19,6 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 class NodeHealthTest {
+  /** For checks that hang. A test asks again for those that should answer. */
+  private static final Duration SHORT = Duration.ofMillis(100);
+
   private final AtomicLong nanos = new AtomicLong();
 
   @Test
@@ -82,14 +87,17 @@ class NodeHealthTest {
               starts.incrementAndGet();
               hanging.await();
             });
-    try (NodeHealth health = health(frozen, cassandra(2, 0))) {
-      Health first = health.check();
-      nanos.addAndGet(Duration.ofSeconds(2).toNanos());
-      Health second = health.check();
+    try (NodeHealth health = health(SHORT, frozen, cassandra(2, 0))) {
+      health.check();
+      await().until(() -> starts.get() > 0);
+      Health later =
+          await()
+              .until(
+                  () -> aSecondLater(health),
+                  it -> it.dependencies().get(1).status() == Health.State.UP);
       hanging.countDown();
 
-      assertThat(first.status()).isEqualTo(Health.State.DEGRADED);
-      assertThat(second.dependencies().get(1).status()).isEqualTo(Health.State.UP);
+      assertThat(later.status()).isEqualTo(Health.State.DEGRADED);
       assertThat(starts).hasValue(1);
     }
   }
@@ -97,21 +105,21 @@ class NodeHealthTest {
   @Test
   void aSlowServiceIsDegradedFirstAndDownLater() throws Exception {
     CountDownLatch frozen = new CountDownLatch(1);
-    AtomicInteger calls = new AtomicInteger();
+    AtomicBoolean hangs = new AtomicBoolean();
     HealthCheck kafka =
         HealthCheck.ofPing(
             "kafka",
             true,
             "Nothing works.",
             () -> {
-              if (calls.incrementAndGet() > 1) {
+              if (hangs.get()) {
                 frozen.await();
               }
             });
-    try (NodeHealth health = health(kafka)) {
-      assertThat(health.check().status()).isEqualTo(Health.State.UP);
-      nanos.addAndGet(Duration.ofSeconds(1).toNanos());
-      assertThat(health.check().status()).isEqualTo(Health.State.DEGRADED);
+    try (NodeHealth health = health(SHORT, kafka)) {
+      await().until(() -> aSecondLater(health).status() == Health.State.UP);
+      hangs.set(true);
+      assertThat(aSecondLater(health).status()).isEqualTo(Health.State.DEGRADED);
       nanos.addAndGet(Duration.ofSeconds(6).toNanos());
       assertThat(health.check().status()).isEqualTo(Health.State.DOWN);
       frozen.countDown();
@@ -193,12 +201,22 @@ class NodeHealthTest {
     }
   }
 
+  private Health aSecondLater(NodeHealth health) {
+    nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+    return health.check();
+  }
+
   private NodeHealth health(HealthCheck... checks) {
+    return health(Duration.ofMinutes(3), checks);
+  }
+
+  private NodeHealth health(Duration timeout, HealthCheck... checks) {
     return new NodeHealth(
         new NodeHealth.Identity("master", "master", "1", null, null),
         () -> 1,
         List.of(checks),
-        nanos::get);
+        nanos::get,
+        timeout);
   }
 
   private static void fail() throws IOException {

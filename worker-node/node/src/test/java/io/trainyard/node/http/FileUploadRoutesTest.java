@@ -241,7 +241,7 @@ class FileUploadRoutesTest {
   }
 
   @Test
-  @Tag(TestWebServer.AWAITS_TIMEOUT)
+  @Tag(TestWebServer.FALLS_SILENT)
   void aStalledUploadIsRejected() throws Exception {
     String answer =
         RawHttpClient.call(

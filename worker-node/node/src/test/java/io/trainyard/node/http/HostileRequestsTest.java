@@ -93,7 +93,7 @@ class HostileRequestsTest {
   }
 
   @Test
-  @Tag(TestWebServer.AWAITS_TIMEOUT)
+  @Tag(TestWebServer.FALLS_SILENT)
   void aRequestWhoseBodyDoesNotArriveIsRejected() throws Exception {
     String answer =
         RawHttpClient.call(
@@ -186,7 +186,7 @@ class HostileRequestsTest {
   }
 
   @Test
-  @Tag(TestWebServer.AWAITS_TIMEOUT)
+  @Tag(TestWebServer.FALLS_SILENT)
   void aClientThatWaitsForContinueWithoutATokenIsRejectedAndDisconnected() throws Exception {
     assertThat(RawHttpClient.call(node.port(), expectingContinue() + "\r\n"))
         .startsWith("HTTP/1.1 401");

@@ -37,6 +37,9 @@ final class TestWebServer implements AutoCloseable {
   /** The tag of a test that needs short timeouts, because it waits for one. */
   static final String AWAITS_TIMEOUT = "awaits-timeout";
 
+  /** The tag of a test whose client falls silent after its headers, and waits for the end. */
+  static final String FALLS_SILENT = "falls-silent";
+
   /** Small capacities, and timeouts that a busy computer does not reach. */
   private static final HttpLimits SMALL =
       new HttpLimits(
@@ -58,6 +61,18 @@ final class TestWebServer implements AutoCloseable {
           100,
           Duration.ofMillis(200),
           Duration.ofSeconds(2),
+          100);
+
+  /** Only the timeouts that such a test wants to expire are short. */
+  private static final HttpLimits IMPATIENT =
+      new HttpLimits(
+          Duration.ofMinutes(3),
+          Duration.ofMillis(500),
+          Duration.ofMillis(100),
+          1_000_000,
+          100,
+          Duration.ofMillis(200),
+          Duration.ofMinutes(3),
           100);
 
   final FakeBackend fakeBackend = new FakeBackend();
@@ -84,6 +99,9 @@ final class TestWebServer implements AutoCloseable {
   }
 
   static HttpLimits limitsOf(TestInfo test) {
+    if (test.getTags().contains(FALLS_SILENT)) {
+      return IMPATIENT;
+    }
     return test.getTags().contains(AWAITS_TIMEOUT) ? QUICK : SMALL;
   }
 

@@ -39,6 +39,7 @@ class WeightsServiceTest {
   private final Queue<Runnable> background = new ArrayDeque<>();
   private final AtomicLong nanos = new AtomicLong();
   private long freeBytes = Long.MAX_VALUE;
+  private Duration probeLimit = Duration.ofMinutes(3);
   private ScriptedServer hub;
   private WeightsService service;
 
@@ -135,6 +136,7 @@ class WeightsServiceTest {
 
   @Test
   void aSilentHubIsAWayUnlessAFetchHasLatelyFoundNone() {
+    probeBriefly(Optional.empty());
     hub.answers(exchange -> exchange.stall());
     assertThat(service.whyUnavailable(ENCODER)).isEmpty();
 
@@ -155,6 +157,7 @@ class WeightsServiceTest {
 
   @Test
   void aPartShowsThatALostNetworkMayComeBack() throws Exception {
+    probeBriefly(Optional.empty());
     Thread download = stalledDownload();
     download.interrupt();
     download.join();
@@ -246,7 +249,7 @@ class WeightsServiceTest {
 
   @Test
   void namesTheFolderAndTheHubIfNeitherHasTheFile() throws IOException {
-    service = service("http://" + hub.hostAndPort(), Optional.of(own));
+    probeBriefly(Optional.of(own));
     hub.close();
 
     assertThat(service.whyUnavailable(ENCODER))
@@ -331,8 +334,14 @@ class WeightsServiceTest {
     return download;
   }
 
+  /** For a hub that will not answer. */
+  private void probeBriefly(Optional<Path> folder) {
+    probeLimit = Duration.ofSeconds(1);
+    service = service("http://" + hub.hostAndPort(), folder);
+  }
+
   private WeightsService service(String endpoint, Optional<Path> folder) {
-    Hub mirror = new Hub(Map.of("HF_ENDPOINT", endpoint), new Downloader(Map.of()));
+    Hub mirror = new Hub(Map.of("HF_ENDPOINT", endpoint), new Downloader(Map.of()), probeLimit);
     return new WeightsService(
         encoder -> List.of(FILE),
         new WeightsFinder(folder, cache, mirror, disk -> freeBytes),
