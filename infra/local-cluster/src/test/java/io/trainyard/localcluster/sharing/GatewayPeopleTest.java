@@ -319,6 +319,7 @@ class GatewayPeopleTest extends RunningGateway {
                 .createSocket("127.0.0.1", server.getLocalPort());
     sockets.add(socket);
     socket.setSoTimeout(90_000);
+    socket.setTcpNoDelay(true);
     socket.startHandshake();
     socket.getOutputStream().write(text.getBytes(UTF_8));
     return socket;

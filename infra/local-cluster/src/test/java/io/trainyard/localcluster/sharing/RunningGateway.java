@@ -18,6 +18,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,7 +53,7 @@ abstract class RunningGateway {
   ClusterMembers cluster;
 
   @SuppressWarnings("NullAway.Init")
-  String fingerprint;
+  static String fingerprint;
 
   @SuppressWarnings("NullAway.Init")
   String proof;
@@ -62,6 +63,12 @@ abstract class RunningGateway {
 
   final FakeMaster master = new FakeMaster();
 
+  @BeforeAll
+  static void createCertificate() throws IOException {
+    LocalClusterFolder data = new LocalClusterFolder(clusterFolder);
+    fingerprint = ClusterCertificate.of(data).fingerprint(data.login().password());
+  }
+
   @BeforeEach
   void start() throws Exception {
     service = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -69,7 +76,6 @@ abstract class RunningGateway {
     LocalClusterFolder data = new LocalClusterFolder(clusterFolder);
     ClusterCertificate certificate = ClusterCertificate.of(data);
     String password = data.login().password();
-    fingerprint = certificate.fingerprint(password);
     Path shared = Files.createFile(folder.resolve("shared.json"));
     GatewayConfig config =
         new GatewayConfig(

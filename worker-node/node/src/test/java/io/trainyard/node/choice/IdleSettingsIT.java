@@ -42,8 +42,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A setting either changes the trained weights, or gets a warning. */
-class IdleSettingsTest {
+/**
+ * A setting either changes the trained weights, or gets a warning. Only integration tests train
+ * with a worker's fast path, which takes a third of the time.
+ */
+class IdleSettingsIT {
   private static final List<String> CHANGES =
       List.of(
           "epochs=3",
