@@ -3,6 +3,8 @@ package io.trainyard.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.cli.terminal.Console;
+import io.trainyard.contract.dataset.LabelKind;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -15,6 +17,20 @@ class HelpTextsTest {
     assertThat(withSubcommands(Main.commandLine(Console.ofThisProcess())))
         .hasSizeGreaterThan(50)
         .allSatisfy(HelpTextsTest::assertDescribed);
+  }
+
+  @Test
+  void theHelpOffersEveryKindOfLabel() {
+    CommandLine add =
+        Main.commandLine(Console.ofThisProcess())
+            .getSubcommands()
+            .get("dataset")
+            .getSubcommands()
+            .get("add");
+
+    assertThat(add.getCommandSpec().findOption("--predict").paramLabel())
+        .isEqualTo(
+            Stream.of(LabelKind.values()).map(LabelKind::word).collect(Collectors.joining("|")));
   }
 
   private static void assertDescribed(CommandSpec command) {

@@ -162,12 +162,12 @@ public record ModelOptions(
         .orElseGet(() -> Hyperparameters.defaultsOf(option.type()));
   }
 
-  /** About how long the option takes with its defaults; empty if the master does not say. */
-  public Optional<Duration> timeOf(ModelOption option) {
-    return timeOf(option, expected);
-  }
-
-  private Optional<Duration> timeOf(ModelOption option, @Nullable ExpectedTimes times) {
+  /**
+   * About how long the option takes without helpers, as a trial; empty if the master does not say.
+   */
+  public Optional<Duration> timeAloneOf(ModelOption option) {
+    ExpectedTimes times =
+        expected == null || expected.alone() == null ? expected : expected.alone();
     if (times == null || (option.pretrained() && !option.equals(best()))) {
       return Optional.empty();
     }
@@ -175,12 +175,6 @@ public record ModelOptions(
         ? Optional.of(Duration.ofSeconds(times.recommendedSeconds()))
         : Optional.ofNullable(times.fromScratchSeconds().get(option.type()))
             .map(Duration::ofSeconds);
-  }
-
-  /** The same without helpers, as the trials of a search train. */
-  public Optional<Duration> timeAloneOf(ModelOption option) {
-    return timeOf(
-        option, expected == null || expected.alone() == null ? expected : expected.alone());
   }
 
   private Optional<ModelDefaultsView> fromScratch(ModelOption option) {

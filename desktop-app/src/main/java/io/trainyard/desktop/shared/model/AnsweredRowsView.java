@@ -1,6 +1,6 @@
 package io.trainyard.desktop.shared.model;
 
-import io.trainyard.contract.model.Remarks;
+import io.trainyard.contract.internal.label.AnsweredTable;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.label.AnswerCells;
 import io.trainyard.desktop.label.LabelPresenters;
@@ -20,6 +20,8 @@ import javafx.scene.text.Font;
 
 /** Rows with the answer first, then what to know about it, then the user's own cells. */
 final class AnsweredRowsView extends TableView<List<String>> {
+  static final int MAX_ROWS = 1000;
+
   /** A table of recordings has a column for each step, and each column slows the view down. */
   private static final int MAX_OWN_COLUMNS = 40;
 
@@ -41,7 +43,7 @@ final class AnsweredRowsView extends TableView<List<String>> {
   void show(AnsweredTable table, ModelDetails model) {
     getItems().setAll(table.first());
     getColumns().clear();
-    int mark = table.columns().size() - AnsweredTable.REMARK_COLUMNS;
+    int mark = table.mark();
     AnswerCells cells = LabelPresenters.of(model.label()).cells(texts);
     String title =
         model
@@ -62,13 +64,12 @@ final class AnsweredRowsView extends TableView<List<String>> {
     if (model.containsHistory()) {
       ownColumns.run();
     }
-    addColumn(title, row -> cells.value(answerIn(row, mark, cells)), "strong");
-    addColumn(cells.certaintyTitle(), row -> cells.certainty(answerIn(row, mark, cells)));
+    addColumn(title, row -> cells.value(table.answer(row, cells.count())), "strong");
+    addColumn(cells.certaintyTitle(), row -> cells.certainty(table.answer(row, cells.count())));
     if (table.unfamiliar() > 0) {
       addColumn(
           texts.get("models.file.warning"),
-          row ->
-              row.get(mark).equals(Remarks.cell(true)) ? texts.get("models.unfamiliar.short") : "",
+          row -> table.isUnfamiliar(row) ? texts.get("models.unfamiliar.short") : "",
           "warning-text");
     }
     if (!model.containsHistory()) {
@@ -79,16 +80,11 @@ final class AnsweredRowsView extends TableView<List<String>> {
     }
   }
 
-  private static List<String> answerIn(List<String> row, int end, AnswerCells cells) {
-    return row.subList(end - cells.count(), end);
-  }
-
   /** The answer of the first row, with how sure it is and the notes about it. */
   Node firstAnswer(AnsweredTable table, ModelDetails model) {
     List<String> row = table.first().get(0);
     AnswerCells cells = LabelPresenters.of(model.label()).cells(texts);
-    List<String> answer =
-        answerIn(row, table.columns().size() - AnsweredTable.REMARK_COLUMNS, cells);
+    List<String> answer = table.answer(row, cells.count());
     String notes = texts.importNotes().of(row.get(row.size() - 1));
     return new VBox(
         2,

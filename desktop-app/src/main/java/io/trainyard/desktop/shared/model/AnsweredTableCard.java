@@ -1,6 +1,7 @@
 package io.trainyard.desktop.shared.model;
 
 import io.trainyard.contract.dataset.ImportNote;
+import io.trainyard.contract.internal.label.AnsweredTable;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.LabelFactory;
@@ -114,7 +115,9 @@ final class AnsweredTableCard extends TitledCard {
     Path answers = Files.createTempFile("trainyard-answers", ".csv");
     answers.toFile().deleteOnExit();
     return AnsweredTable.read(
-        answers, api.predictFile(model.runId(), file, answers, progress::reportBytes));
+        answers,
+        api.predictFile(model.runId(), file, answers, progress::reportBytes),
+        AnsweredRowsView.MAX_ROWS);
   }
 
   private static Answers withDrawing(AnsweredTable table, ModelDetails details, Path file)

@@ -116,7 +116,7 @@ class TryPaneTest {
     Path table = Files.writeString(folder.resolve("new.csv"), "name,age\nAnn,22\n");
     api.answersCsv =
         "name,age,prediction,probability,unfamiliar,notes\r\n'=Ann,300,yes,0.9,yes,\r\nBo,1,,,,Too short.\r\n"
-            + "Cy,5,no,0.6,no,\r\n".repeat(AnsweredTable.MAX_SHOWN);
+            + "Cy,5,no,0.6,no,\r\n".repeat(AnsweredRowsView.MAX_ROWS);
 
     List<String> words = after(pane, () -> pane.open(List.of(table)));
 

@@ -11,6 +11,7 @@ import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.forecast.ForecastTotal;
 import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.contract.internal.label.AnsweredTable;
 import io.trainyard.contract.internal.text.SeriesSentences;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.PredictionList;
@@ -41,7 +42,7 @@ record TableClassifier(
     if (output != null) {
       boolean remarks = !isForecast();
       save(remarks ? models.withRemarks().withProbabilities() : models, table, output);
-      return strict && remarks ? read(output).unanswered() : 0;
+      return strict && remarks ? (int) read(output).unanswered() : 0;
     }
     return json ? printJson(table, top) : withTemporaryFile(answers -> printTable(table, answers));
   }
@@ -109,13 +110,13 @@ record TableClassifier(
   private int printTable(Path table, Path answers) {
     PredictionList summary = download(models.withRemarks(), table, answers);
     terminal.print(terminal.style().dim(ModelText.of(summary)));
-    AnsweredRows rows = read(answers);
+    AnsweredRows rows = new AnsweredRows(read(answers));
     terminal.print(terminal.fit(rows.toTable(models.inputs(run))));
     rows.more().ifPresent(terminal::print);
     totals(summary).forEach(terminal::print);
     rows.remarks().forEach(remark -> terminal.print(Words.safe(remark)));
     summary.notes().forEach(note -> terminal.print(Words.safe(note)));
-    return strict ? rows.unanswered() : 0;
+    return strict ? (int) rows.answers().unanswered() : 0;
   }
 
   private static List<String> totals(PredictionList summary) {
@@ -136,9 +137,9 @@ record TableClassifier(
     return lines;
   }
 
-  private static AnsweredRows read(Path answers) {
+  private static AnsweredTable read(Path answers) {
     try {
-      return AnsweredRows.read(answers);
+      return AnsweredTable.read(answers, List.of(), AnsweredRows.SHOWN_ROWS);
     } catch (IOException e) {
       throw new LocalClusterException("The answers cannot be read: " + e.getMessage() + ".", e);
     }

@@ -1,7 +1,6 @@
-package io.trainyard.desktop.shared.model;
+package io.trainyard.contract.internal.label;
 
 import io.trainyard.contract.codec.Csv;
-import io.trainyard.contract.internal.label.ClassColumns;
 import io.trainyard.contract.model.Remarks;
 import java.io.BufferedReader;
 import java.io.EOFException;
@@ -20,7 +19,7 @@ import java.util.List;
  * @param unanswered how many have no answer
  * @param notes about the whole file
  */
-record AnsweredTable(
+public record AnsweredTable(
     Path file,
     List<String> columns,
     List<List<String>> first,
@@ -28,11 +27,10 @@ record AnsweredTable(
     long unfamiliar,
     long unanswered,
     List<String> notes) {
-  static final int MAX_SHOWN = 1000;
-  static final int REMARK_COLUMNS = 2;
+  private static final int REMARK_COLUMNS = 2;
 
-  /** Reads the file, and keeps only its first rows in memory. Blocks. */
-  static AnsweredTable read(Path csv, List<String> notes) throws IOException {
+  /** Reads the file, and keeps only so many rows in memory. Blocks. */
+  public static AnsweredTable read(Path csv, List<String> notes, int shown) throws IOException {
     try (BufferedReader reader = Files.newBufferedReader(csv)) {
       List<String> columns =
           ClassColumns.before(
@@ -45,12 +43,28 @@ record AnsweredTable(
       for (var row = Csv.read(reader); row.isPresent(); row = Csv.read(reader)) {
         unfamiliar += row.get().get(mark).equals(Remarks.cell(true)) ? 1 : 0;
         unanswered += row.get().get(mark - 1).isEmpty() ? 1 : 0;
-        if (total++ < MAX_SHOWN) {
+        if (total++ < shown) {
           first.add(plain(row.get().subList(0, columns.size())));
         }
       }
       return new AnsweredTable(csv, columns, first, total, unfamiliar, unanswered, notes);
     }
+  }
+
+  /**
+   * The index of the column that marks an unfamiliar row, after the answer and before the notes.
+   */
+  public int mark() {
+    return columns.size() - REMARK_COLUMNS;
+  }
+
+  public boolean isUnfamiliar(List<String> row) {
+    return row.get(mark()).equals(Remarks.cell(true));
+  }
+
+  /** The last cells of the answer in a row. */
+  public List<String> answer(List<String> row, int cells) {
+    return row.subList(mark() - cells, mark());
   }
 
   /** The cells without the apostrophes that only spreadsheets need. */
