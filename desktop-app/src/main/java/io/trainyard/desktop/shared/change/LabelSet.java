@@ -20,7 +20,7 @@ record LabelSet(List<String> stored, boolean tags) {
 
   static LabelSet of(DatasetView dataset) {
     LabelType label = LabelType.of(dataset);
-    return new LabelSet(label.names(), !label.kind().isOneValue());
+    return new LabelSet(label.names(), label.kind().isList());
   }
 
   boolean numbers() {

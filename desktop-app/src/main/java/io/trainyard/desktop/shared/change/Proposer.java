@@ -108,7 +108,7 @@ record Proposer(ModelsClient models, String runId, DatasetView dataset, Translat
                 .isPresent();
     int count = (int) rows.stream().filter(labelled).count();
     // Beside rows with tags, an empty cell means an item without tags.
-    if (count == rows.size() || (count > 0 && !LabelType.of(dataset).kind().isOneValue())) {
+    if (count == rows.size() || (count > 0 && LabelType.of(dataset).kind().isList())) {
       return new Content(rows.size(), List.of());
     }
     List<ItemPrediction> answers =

@@ -100,7 +100,7 @@ final class ChangeList {
     for (Row row : table.rows()) {
       Path file = locate(row, folders);
       listed.add(file);
-      if (row.optional("label") != null || !LabelType.of(base).kind().isOneValue()) {
+      if (row.optional("label") != null || LabelType.of(base).kind().isList()) {
         add(file, row.optional("item"), label(row));
       }
     }

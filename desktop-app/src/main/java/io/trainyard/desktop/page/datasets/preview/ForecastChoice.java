@@ -41,7 +41,7 @@ public final class ForecastChoice {
   static boolean hasAmounts(UploadPreview preview) {
     LabelType label = LabelType.of(preview);
     return hinted(preview).isPresent()
-        || (label.kind().isOneValue()
+        || (!label.kind().isList()
             && label.names().stream().allMatch(name -> name.matches("[-+]?[\\d.,]+")));
   }
 
