@@ -1,5 +1,6 @@
 """Data frames as tables for the master, and its answers as data frames."""
 
+import contextlib
 import csv
 import io
 import math
@@ -115,5 +116,9 @@ def of_records(records: list[Json]) -> pd.DataFrame:
     frame.columns = pd.Index([re.sub("([A-Z])", r"_\1", name).lower() for name in frame.columns])
     for name in frame.columns:
         if name in ("at", "since") or name.endswith("_at"):
-            frame[name] = pd.to_datetime(frame[name], format="ISO8601")
+            # A newer master may have other values under such a name, such as a metric.
+            if pd.api.types.is_numeric_dtype(frame[name]):
+                continue
+            with contextlib.suppress(ValueError):
+                frame[name] = pd.to_datetime(frame[name], format="ISO8601")
     return frame

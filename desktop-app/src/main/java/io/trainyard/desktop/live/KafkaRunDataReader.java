@@ -1,21 +1,24 @@
 package io.trainyard.desktop.live;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.codec.RecordCodec;
-import io.trainyard.contract.codec.RecordCodec.Decoded;
+import io.trainyard.contract.internal.compat.NewerJson;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.topic.Topics;
+import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
@@ -70,11 +73,7 @@ final class KafkaRunDataReader implements RunDataReader {
     Batch batch = new Batch(new ArrayList<>(), new ArrayList<>());
     for (ConsumerRecord<String, byte[]> record : consumer.poll(limit)) {
       if (location.runId().equals(record.key())) {
-        if (record.topic().equals(metrics.topic())) {
-          decode(record, Metric.class).ifPresent(batch.metrics()::add);
-        } else {
-          decode(record, LogLine.class).ifPresent(batch.logs()::add);
-        }
+        addTo(batch, record);
       }
     }
     return batch;
@@ -96,10 +95,24 @@ final class KafkaRunDataReader implements RunDataReader {
     consumer.close(CloseOptions.timeout(Duration.ZERO));
   }
 
-  private static <T> Optional<T> decode(ConsumerRecord<String, byte[]> record, Class<T> type) {
-    Header header = record.headers().lastHeader(RecordCodec.HEADER);
-    Decoded<T> decoded =
-        RecordCodec.decode(header == null ? null : header.value(), record.value(), type);
-    return decoded instanceof Decoded.Ours<T> ours ? Optional.of(ours.value()) : Optional.empty();
+  /** Reads the records of any protocol, because it only shows them. */
+  static void addTo(Batch batch, ConsumerRecord<String, byte[]> record) {
+    if (record.headers().lastHeader(RecordCodec.HEADER) == null || record.value() == null) {
+      return;
+    }
+    boolean metric = record.topic().equals(Topics.METRICS.topicName());
+    try {
+      if (metric) {
+        batch.metrics().add(NewerJson.read(record.value(), Metric.class));
+      } else {
+        batch.logs().add(NewerJson.read(record.value(), LogLine.class));
+      }
+    } catch (IOException newer) {
+      var event =
+          new StreamEvent.Unknown(metric ? "metric" : "message", new String(record.value(), UTF_8));
+      batch
+          .logs()
+          .add(UnknownEvents.asLine(event, record.key(), Instant.ofEpochMilli(record.timestamp())));
+    }
   }
 }

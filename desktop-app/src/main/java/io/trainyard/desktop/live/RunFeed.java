@@ -14,6 +14,7 @@ import io.trainyard.desktop.live.FeedStatus.Source;
 import io.trainyard.desktop.live.RunDataReader.Location;
 import io.trainyard.localcluster.process.DaemonThreads;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -251,6 +252,8 @@ final class RunFeed implements LiveFeeds.Feed {
       delivery.deliverLive(List.of(point.metric()));
     } else if (event instanceof StreamEvent.Log log) {
       delivery.deliverLogs(List.of(log.line()));
+    } else if (event instanceof StreamEvent.Unknown unknown) {
+      delivery.deliverLogs(List.of(UnknownEvents.asLine(unknown, runId, Instant.now())));
     } else if (event instanceof StreamEvent.Gap) {
       fillGap();
     } else if (event instanceof StreamEvent.End || event instanceof StreamEvent.Refused) {

@@ -2,7 +2,7 @@ package io.trainyard.desktop.text;
 
 import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.internal.label.LabelType;
+import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.RunNames;
 import io.trainyard.contract.run.RunProgress;
@@ -13,6 +13,8 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Texts and figures that describe runs. Immutable. */
@@ -25,7 +27,9 @@ public record RunTexts(Translations texts) {
     return name(
         run.name(),
         run.dataset(),
-        RunNames.kind(run.model(), encoder, LabelType.kindOf(run.scoreMetric()).hasBoxes()),
+        run.hasKnownKind()
+            ? RunNames.kind(run.model(), encoder, run.labelKind().hasBoxes())
+            : run.modelName().toLowerCase(Locale.ROOT),
         run.runId());
   }
 
@@ -34,8 +38,9 @@ public record RunTexts(Translations texts) {
     if (given != null) {
       return given;
     }
-    String start = DatasetNames.isId(dataset) ? "" : dataset + "-";
-    return start + kind + "-" + shortId(runId);
+    return Stream.of(DatasetNames.isId(dataset) ? "" : dataset, kind, shortId(runId))
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining("-"));
   }
 
   public static String shortId(String id) {
@@ -54,6 +59,10 @@ public record RunTexts(Translations texts) {
 
   /** The state, or the step by which the run prepares its training. */
   public String state(RunView run) {
+    return AsSent.unknown(run, "state").orElseGet(() -> knownState(run));
+  }
+
+  private String knownState(RunView run) {
     if (EstimateTexts.isNearChance(run)) {
       return texts.get(EstimateTexts.isForecast(run) ? "state.nearRepeating" : "state.nearChance");
     }
@@ -71,7 +80,7 @@ public record RunTexts(Translations texts) {
     boolean stopped =
         attempt.wasCancelled() && DisplayedState.of(run) == DisplayedState.STOPPED_EARLY;
     String outcome = stopped ? DisplayedState.STOPPED_EARLY.name() : attempt.outcome();
-    return texts.get("run.outcome." + outcome.toLowerCase(Locale.ROOT));
+    return texts.find("run.outcome." + outcome.toLowerCase(Locale.ROOT)).orElse(outcome);
   }
 
   /** The completed fraction of all iterations or of the step before them, from 0 to 1. */
@@ -93,6 +102,9 @@ public record RunTexts(Translations texts) {
 
   /** Whether the progress is known. A run that stopped early may have left none. */
   public static boolean isProgressKnown(RunView run) {
+    if (!run.hasKnownKind()) {
+      return run.state() == RunState.SUCCEEDED;
+    }
     return !run.state().isTerminal()
         || run.state() == RunState.SUCCEEDED
         || run.progress() != null

@@ -311,7 +311,7 @@ class ArchitectureTest {
   @ArchTest
   static void onlyTheListsOfKindsTestWhichKindOfDataTheyHave(JavaClasses all) {
     assertThat(KindRule.filesThatTestTheKind(all))
-        .containsExactly("DataKinds", "KindDefaults", "KindViews", "ModelInputs", "ModelKinds");
+        .containsExactly("DataKinds", "KindDefaults", "KindViews", "ModelKinds", "ReleasedForm");
   }
 
   /** Of these, only DatasetKind and ModelKinds compare the string; the others write it. */

@@ -33,12 +33,26 @@ final class JavaApi {
 
   /** The API of all classes in these packages and their subpackages, except internal ones. */
   static NavigableSet<String> ofPackages(String... packages) {
+    return classes(packages).flatMap(JavaApi::lines).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  static Stream<Class<?>> classes(String... packages) {
     return new ClassFileImporter()
         .importPackages(packages).stream()
             .filter(type -> !type.getName().startsWith(INTERNAL))
-            .map(JavaClass::reflect)
-            .flatMap(JavaApi::lines)
-            .collect(Collectors.toCollection(TreeSet::new));
+            .map(JavaClass::reflect);
+  }
+
+  /** The lines of all constructors of a public record but the canonical one. */
+  static Stream<String> secondaryConstructors(Class<?> type) {
+    if (!type.isRecord() || !isExposed(type)) {
+      return Stream.empty();
+    }
+    Object[] canonical =
+        Arrays.stream(type.getRecordComponents()).map(RecordComponent::getType).toArray();
+    return Arrays.stream(type.getConstructors())
+        .filter(constructor -> !Arrays.equals(constructor.getParameterTypes(), canonical))
+        .map(constructor -> type.getName() + " " + line(constructor));
   }
 
   static Stream<String> lines(Class<?> type) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -50,6 +51,31 @@ public class ReleasedApiTest {
     assertNothingIsMissing(SCRIPTS, ScriptApi.current(ROOT));
   }
 
+  /** A record that grows keeps its released constructors, and gets no others. */
+  @Test
+  void everySecondaryConstructorOfARecordIsReleased() throws IOException {
+    Set<String> released = new HashSet<>();
+    try (Stream<Path> versions = Files.list(RELEASED)) {
+      for (Path version : versions.toList()) {
+        released.addAll(Files.readAllLines(version.resolve(API)));
+      }
+    }
+
+    assertThat(
+            JavaApi.classes("io.trainyard.contract", "io.trainyard.client")
+                .flatMap(JavaApi::secondaryConstructors))
+        .isNotEmpty()
+        .filteredOn(constructor -> !released.contains(constructor))
+        .as("use the canonical constructor, a named factory or a fixture of the tests")
+        .isEmpty();
+  }
+
+  @Test
+  void onlyASecondaryConstructorIsReportedAsOne() {
+    assertThat(JavaApi.secondaryConstructors(Sample.class))
+        .containsExactly(Sample.class.getName() + " constructor()");
+  }
+
   @Test
   void aRemovedOrChangedMemberIsReported() {
     List<String> released =
@@ -87,6 +113,10 @@ public class ReleasedApiTest {
 
   /** A class whose API the test knows. */
   public record Sample(int size) {
+    public Sample() {
+      this(1);
+    }
+
     public int twice() {
       return 2 * size;
     }

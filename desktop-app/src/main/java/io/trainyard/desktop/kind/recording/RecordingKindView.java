@@ -35,7 +35,12 @@ public final class RecordingKindView implements KindView {
   @Override
   public Optional<ItemDrawing> preview(Path file, ModelsClient models, Optional<String> model)
       throws IOException {
-    SeriesPreparation series = model.map(run -> models.inputs(run).series()).orElse(null);
+    SeriesPreparation series =
+        model
+            .map(run -> models.inputs(run).anyPreparation())
+            .filter(SeriesPreparation.class::isInstance)
+            .map(SeriesPreparation.class::cast)
+            .orElse(null);
     return series == null ? Optional.empty() : new RecordingItems(series).drawing(file);
   }
 }

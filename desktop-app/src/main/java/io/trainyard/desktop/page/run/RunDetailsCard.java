@@ -73,6 +73,10 @@ final class RunDetailsCard {
     return pane;
   }
 
+  void openConfiguration() {
+    choice.select(1);
+  }
+
   PanelCard card() {
     return card;
   }

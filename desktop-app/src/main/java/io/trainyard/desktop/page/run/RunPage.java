@@ -177,7 +177,9 @@ public final class RunPage extends Page {
             item("run.export.csv", files::saveMetrics),
             item("run.export.png", () -> files.saveCharts(charts)),
             item("run.reproduce", this::copyCommand));
-    return Stream.concat(ofRun, ofPage).toArray(MenuItem[]::new);
+    return Stream.concat(
+            ofRun, ofPage.filter(any -> shown().stream().allMatch(RunView::hasKnownKind)))
+        .toArray(MenuItem[]::new);
   }
 
   private MenuItem item(String key, Runnable act) {
@@ -231,6 +233,9 @@ public final class RunPage extends Page {
       charts.show(viewModel.telemetry().get(), now);
     }
     details.show(now);
+    if (before == null && !now.hasKnownKind()) {
+      details.openConfiguration();
+    }
     if (now.state() == RunState.FAILED) {
       failure
           .getChildren()
@@ -251,7 +256,8 @@ public final class RunPage extends Page {
     pill.setVisible(run != null);
     if (run != null) {
       String worker = run.worker();
-      boolean trains = run.state() == RunState.RUNNING && PreparationProgress.of(run).isEmpty();
+      boolean trains =
+          run.stateName().equals(RunState.RUNNING.name()) && PreparationProgress.of(run).isEmpty();
       pill.show(
           StatusTone.of(run),
           trains && worker != null

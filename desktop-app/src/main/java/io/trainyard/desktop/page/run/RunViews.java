@@ -46,6 +46,8 @@ final class RunViews extends VBox implements AutoCloseable {
   private final ToggleButton resultTab;
   private final ToggleButton tryTab;
   private final ToggleButton trainingTab;
+  private final ToggleButton networkTab;
+  private final ToggleButton logTab;
   private final NetworkView network;
   private final ModelUseView use;
   private final ToggleButton useTab;
@@ -62,8 +64,8 @@ final class RunViews extends VBox implements AutoCloseable {
     addTab = add("run-add", texts.get("change.newItems"), newItems);
     trainingTab = add("run-training", texts.get("run.view.training"), training);
     network = new NetworkView(context, layers);
-    ToggleButton networkTab = add("run-network", texts.get("network.title"), network);
-    add("run-log", texts.get("run.view.log"), log);
+    networkTab = add("run-network", texts.get("network.title"), network);
+    logTab = add("run-log", texts.get("run.view.log"), log);
     use = new ModelUseView(context, files.saveDialog(), files::saveReport);
     useTab = add("run-use", texts.get("run.view.use"), use);
     tryTab.setGraphic(new FontIcon(Material2MZ.PLAY_ARROW));
@@ -160,13 +162,17 @@ final class RunViews extends VBox implements AutoCloseable {
     changes.open(ended.map(RunView::datasetId).orElse(""), ended.map(RunView::runId));
     boolean answers =
         done || (now != null && now.checkpoint() != null && !now.state().isTerminal());
+    // A run of an unknown kind has only its facts and its log.
+    boolean known = now == null || now.hasKnownKind();
+    trainingTab.setDisable(!known);
+    networkTab.setDisable(!known);
     useTab.setDisable(!done);
     resultTab.setDisable(!done);
     // The user may be typing there when the run fails.
     tryTab.setDisable(!answers && (before == null || now == null || !tryTab.isSelected()));
     if (!done && (before == null || now == null)) {
       showResult.setVisible(false);
-      trainingTab.setSelected(true);
+      (known ? trainingTab : logTab).setSelected(true);
     }
     if (now != null && answers) {
       tryPane.show(List.of(now));

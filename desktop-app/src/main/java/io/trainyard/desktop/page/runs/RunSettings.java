@@ -42,7 +42,8 @@ final class RunSettings {
   }
 
   private static @Nullable Object valueOf(HyperparameterDefinition<?> definition, RunView run) {
-    return LayerSettings.applies(definition, run.model(), run.hyperparameters())
+    return run.hasKnownKind()
+            && LayerSettings.applies(definition, run.model(), run.hyperparameters())
         ? run.hyperparameters().get(definition, run.model())
         : null;
   }

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.runs;
 
+import io.trainyard.contract.internal.facts.SentFacts;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchView;
@@ -90,10 +91,13 @@ final class RunsTableColumns {
             "rate",
             106,
             entry -> entry.run().hyperparameters().learningRate(),
-            entry -> formats.shortest(entry.run().hyperparameters().learningRate())));
-    columns.add(hidden(whole("batch", 66, run -> run.hyperparameters().batchSize())));
-    columns.add(hidden(whole("epochs", 72, run -> run.hyperparameters().epochs())));
-    columns.add(hidden(whole("seed", 80, run -> run.hyperparameters().seed())));
+            entry ->
+                entry.run().hasKnownKind()
+                    ? formats.shortest(entry.run().hyperparameters().learningRate())
+                    : LocalFormats.NONE));
+    columns.add(hidden(setting("batch", 66, run -> run.hyperparameters().batchSize())));
+    columns.add(hidden(setting("epochs", 72, run -> run.hyperparameters().epochs())));
+    columns.add(hidden(setting("seed", 80, run -> run.hyperparameters().seed())));
     columns.add(hidden(common("worker", 84, run -> orDash(run.worker()), "")));
     columns.add(hidden(common("tags", 120, run -> String.join(", ", run.tags()), "muted")));
     columns.add(hidden(common("notes", 180, run -> orDash(run.notes()), "muted")));
@@ -114,7 +118,9 @@ final class RunsTableColumns {
     RunColumn column = new RunColumn(entry -> SortValue.ofScore(rows.shared().score(entry.run())));
     return numeric(
         titled(column, SCORE, scores.heading(), 150),
-        entry -> scores.figure(entry.run(), entry.conclusion()));
+        entry ->
+            SentFacts.figures(entry.run())
+                .orElseGet(() -> scores.figure(entry.run(), entry.conclusion())));
   }
 
   private TableColumn<RunRow, ?> duration() {
@@ -213,6 +219,16 @@ final class RunsTableColumns {
         entry -> value.apply(entry.run()).toString());
   }
 
+  private TableColumn<RunRow, RunEntry> setting(
+      String id, double width, Function<RunView, ? extends Number> value) {
+    return number(
+        id,
+        width,
+        entry -> value.apply(entry.run()).doubleValue(),
+        entry ->
+            entry.run().hasKnownKind() ? value.apply(entry.run()).toString() : LocalFormats.NONE);
+  }
+
   private TableColumn<RunRow, RunEntry> testLoss() {
     return number(
         "loss",
@@ -258,7 +274,7 @@ final class RunsTableColumns {
   }
 
   private String dataset(RunView run) {
-    return context.snapshot().datasets().of(run);
+    return run.dataset().isEmpty() ? LocalFormats.NONE : context.snapshot().datasets().of(run);
   }
 
   private String reason(RunEntry entry) {

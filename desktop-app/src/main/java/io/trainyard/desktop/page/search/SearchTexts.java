@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.search;
 
+import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.search.SearchView;
@@ -31,7 +32,7 @@ record SearchTexts(Translations texts) {
   }
 
   State state(SearchView search) {
-    String word = texts.of("search.state.", search.state());
+    String word = AsSent.unknown(search, "state").orElse(texts.of("search.state.", search.state()));
     return new State(StatusTone.of(search.state()), word, ReasonTexts.of(texts, search));
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.desktop.page.services;
 
+import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.cluster.ClusterApi;
@@ -76,7 +77,7 @@ final class PeopleCard extends TitledCard {
     grid.addRow(
         row,
         LabelFactory.strong(person.name()),
-        new Label(texts.of("people.role.", person.role())),
+        new Label(AsSent.unknown(person, "role").orElse(texts.of("people.role.", person.role()))),
         facts);
     if (manages) {
       Button change = Buttons.small(texts.get("people.change"), () -> change(person));

@@ -5,6 +5,7 @@ import io.trainyard.contract.cluster.Computer;
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.KafkaStatus;
 import io.trainyard.contract.cluster.WorkerView;
+import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.run.RunProgress;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.WorkerActivity;
@@ -170,7 +171,11 @@ record ServicesViewModel(
         service.name(),
         address,
         fault.map(StatusTone::of).orElseGet(() -> StatusTone.of(service.state())),
-        fault.map(this::word).orElseGet(() -> texts.of("service.", service.state())),
+        fault
+            .map(this::word)
+            .orElseGet(
+                () ->
+                    AsSent.unknown(service, "state").orElse(texts.of("service.", service.state()))),
         facts);
   }
 

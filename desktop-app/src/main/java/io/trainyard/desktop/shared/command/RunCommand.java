@@ -55,6 +55,10 @@ public enum RunCommand {
   }
 
   private boolean appliesTo(RunView run) {
+    if (!run.hasKnownKind() && (this == CLONE || this == CONTINUE || this == STEER)) {
+      // Their forms would start from stand-ins.
+      return false;
+    }
     boolean ended = run.state().isTerminal();
     return switch (this) {
       case OPEN, CLONE, EDIT -> true;

@@ -8,6 +8,7 @@ import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.internal.facts.ComputerSentences;
 import io.trainyard.contract.internal.text.EventText;
 import io.trainyard.contract.internal.text.Sentences;
@@ -77,7 +78,7 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
         .flatMap(check -> status.faultOf(service, check).stream())
         .map(Health.State::name)
         .findFirst()
-        .orElse(service.state().name());
+        .orElse(AsSent.word(service, "state", service.state()));
   }
 
   /** A line for each worker that trains or helps, and one for many helpers of the same run. */

@@ -100,7 +100,7 @@ public final class UpCommand extends ProcessCommand {
     new LocalClusterStatusPrinter(progress).print(ready, found);
     OneWorkerNotice.of(workers, cluster).ifPresent(progress::print);
     if (share.wanted) {
-      share.invite(new Inviter(home), console);
+      share.invite(new Inviter(home, null), console);
     }
     if (!found && !detach && !share.json) {
       new RunningClusterPrinter(console, supervisor).printUntilClusterEnds(ready);

@@ -108,6 +108,6 @@ public final class ModelLookup {
             () ->
                 new TrainyardException(
                     ErrorCode.MODEL_NOT_FOUND,
-                    "Run " + run.runId() + " is " + run.state() + " and has no model."));
+                    "Run " + run.runId() + " is " + run.stateName() + " and has no model."));
   }
 }

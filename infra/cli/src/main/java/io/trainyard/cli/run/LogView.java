@@ -58,6 +58,8 @@ public interface LogView {
         terminal.print(change(change.change()));
       } else if (event instanceof StreamEvent.Point point) {
         findings.show(point.metric(), () -> {});
+      } else if (event instanceof StreamEvent.Unknown unknown) {
+        terminal.print(unknown.text());
       } else if (event instanceof StreamEvent.Gap) {
         terminal.notice("-- some lines are missing here --");
       } else if (event instanceof StreamEvent.Reset) {
@@ -84,7 +86,7 @@ public interface LogView {
       return "run %s is %s%s"
           .formatted(
               Words.printable(change.runId()),
-              RunText.state(change.state(), change.reason(), terminal.style()),
+              RunText.state(change.state(), change.stateName(), change.reason(), terminal.style()),
               RunText.restart(change));
     }
   }

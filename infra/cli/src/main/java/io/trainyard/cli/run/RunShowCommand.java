@@ -40,7 +40,10 @@ public final class RunShowCommand extends ClusterCommand {
     var client = context.client();
     RunView view = client.runs().find(RunLookup.find(client, run).runId());
     Optional<RunNetwork> network =
-        RunExtras.of(context, "the layers", runs -> runs.network(view.runId()))
+        Optional.of(view)
+            .filter(RunView::hasKnownKind)
+            .flatMap(
+                known -> RunExtras.of(context, "the layers", runs -> runs.network(known.runId())))
             .map(all -> withOneSample(all, json ? Optional.empty() : all.citedSample()));
     Optional<RunChanges.Effect> effect = RunExtras.effect(context, view);
     if (json) {

@@ -5,6 +5,7 @@ import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.internal.facts.SentFacts;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.run.Checkpoint;
@@ -99,7 +100,7 @@ final class RunTable {
             name == null ? "-" : name,
             ModelNames.PLAIN.of(search),
             datasets.of(search.dataset(), null),
-            search.state().name(),
+            search.stateName(),
             best == null ? trials : trials + ", best validation " + ScoreText.value(best)));
   }
 
@@ -117,8 +118,8 @@ final class RunTable {
             run.runId(),
             name == null ? "-" : name,
             ModelNames.PLAIN.of(run),
-            datasets.of(run),
-            run.state().name(),
+            run.dataset().isEmpty() ? "-" : datasets.of(run),
+            run.stateName(),
             progress));
   }
 
@@ -153,6 +154,6 @@ final class RunTable {
     if (run.state() == RunState.PAUSED && saved != null) {
       return "at iteration " + QuantityFormat.count(saved.iteration());
     }
-    return run.state() == RunState.QUEUED ? run.reason() : "-";
+    return run.state() == RunState.QUEUED ? run.reason() : SentFacts.figures(run).orElse("-");
   }
 }

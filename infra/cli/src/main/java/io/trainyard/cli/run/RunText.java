@@ -13,10 +13,16 @@ public final class RunText {
 
   /** Returns a text such as {@code RUNNING: runs on worker-1}, or only {@code SUCCEEDED}. */
   public static String state(RunState state, @Nullable String reason, Style style) {
+    return state(state, state.name(), reason, style);
+  }
+
+  /** The same for a state that may stand in for one with another name. */
+  public static String state(RunState state, String name, @Nullable String reason, Style style) {
+    String word = name.equals(state.name()) ? style.state(state) : name;
     if (reason == null || reason.isEmpty() || onlyRepeats(state, reason)) {
-      return style.state(state);
+      return word;
     }
-    return style.state(state) + ": " + Words.safe(reason);
+    return word + ": " + Words.safe(reason);
   }
 
   /** Events of the live stream have no code that tells who has cancelled a run. */

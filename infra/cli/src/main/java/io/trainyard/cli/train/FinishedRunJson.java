@@ -2,8 +2,7 @@ package io.trainyard.cli.train;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
@@ -48,8 +47,8 @@ import org.jspecify.annotations.Nullable;
 record FinishedRunJson(
     String event,
     String runId,
-    RunState state,
-    ModelType model,
+    String state,
+    String model,
     @Nullable String encoder,
     int epochs,
     int attempts,
@@ -71,9 +70,9 @@ record FinishedRunJson(
     return new FinishedRunJson(
         "finished",
         run.runId(),
-        run.state(),
-        run.model(),
-        Encoder.of(run.hyperparameters()).map(Encoder::key).orElse(null),
+        run.stateName(),
+        run.modelName(),
+        ModelNames.encoderOf(run.hyperparameters()),
         result == null ? run.hyperparameters().epochs() : result.epochs(),
         run.attempt(),
         Score.accuracyOf(run.testScore()),
@@ -89,6 +88,6 @@ record FinishedRunJson(
 
   private static RunError errorOf(RunView run) {
     RunError error = run.error();
-    return error == null ? new RunError(run.state().name(), run.reason()) : error;
+    return error == null ? new RunError(run.stateName(), run.reason()) : error;
   }
 }

@@ -45,7 +45,7 @@ class ProgressBarLineTest {
   @Test
   void showsTheLimitOfTenWorkersInPlaceOfTheirSpeeds() {
     List<WorkerSpeed> speeds = Collections.nCopies(10, new WorkerSpeed("a", 523));
-    RunWorkers workers = new RunWorkers(10, 0.2, speeds, Bottleneck.link());
+    RunWorkers workers = new RunWorkers(10, 0.2, speeds, Bottleneck.link(), List.of());
     FollowedRunState ten = HALF.after(withWorkers(10, workers));
 
     assertThat(ProgressBarLine.of(ten, 160, false)).endsWith("on 10 workers  (20 % exchanging)");

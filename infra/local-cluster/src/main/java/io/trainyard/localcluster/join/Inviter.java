@@ -31,10 +31,6 @@ import org.jspecify.annotations.Nullable;
 public record Inviter(TrainyardHome home, @Nullable ComposeSharing containers) {
   private static final Duration LONGEST = Duration.ofMinutes(2);
 
-  public Inviter(TrainyardHome home) {
-    this(home, null);
-  }
-
   /** Invites computers that lend their cores and get the rights of the host. */
   public Invitation invite(InvitationLimits limits) throws IOException {
     return open(true).invite(limits);

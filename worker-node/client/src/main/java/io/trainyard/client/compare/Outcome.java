@@ -1,6 +1,7 @@
 package io.trainyard.client.compare;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
@@ -172,7 +173,7 @@ public record Outcome(
         curve(ScoreMetric.ERROR, epochs),
         Score.errorOf(run.testScore()),
         result == null ? null : result.withEstimate().estimate(),
-        run.predictsBoxes());
+        ReleasedForm.Label.of(run.labelKind()).boxes());
   }
 
   private static @Nullable Curve curve(ScoreMetric metric, List<Metric.Epoch> epochs) {
@@ -212,11 +213,11 @@ public record Outcome(
 
   /** What the scores of this run measure. */
   public ScoreMetric scoreMetric() {
-    if (predictsBoxes != null) {
-      return ScoreMetric.MAP50;
+    if (estimate != null && predictsBoxes == null) {
+      return estimate.score().metric();
     }
     return validationError == null && testError == null
-        ? Estimate.shareOf(estimate)
+        ? ScoreMetric.forLabel(new ReleasedForm.Label(null, null, predictsBoxes).kind())
         : ScoreMetric.ERROR;
   }
 }

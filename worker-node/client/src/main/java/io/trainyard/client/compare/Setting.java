@@ -71,8 +71,11 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
     }
 
     String of(RunView run) {
+      if (!run.hasKnownKind() && this != MODEL && this != DATASET) {
+        return "-";
+      }
       return switch (this) {
-        case MODEL -> run.predictsBoxes() == null ? run.model().name() : ModelNames.PLAIN.of(run);
+        case MODEL -> run.labelKind().hasBoxes() ? ModelNames.PLAIN.of(run) : run.modelName();
         case DATASET -> dataset(run);
         case EPOCHS -> Integer.toString(run.hyperparameters().epochs());
         case BATCH_SIZE -> Integer.toString(run.hyperparameters().batchSize());
@@ -115,7 +118,7 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
   }
 
   private static <T> String value(HyperparameterDefinition<T> known, RunView run) {
-    return LayerSettings.applies(known, run.model(), run.hyperparameters())
+    return run.hasKnownKind() && LayerSettings.applies(known, run.model(), run.hyperparameters())
         ? known.type().toText(run.hyperparameters().get(known, run.model()))
         : NONE;
   }

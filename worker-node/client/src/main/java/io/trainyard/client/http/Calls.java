@@ -1,11 +1,13 @@
 package io.trainyard.client.http;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import io.trainyard.client.ClientConfig;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.compat.NewerJson;
 import io.trainyard.contract.team.Denial;
 import io.trainyard.contract.team.Person;
 import java.io.IOException;
@@ -80,7 +82,7 @@ public final class Calls {
 
   /**
    * Sends the request and passes on each element of an array in the answer, with one of them in
-   * memory at a time.
+   * memory at a time. Leaves out those of an unknown subtype.
    *
    * @param field name of the array, a field of the answer
    */
@@ -90,9 +92,12 @@ public final class Calls {
       if (answer.statusCode() >= 300) {
         throw Refusal.of(call, answer, body.readAllBytes());
       }
-      MappingIterator<T> elements = Json.elements(body, field, type);
+      MappingIterator<JsonNode> elements = Json.elements(body, field, JsonNode.class);
       while (elements.hasNextValue()) {
-        action.accept(elements.nextValue());
+        JsonNode element = elements.nextValue();
+        if (!NewerJson.isUnknown(element, type)) {
+          action.accept(NewerJson.read(element, type));
+        }
       }
     } catch (JsonProcessingException e) {
       throw foreign(call, answer, e);
@@ -177,7 +182,7 @@ public final class Calls {
 
   private static <T> T read(Call call, HttpResponse<byte[]> answer, Class<T> type) {
     try {
-      return Json.read(answer.body(), type);
+      return NewerJson.read(answer.body(), type);
     } catch (IOException e) {
       throw foreign(call, answer, e);
     }

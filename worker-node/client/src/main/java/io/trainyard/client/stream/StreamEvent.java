@@ -1,10 +1,17 @@
 package io.trainyard.client.stream;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 
 /** An event of an {@link EventStream}: either from the cluster or about the connection. */
 public sealed interface StreamEvent {
@@ -27,7 +34,21 @@ public sealed interface StreamEvent {
   record End(String data) implements StreamEvent {}
 
   /** An event that this version does not know. */
-  record Unknown(String name, String data) implements StreamEvent {}
+  record Unknown(String name, String data) implements StreamEvent {
+    /** Empty unless the data is a JSON object. */
+    public Optional<JsonNode> fields() {
+      try {
+        return Optional.of(Json.tree(data.getBytes(UTF_8))).filter(JsonNode::isObject);
+      } catch (IOException plainText) {
+        return Optional.empty();
+      }
+    }
+
+    /** The event as it was sent, safe to print. */
+    public String text() {
+      return Words.safe(name + " " + data);
+    }
+  }
 
   record Connected() implements StreamEvent {}
 

@@ -3,6 +3,7 @@ package io.trainyard.client.stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.compat.NewerJson;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
@@ -15,9 +16,9 @@ final class StreamEventReader {
     byte[] json = event.data().getBytes(UTF_8);
     try {
       return switch (event.name()) {
-        case "message" -> new StreamEvent.Log(Json.read(json, LogLine.class));
-        case "metric" -> new StreamEvent.Point(Json.read(json, Metric.class));
-        case "state" -> new StreamEvent.Change(Json.read(json, RunChange.class));
+        case "message" -> new StreamEvent.Log(NewerJson.read(json, LogLine.class));
+        case "metric" -> new StreamEvent.Point(NewerJson.read(json, Metric.class));
+        case "state" -> new StreamEvent.Change(NewerJson.read(json, RunChange.class));
         case "result" -> result(json);
         case "gap" -> new StreamEvent.Gap(event.data());
         case "reset" -> new StreamEvent.Reset(event.data());
@@ -31,6 +32,6 @@ final class StreamEventReader {
 
   private static StreamEvent result(byte[] json) throws IOException {
     String runId = Json.tree(json).path("runId").asText();
-    return new StreamEvent.Result(runId, Json.read(json, RunResult.class));
+    return new StreamEvent.Result(runId, NewerJson.read(json, RunResult.class));
   }
 }

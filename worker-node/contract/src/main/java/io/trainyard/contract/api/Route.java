@@ -9,20 +9,27 @@ import static io.trainyard.contract.api.Route.Caller.COMPUTER;
 import static io.trainyard.contract.api.Route.Caller.MEMBER;
 import static io.trainyard.contract.api.Route.Caller.OWNER;
 import static io.trainyard.contract.api.Route.Caller.VIEWER;
+import static io.trainyard.contract.api.Trait.recorded;
+import static io.trainyard.contract.api.Trait.references;
+import static io.trainyard.contract.api.Trait.storing;
 
+import io.trainyard.contract.cluster.ClusterEvent.Code;
 import io.trainyard.contract.team.Role;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * All routes of the REST API. The router, the OpenAPI document, the client and the access tests
  * read this table. Path parameters stand in braces.
  */
 public enum Route {
-  SEND_TASK("POST", "/send_task/{task_type}", MEMBER, MASTER),
-  LOG_STREAM("GET", "/logs/stream", VIEWER, EVERY_NODE),
+  SEND_TASK("POST", "/send_task/{task_type}", MEMBER, MASTER, storing()),
+  LOG_STREAM("GET", "/logs/stream", VIEWER, EVERY_NODE, references("run")),
   KAFKA_STATUS("GET", "/kafka-status", VIEWER, EVERY_NODE),
   TEST_PRODUCER("GET", "/test-producer", MEMBER, EVERY_NODE),
   STORE_MNIST("POST", "/store_mnist_dataset_to_cassandra", MEMBER, MASTER),
-  WARM_CACHE("GET", "/store_data_from_cassandra_to_redis", MEMBER, MASTER),
+  WARM_CACHE("GET", "/store_data_from_cassandra_to_redis", MEMBER, MASTER, references("dataset")),
   HEALTH("GET", "/health", ANYONE, EVERY_NODE),
   METRICS("GET", "/metrics", ANYONE, EVERY_NODE),
   DOCS("GET", "/docs", ANYONE, EVERY_NODE),
@@ -47,16 +54,16 @@ public enum Route {
   NETWORK_PREVIEW("POST", "/api/v1/networks/{task_type}/preview", VIEWER, MASTER),
   RUNS("GET", "/api/v1/runs", VIEWER, MASTER),
   RUN("GET", "/api/v1/runs/{run}", VIEWER, MASTER),
-  RUN_REMOVE("DELETE", "/api/v1/runs/{run}", OWNER, MASTER),
+  RUN_REMOVE("DELETE", "/api/v1/runs/{run}", OWNER, MASTER, recorded(Code.RUN_DELETED)),
   RUN_ANNOTATE("PATCH", "/api/v1/runs/{run}", OWNER, MASTER),
   RUN_PAUSE("POST", "/api/v1/runs/{run}/pause", OWNER, MASTER),
   RUN_RESUME("POST", "/api/v1/runs/{run}/resume", OWNER, MASTER),
-  RUN_CANCEL("POST", "/api/v1/runs/{run}/cancel", OWNER, MASTER),
+  RUN_CANCEL("POST", "/api/v1/runs/{run}/cancel", OWNER, MASTER, recorded(Code.RUN_CANCELLED)),
   RUN_STEER("POST", "/api/v1/runs/{run}/steer", OWNER, MASTER),
   RUN_PRIORITY("POST", "/api/v1/runs/{run}/priority", OWNER, MASTER),
-  RUN_RETRY("POST", "/api/v1/runs/{run}/retry", MEMBER, MASTER),
-  RUN_CONTINUE("POST", "/api/v1/runs/{run}/continue", MEMBER, MASTER),
-  RUN_CLONE("POST", "/api/v1/runs/{run}/clone", MEMBER, MASTER),
+  RUN_RETRY("POST", "/api/v1/runs/{run}/retry", MEMBER, MASTER, storing()),
+  RUN_CONTINUE("POST", "/api/v1/runs/{run}/continue", MEMBER, MASTER, storing()),
+  RUN_CLONE("POST", "/api/v1/runs/{run}/clone", MEMBER, MASTER, storing()),
   CLONE_PREVIEW("POST", "/api/v1/runs/{run}/clone/preview", VIEWER, MASTER),
   RUN_METRICS("GET", "/api/v1/runs/{run}/metrics", VIEWER, MASTER),
   RUN_NETWORK("GET", "/api/v1/runs/{run}/network", VIEWER, MASTER),
@@ -65,26 +72,29 @@ public enum Route {
   RUN_REPORT("GET", "/api/v1/runs/{run}/report", VIEWER, MASTER),
   RUN_LOGS("GET", "/api/v1/runs/{run}/logs", VIEWER, MASTER),
   SEARCHES("GET", "/api/v1/searches", VIEWER, MASTER),
-  SEARCH_SUBMIT("POST", "/api/v1/searches", MEMBER, MASTER),
+  SEARCH_SUBMIT("POST", "/api/v1/searches", MEMBER, MASTER, storing()),
   SEARCH("GET", "/api/v1/searches/{search}", VIEWER, MASTER),
-  SEARCH_REMOVE("DELETE", "/api/v1/searches/{search}", OWNER, MASTER),
+  SEARCH_REMOVE(
+      "DELETE", "/api/v1/searches/{search}", OWNER, MASTER, recorded(Code.SEARCH_DELETED)),
   SEARCH_PAUSE("POST", "/api/v1/searches/{search}/pause", OWNER, MASTER),
   SEARCH_RESUME("POST", "/api/v1/searches/{search}/resume", OWNER, MASTER),
-  SEARCH_CANCEL("POST", "/api/v1/searches/{search}/cancel", OWNER, MASTER),
+  SEARCH_CANCEL(
+      "POST", "/api/v1/searches/{search}/cancel", OWNER, MASTER, recorded(Code.SEARCH_CANCELLED)),
   DATASETS("GET", "/api/v1/datasets", VIEWER, MASTER),
-  DATASET_ADD("POST", "/api/v1/datasets", MEMBER, MASTER),
+  DATASET_ADD("POST", "/api/v1/datasets", MEMBER, MASTER, storing()),
   DATASET_STORE_MNIST("POST", "/api/v1/datasets/mnist", MEMBER, MASTER),
   DATASET("GET", "/api/v1/datasets/{dataset}", VIEWER, MASTER),
-  DATASET_REMOVE("DELETE", "/api/v1/datasets/{dataset}", OWNER, MASTER),
+  DATASET_REMOVE(
+      "DELETE", "/api/v1/datasets/{dataset}", OWNER, MASTER, recorded(Code.DATASET_DELETED)),
   DATASET_WARM("POST", "/api/v1/datasets/{dataset}/warm", MEMBER, MASTER),
   DATASET_CHUNKS("GET", "/api/v1/datasets/{dataset}/chunks", VIEWER, MASTER),
-  DATASET_ITEMS("GET", "/api/v1/datasets/{dataset}/items", VIEWER, MASTER),
+  DATASET_ITEMS("GET", "/api/v1/datasets/{dataset}/items", VIEWER, MASTER, references("model")),
   DATASET_SAMPLES("GET", "/api/v1/datasets/{dataset}/samples", VIEWER, MASTER),
   DATASET_DEFAULTS("GET", "/api/v1/datasets/{dataset}/defaults", VIEWER, MASTER),
   DATASET_VERSIONS("GET", "/api/v1/datasets/{dataset}/versions", VIEWER, MASTER),
   DATASET_VERSION_ADD("POST", "/api/v1/datasets/{dataset}/versions", OWNER, MASTER),
   UPLOADS("GET", "/api/v1/uploads", VIEWER, MASTER),
-  UPLOAD_STAGE("POST", "/api/v1/uploads", MEMBER, MASTER),
+  UPLOAD_STAGE("POST", "/api/v1/uploads", MEMBER, MASTER, storing()),
   UPLOAD("GET", "/api/v1/uploads/{upload}", VIEWER, MASTER),
   UPLOAD_CHANGE("PATCH", "/api/v1/uploads/{upload}", OWNER, MASTER),
   UPLOAD_PUBLISH("POST", "/api/v1/uploads/{upload}/publish", OWNER, MASTER),
@@ -92,7 +102,7 @@ public enum Route {
   MODELS("GET", "/api/v1/models", VIEWER, MASTER),
   MODEL("GET", "/api/v1/models/{model}", VIEWER, MASTER),
   MODEL_CONTENT("GET", "/api/v1/models/{model}/content", VIEWER, MASTER),
-  MODEL_REMOVE("DELETE", "/api/v1/models/{model}", OWNER, MASTER),
+  MODEL_REMOVE("DELETE", "/api/v1/models/{model}", OWNER, MASTER, recorded(Code.MODEL_DELETED)),
   MODEL_LABEL("PUT", "/api/v1/models/{model}/labels/{label}", OWNER, MASTER),
   MODEL_UNLABEL("DELETE", "/api/v1/models/{model}/labels/{label}", OWNER, MASTER),
   MODEL_THRESHOLD("PUT", "/api/v1/models/{model}/threshold", OWNER, MASTER),
@@ -100,7 +110,8 @@ public enum Route {
   MODEL_INPUTS("GET", "/api/v1/models/{model}/inputs", VIEWER, MASTER),
   MODEL_TEST_ITEMS("GET", "/api/v1/models/{model}/test-items", VIEWER, MASTER),
   MODEL_ASSESSMENT("GET", "/api/v1/models/{model}/assessment", VIEWER, MASTER),
-  MODEL_IMPROVEMENT("GET", "/api/v1/models/{model}/improvement", VIEWER, MASTER),
+  MODEL_IMPROVEMENT(
+      "GET", "/api/v1/models/{model}/improvement", VIEWER, MASTER, references("since")),
   MODEL_SIMILAR("POST", "/api/v1/models/{model}/similar", VIEWER, MASTER),
   MODEL_CLIP("POST", "/api/v1/models/{model}/clip", VIEWER, MASTER),
   MODEL_EXPLANATION("POST", "/api/v1/models/{model}/explanation", VIEWER, MASTER),
@@ -114,18 +125,19 @@ public enum Route {
   ENCODER_CANCEL("POST", "/api/v1/encoders/{encoder}/cancel", ADMIN, MASTER),
   ENCODER_FILE("GET", "/api/v1/encoders/{encoder}/files/{file}", VIEWER, MASTER),
   ENCODER_FILE_STORE("PUT", "/api/v1/encoders/{encoder}/files/{file}", MEMBER, MASTER),
-  EXPORT("GET", "/api/v1/export", VIEWER, MASTER),
+  EXPORT("GET", "/api/v1/export", VIEWER, MASTER, references("run", "model", "dataset")),
   IMPORT("POST", "/api/v1/import", ADMIN, MASTER),
 
   TOKENS("GET", "/api/v1/tokens", ADMIN, MASTER),
   TOKEN_CREATE("POST", "/api/v1/tokens", ADMIN, MASTER),
-  TOKEN_REVOKE("DELETE", "/api/v1/tokens/{token}", ADMIN, MASTER),
+  TOKEN_REVOKE("DELETE", "/api/v1/tokens/{token}", ADMIN, MASTER, recorded(Code.TOKEN_REVOKED)),
   ME("GET", "/api/v1/me", VIEWER, MASTER),
   MY_RIGHTS("GET", "/api/v1/me/rights", VIEWER, MASTER),
   PEOPLE("GET", "/api/v1/people", VIEWER, MASTER),
-  PERSON_SET("PUT", "/api/v1/people/{person}", ADMIN, MASTER),
-  PERSON_REMOVE("DELETE", "/api/v1/people/{person}", ADMIN, MASTER),
-  PERSON_TOKEN_CREATE("POST", "/api/v1/people/{person}/tokens", ADMIN, MASTER);
+  PERSON_SET("PUT", "/api/v1/people/{person}", ADMIN, MASTER, recorded(Code.PERSON_CHANGED)),
+  PERSON_REMOVE("DELETE", "/api/v1/people/{person}", ADMIN, MASTER, recorded(Code.PERSON_REMOVED)),
+  PERSON_TOKEN_CREATE(
+      "POST", "/api/v1/people/{person}/tokens", ADMIN, MASTER, recorded(Code.PERSON_INVITED));
 
   /**
    * The gateway sends this header first on each connection that it passes on from another computer.
@@ -137,11 +149,15 @@ public enum Route {
   private final Caller caller;
   private final Answers answers;
 
-  Route(String method, String path, Caller caller, Answers answers) {
+  @SuppressWarnings("ImmutableEnumChecker") // Nothing changes the list.
+  private final List<Trait> traits;
+
+  Route(String method, String path, Caller caller, Answers answers, Trait... traits) {
     this.method = method;
     this.path = path;
     this.caller = caller;
     this.answers = answers;
+    this.traits = List.of(traits);
   }
 
   public String method() {
@@ -165,6 +181,25 @@ public enum Route {
   /** Which role answers. A worker forwards the routes of the master to a master. */
   public Answers answers() {
     return answers;
+  }
+
+  /** Whether it adds to what a person stores, so that their limit applies. */
+  public boolean stores() {
+    return traits.contains(storing());
+  }
+
+  /** The event that a call leaves in a team. */
+  public Optional<Code> event() {
+    return traits(Trait.Recorded.class).map(Trait.Recorded::event).findFirst();
+  }
+
+  /** The parameters of its query that refer to a run, a model or a dataset. */
+  public List<String> queryReferences() {
+    return traits(Trait.References.class).flatMap(trait -> trait.parameters().stream()).toList();
+  }
+
+  private <T extends Trait> Stream<T> traits(Class<T> type) {
+    return traits.stream().filter(type::isInstance).map(type::cast);
   }
 
   /** The path with these values in place of its parameters, in order, each percent-encoded. */

@@ -28,9 +28,11 @@ public final class Complete {
 
   private record Field(String name, Method accessor, boolean nullable) {
     static Field of(RecordComponent component) {
+      Method accessor = component.getAccessor();
+      accessor.setAccessible(true);
       return new Field(
           component.getName(),
-          component.getAccessor(),
+          accessor,
           component.getAnnotatedType().isAnnotationPresent(Nullable.class));
     }
   }

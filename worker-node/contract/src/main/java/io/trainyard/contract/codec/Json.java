@@ -68,6 +68,11 @@ public final class Json {
 
   private Json() {}
 
+  /** The settings of this codec, for one that differs in a few. */
+  public static JsonMapper.Builder rebuild() {
+    return LENIENT.rebuild();
+  }
+
   public static byte[] bytes(Object value) {
     try {
       return LENIENT.writeValueAsBytes(value);

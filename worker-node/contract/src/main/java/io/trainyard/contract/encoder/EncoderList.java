@@ -1,7 +1,7 @@
 package io.trainyard.contract.encoder;
 
+import io.trainyard.contract.internal.compat.ReleasedForm.EncoderField;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,13 +25,13 @@ public record EncoderList(
   /** Sorts each encoder into its list. */
   public EncoderList(List<EncoderView> all) {
     this(
-        taking(all, Set.of(Encoder.Input.PICTURES, Encoder.Input.TEXTS)),
-        taking(all, Set.of(Encoder.Input.SERIES)),
-        taking(all, Set.of(Encoder.Input.SOUNDS)));
+        taking(all, EncoderField.ENCODER),
+        taking(all, EncoderField.FORECASTER),
+        taking(all, EncoderField.SOUND_ENCODER));
   }
 
-  private static List<EncoderView> taking(List<EncoderView> all, Set<Encoder.Input> inputs) {
-    return all.stream().filter(encoder -> inputs.contains(encoder.input())).toList();
+  private static List<EncoderView> taking(List<EncoderView> all, EncoderField field) {
+    return all.stream().filter(encoder -> EncoderField.of(encoder.input()) == field).toList();
   }
 
   public List<EncoderView> all() {

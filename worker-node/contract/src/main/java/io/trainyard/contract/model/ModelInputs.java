@@ -2,10 +2,9 @@ package io.trainyard.contract.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.dataset.SeriesPreparation;
-import io.trainyard.contract.dataset.TablePreparation;
+import io.trainyard.contract.internal.compat.ReleasedForm;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,19 +55,13 @@ public record ModelInputs(
         runId,
         labels,
         itemShape,
-        allClientsKnow(preparation) ? preparation : null,
-        preparation instanceof SeriesPreparation recordings ? recordings : null,
-        allClientsKnow(preparation) || preparation instanceof SeriesPreparation
-            ? null
-            : preparation);
-  }
-
-  private static boolean allClientsKnow(@Nullable Preparation preparation) {
-    return preparation instanceof TablePreparation || preparation instanceof PicturePreparation;
+        ReleasedForm.Inputs.of(preparation).preparation(),
+        ReleasedForm.Inputs.of(preparation).series(),
+        ReleasedForm.Inputs.of(preparation).other());
   }
 
   /** The preparation of any kind. */
   public @Nullable Preparation anyPreparation() {
-    return other != null ? other : series != null ? series : preparation;
+    return new ReleasedForm.Inputs(preparation, series, other).any();
   }
 }

@@ -1,13 +1,17 @@
 package io.trainyard.contract.run;
 
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,20 +34,80 @@ public final class HyperparameterDefinition<T> {
   private final Group group;
   private final HyperparameterType<T> type;
   private final Function<ModelType, @Nullable T> defaults;
+  private final Predicate<LabelKind> labels;
+  private final int since;
+  private final Map<String, Integer> laterOptions;
 
-  /**
-   * @param key name of its JSON field, in camel case
-   * @param defaults its value for each model type; null if the model type does not have it
-   */
-  HyperparameterDefinition(
-      String key,
-      Group group,
-      HyperparameterType<T> type,
-      Function<ModelType, @Nullable T> defaults) {
-    this.key = key;
-    this.group = group;
-    this.type = type;
-    this.defaults = defaults;
+  private HyperparameterDefinition(Builder<T> described, int since) {
+    this.key = described.key;
+    this.group = described.group;
+    this.type = described.type;
+    this.defaults = described.defaults;
+    this.labels = described.labels;
+    this.since = since;
+    this.laterOptions = Map.copyOf(described.laterOptions);
+  }
+
+  /** Describes a hyperparameter, which applies to all labels unless it says otherwise. */
+  static final class Builder<T> {
+    private final String key;
+    private final Group group;
+    private final HyperparameterType<T> type;
+    private final Function<ModelType, @Nullable T> defaults;
+    private final Map<String, Integer> laterOptions = new HashMap<>();
+    private Predicate<LabelKind> labels = label -> true;
+
+    /**
+     * @param key name of its JSON field, in camel case
+     * @param defaults its value for each model type; null if the model type does not have it
+     */
+    Builder(
+        String key,
+        Group group,
+        HyperparameterType<T> type,
+        Function<ModelType, @Nullable T> defaults) {
+      this.key = key;
+      this.group = group;
+      this.type = type;
+      this.defaults = defaults;
+    }
+
+    Builder<T> onlyFor(Predicate<LabelKind> fitting) {
+      labels = fitting;
+      return this;
+    }
+
+    /** Marks an option that is newer than the hyperparameter. */
+    Builder<T> optionSince(String option, int version) {
+      laterOptions.put(option, version);
+      return this;
+    }
+
+    HyperparameterDefinition<T> since(int version) {
+      return new HyperparameterDefinition<>(this, version);
+    }
+  }
+
+  /** The version that introduced it: 6 for 0.6.0. */
+  public int since() {
+    return since;
+  }
+
+  /** The version that introduced this value of it. */
+  public int since(Object value) {
+    return laterOptions.getOrDefault(value.toString(), since);
+  }
+
+  /** Why it must keep its default with this label; empty if it is free. */
+  public Optional<ReasonCode> obstacleWith(LabelKind label) {
+    if (labels.test(label)) {
+      return Optional.empty();
+    } else if (label.isOneValue()) {
+      return Optional.of(
+          label.hasClasses() ? ReasonCode.SETTING_NEEDS_NUMBER : ReasonCode.SETTING_NEEDS_CLASSES);
+    }
+    return Optional.of(
+        label.hasBoxes() ? ReasonCode.SETTING_NOT_WITH_BOXES : ReasonCode.SETTING_NOT_WITH_TAGS);
   }
 
   public String key() {

@@ -3,6 +3,8 @@ package io.trainyard.contract.run;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.compat.NewerValue;
+import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.layers.LayerText;
 import java.util.Collections;
@@ -24,8 +26,10 @@ final class HyperparameterValidation {
     Map<String, Object> valid = new TreeMap<>();
     values.forEach(
         (field, value) -> {
-          String key = HyperparameterFields.key(field);
-          if (value != null) {
+          String key = ReleasedForm.keyOf(field);
+          if (value instanceof NewerValue) {
+            valid.put(key, value);
+          } else if (value != null) {
             valid.put(key, find(key).<Object>map(known -> known.fromJson(value)).orElse(value));
           }
         });
@@ -40,7 +44,7 @@ final class HyperparameterValidation {
     // A request may repeat the hyperparameters of a run.
     Map<String, Object> given = values == null ? Map.of() : LayerSettings.unmarked(values);
     for (String field : given.keySet()) {
-      if (find(HyperparameterFields.key(field)).isEmpty()) {
+      if (find(ReleasedForm.keyOf(field)).isEmpty()) {
         throw unknownField(field, request);
       }
     }
@@ -77,7 +81,8 @@ final class HyperparameterValidation {
     kept.keySet()
         .removeIf(key -> find(key).filter(known -> known.defaultOf(model).isEmpty()).isPresent());
     String layers = values.getOrDefault(LayerText.KEY, LayerText.AUTO).toString();
-    if (LayerSettings.modelOf(layers).orElse(model) != model) {
+    if (LayerSettings.hasOwnLayers(values)
+        && LayerSettings.modelOf(layers).orElse(model) != model) {
       kept.remove(LayerText.KEY);
     }
     return kept;
@@ -126,7 +131,18 @@ final class HyperparameterValidation {
           case "seed" -> values.seed();
           default -> values.additional().get(wanted.key());
         };
-    return Optional.ofNullable(value).map(wanted::fromJson);
+    return value instanceof NewerValue newer
+        ? newerOption(wanted, newer)
+        : Optional.ofNullable(value).map(wanted::fromJson);
+  }
+
+  /** Only an option can be returned as it is; any other value leaves the default. */
+  @SuppressWarnings("unchecked") // The values of a choice are strings.
+  private static <T> Optional<T> newerOption(HyperparameterDefinition<T> wanted, NewerValue value) {
+    HyperparameterType<?> type = wanted.type();
+    return type instanceof HyperparameterType.Choice
+        ? Optional.of((T) value.toString())
+        : Optional.empty();
   }
 
   private static Optional<HyperparameterDefinition<?>> find(String key) {

@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The hyperparameters of a run. The constructor rejects values that are out of range and names the
@@ -29,7 +31,7 @@ public record Hyperparameters(
     int batchSize,
     double learningRate,
     long seed,
-    @JsonAnySetter @JsonAnyGetter @JsonSerialize(using = HyperparameterFields.class)
+    @JsonAnySetter @JsonAnyGetter @JsonSerialize(using = ReleasedForm.Settings.class)
         Map<String, Object> additional) {
   public static final int MAX_EPOCHS = 10_000;
   public static final int LARGEST_BATCH = 65_536;
@@ -75,6 +77,14 @@ public record Hyperparameters(
    */
   public void requireKnown() {
     HyperparameterValidation.requireKnown(additional);
+  }
+
+  /** The oldest version that knows all these values: 6 for 0.6.0. */
+  public int since() {
+    return HyperparameterCatalog.additional().stream()
+        .filter(known -> additional.containsKey(known.key()))
+        .mapToInt(known -> known.since(Objects.requireNonNull(additional.get(known.key()))))
+        .reduce(LayerSettings.sinceOfMarks(additional), Math::max);
   }
 
   /** The default hyperparameters of a model type, from which those for a dataset start. */

@@ -3,6 +3,7 @@ package io.trainyard.contract.run;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.compat.ReleasedForm;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -151,10 +152,29 @@ public record RunSpec(
 
   /** What {@link #withPredict} was given. */
   public @Nullable LabelKind labelKind() {
-    if (predictsBoxes != null) {
-      return LabelKind.BOXES;
-    }
-    return predictsTags == null ? predict : LabelKind.TAGS;
+    return ReleasedForm.Label.of(this).stated();
+  }
+
+  /** What the run predicts; classes if that is not recorded. */
+  public LabelKind label() {
+    return ReleasedForm.Label.of(this).kind();
+  }
+
+  /** Returns a copy that so many workers train together. */
+  public RunSpec withWorkers(int count) {
+    return new RunSpec(
+        model,
+        dataset,
+        hyperparameters,
+        name,
+        tags,
+        count,
+        choice,
+        predict,
+        newerDataset,
+        predictsTags,
+        submittedBy,
+        predictsBoxes);
   }
 
   /** Returns a copy that records whether older workers would misread its dataset. */
@@ -197,8 +217,7 @@ public record RunSpec(
   }
 
   private RunSpec withData(@Nullable LabelKind kind, @Nullable Boolean newer) {
-    boolean ofTags = kind == LabelKind.TAGS;
-    boolean ofBoxes = kind == LabelKind.BOXES;
+    ReleasedForm.Label label = ReleasedForm.Label.of(kind);
     return new RunSpec(
         model,
         dataset,
@@ -207,10 +226,10 @@ public record RunSpec(
         tags,
         workers,
         choice,
-        ofTags || ofBoxes ? null : kind,
+        label.predict(),
         newer,
-        ofTags ? true : null,
+        label.tags(),
         submittedBy,
-        ofBoxes ? true : null);
+        label.boxes());
   }
 }

@@ -1,13 +1,19 @@
 package io.trainyard.contract.run;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.internal.compat.AsSent;
+import io.trainyard.contract.internal.compat.ReleasedForm;
+import io.trainyard.contract.internal.compat.StandIns;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
 import io.trainyard.contract.search.Trial;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +82,11 @@ public record RunView(
     @Nullable Integer workers,
     @Nullable CodedReason workerLimit,
     @Nullable ModelChoice choice,
-    @Nullable LabelKind predict,
+    @JsonAlias(ReleasedForm.LATER_LABEL)
+        @JsonInclude(
+            value = JsonInclude.Include.CUSTOM,
+            valueFilter = ReleasedForm.NotInPredict.class)
+        @Nullable LabelKind predict,
     @Nullable Boolean predictsTags,
     @Nullable String submittedBy,
     @Nullable Boolean predictsBoxes) {
@@ -174,26 +184,54 @@ public record RunView(
         predict, null);
   }
 
+  /** What it predicts. Use this in place of the three components that say it to older clients. */
+  public LabelKind labelKind() {
+    return ReleasedForm.Label.of(this).kind();
+  }
+
+  @JsonAnyGetter
+  Map<String, Object> laterLabel() {
+    return ReleasedForm.laterLabel(predict);
+  }
+
+  /** The name of its state, also of one that only a newer master knows. */
+  public String stateName() {
+    return AsSent.word(this, "state", state);
+  }
+
+  /** The name of its model type, also of an unknown one; empty if it has none. */
+  public String modelName() {
+    return AsSent.word(this, "model", model);
+  }
+
+  /**
+   * False for a kind of run that only a newer master knows. Its model type and hyperparameters are
+   * stand-ins then, and it has no progress, checkpoint or result.
+   */
+  public boolean hasKnownKind() {
+    return !StandIns.hasUnknownKind(this);
+  }
+
   /** What the scores of this run measure. */
   public ScoreMetric scoreMetric() {
-    if (predictsBoxes != null) {
-      return ScoreMetric.MAP50;
-    }
-    if (predictsTags != null) {
-      return ScoreMetric.F1;
-    }
+    ScoreMetric metric = ScoreMetric.forLabel(labelKind());
+
+    // A run may have been submitted before its dataset, and so without its label.
     boolean number =
-        (result == null ? predict == LabelKind.NUMBER : Score.errorOf(testScore()) != null)
+        (result != null && Score.errorOf(result.testScore()) != null)
             || (progress != null && progress.validationError() != null)
             || (checkpoint != null && checkpoint.validationError() != null);
-    return number ? ScoreMetric.ERROR : ScoreMetric.ACCURACY;
+    if (number) {
+      return ScoreMetric.ERROR;
+    }
+    return result != null && !metric.isShare() ? ScoreMetric.ACCURACY : metric;
   }
 
   /** Returns null until the run has succeeded. */
   public @Nullable Score testScore() {
     Score score = result == null ? null : result.testScore();
     // A result without an estimate does not know its metric.
-    return score == null || predictsBoxes == null ? score : score.as(ScoreMetric.MAP50);
+    return score == null || !labelKind().hasBoxes() ? score : score.as(scoreMetric());
   }
 
   /** How many epochs have begun. Steering cannot reduce the number of epochs below it. */

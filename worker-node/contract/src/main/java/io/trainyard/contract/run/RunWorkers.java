@@ -32,12 +32,6 @@ public record RunWorkers(
     computers = computers == null ? List.of() : List.copyOf(computers);
   }
 
-  /** Workers without the work of their computers. */
-  public RunWorkers(
-      int count, double exchangeShare, List<WorkerSpeed> speeds, @Nullable Bottleneck limit) {
-    this(count, exchangeShare, speeds, limit, List.of());
-  }
-
   /** Workers that nothing limits. */
   public RunWorkers(int count, double exchangeShare, List<WorkerSpeed> speeds) {
     this(count, exchangeShare, speeds, null, List.of());

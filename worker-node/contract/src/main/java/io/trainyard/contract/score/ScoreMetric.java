@@ -1,5 +1,6 @@
 package io.trainyard.contract.score;
 
+import io.trainyard.contract.dataset.LabelKind;
 import java.util.Comparator;
 import java.util.Locale;
 
@@ -28,6 +29,16 @@ public enum ScoreMetric {
   ScoreMetric(Comparator<Double> bestFirst, boolean share) {
     this.bestFirst = Comparator.comparing((Double value) -> value.isNaN()).thenComparing(bestFirst);
     this.share = share;
+  }
+
+  /** The metric by which models with this label are judged. */
+  public static ScoreMetric forLabel(LabelKind label) {
+    return switch (label) {
+      case CLASSES -> ACCURACY;
+      case NUMBER -> ERROR;
+      case TAGS -> F1;
+      case BOXES -> MAP50;
+    };
   }
 
   public Score of(double value) {

@@ -132,19 +132,9 @@ public record SearchRequest(
   private static RunSpec commonSettings(TaskRequest common, RunSpec spec) {
     Hyperparameters settings = spec.hyperparameters();
     int epochs = Math.max(settings.epochs(), MIN_DEFAULT_EPOCHS);
-    return new RunSpec(
-        spec.model(),
-        spec.dataset(),
-        common.epochs() == null ? settings.withEpochs(epochs) : settings,
-        spec.name(),
-        spec.tags(),
-        spec.workers() == null ? 1 : spec.workers(),
-        spec.choice(),
-        spec.predict(),
-        spec.newerDataset(),
-        spec.predictsTags(),
-        spec.submittedBy(),
-        spec.predictsBoxes());
+    return spec.withHyperparameters(
+            common.epochs() == null ? settings.withEpochs(epochs) : settings)
+        .withWorkers(spec.workers() == null ? 1 : spec.workers());
   }
 
   private static void checkMethod(SearchMethod method, SearchSpace space) {

@@ -1,8 +1,12 @@
 package io.trainyard.contract.search;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.internal.compat.AsSent;
+import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.score.Score;
@@ -73,7 +77,11 @@ public record SearchView(
     @Nullable ModelChoice choice,
     @Nullable Double bestError,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> withinNoise,
-    @Nullable LabelKind predict,
+    @JsonAlias(ReleasedForm.LATER_LABEL)
+        @JsonInclude(
+            value = JsonInclude.Include.CUSTOM,
+            valueFilter = ReleasedForm.NotInPredict.class)
+        @Nullable LabelKind predict,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> finalRunIds,
     @Nullable SearchConclusion conclusion,
     @Nullable Boolean predictsTags,
@@ -248,16 +256,24 @@ public record SearchView(
     return best == null ? null : best.as(scoreMetric());
   }
 
+  /** What it predicts. Use this in place of the three components that say it to older clients. */
+  public LabelKind labelKind() {
+    return new ReleasedForm.Label(predict, predictsTags, predictsBoxes).kind();
+  }
+
+  @JsonAnyGetter
+  Map<String, Object> laterLabel() {
+    return ReleasedForm.laterLabel(predict);
+  }
+
+  /** The name of its state, also of one that only a newer master knows. */
+  public String stateName() {
+    return AsSent.word(this, "state", state);
+  }
+
   /** What the search optimises. */
   public ScoreMetric scoreMetric() {
-    if (predictsBoxes != null) {
-      return ScoreMetric.MAP50;
-    }
-    if (predictsTags != null) {
-      return ScoreMetric.F1;
-    }
-    return bestError == null && predict != LabelKind.NUMBER
-        ? ScoreMetric.ACCURACY
-        : ScoreMetric.ERROR;
+
+    return bestError == null ? ScoreMetric.forLabel(labelKind()) : ScoreMetric.ERROR;
   }
 }

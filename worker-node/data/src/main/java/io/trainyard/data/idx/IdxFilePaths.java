@@ -19,9 +19,4 @@ public record IdxFilePaths(
       throw new IllegalArgumentException("test images and test labels must be given together");
     }
   }
-
-  public IdxFilePaths(
-      Path trainImages, Path trainLabels, @Nullable Path testImages, @Nullable Path testLabels) {
-    this(trainImages, trainLabels, testImages, testLabels, "");
-  }
 }

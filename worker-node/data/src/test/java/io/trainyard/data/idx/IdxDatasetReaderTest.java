@@ -49,7 +49,7 @@ class IdxDatasetReaderTest {
     Path labels =
         Files.write(folder.resolve("labels"), IdxFileBytes.labels(0, 2, 0, 2, 0, 2, 0, 2));
     return IdxDatasetReader.read(
-        new IdxFilePaths(images, labels, null, null),
+        new IdxFilePaths(images, labels, null, null, ""),
         folder,
         new StagingLimits(1 << 20, () -> {}),
         holdOut);
@@ -122,7 +122,7 @@ class IdxDatasetReaderTest {
 
     try (ParsedDataset dataset =
         IdxDatasetReader.read(
-            new IdxFilePaths(images, labels, null, null),
+            new IdxFilePaths(images, labels, null, null, ""),
             folder,
             new StagingLimits(1 << 20, () -> {}),
             HoldOut.NONE)) {

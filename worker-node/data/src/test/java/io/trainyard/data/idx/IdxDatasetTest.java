@@ -114,7 +114,7 @@ class IdxDatasetTest {
     assertThatThrownBy(
             () ->
                 IdxDataset.open(
-                    new IdxFilePaths(images, labels, null, null),
+                    new IdxFilePaths(images, labels, null, null, ""),
                     folder,
                     StagingLimits.MAX_FILE_BYTES))
         .isInstanceOf(InvalidIdxFileException.class)
@@ -129,7 +129,8 @@ class IdxDatasetTest {
             IdxFileBytes.write(folder, "a", trainImages),
             IdxFileBytes.write(folder, "b", trainLabels),
             IdxFileBytes.write(folder, "c", IdxFileBytes.gzip(testImages)),
-            IdxFileBytes.write(folder, "d", testLabels)),
+            IdxFileBytes.write(folder, "d", testLabels),
+            ""),
         folder,
         StagingLimits.MAX_FILE_BYTES);
   }

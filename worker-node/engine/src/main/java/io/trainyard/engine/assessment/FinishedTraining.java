@@ -33,11 +33,6 @@ public record FinishedTraining(
   /** This many multiplications take no noticeable time, so they are allowed after any run. */
   private static final double FREE_MULTIPLICATIONS = 1e9;
 
-  public FinishedTraining(
-      TrainedModel model, TrainingJob job, List<HeldOutPrediction> heldOut, Runnable cancelCheck) {
-    this(model, job, heldOut, KnownPredictions.NONE, new DatasetLabels(job, 0), cancelCheck);
-  }
-
   ModelProvenance provenance() {
     return model.provenance();
   }

@@ -25,15 +25,6 @@ public record ModelParameters(
     @Nullable Double threshold,
     @Nullable Sums sums) {
 
-  public ModelParameters(
-      ModelProvenance provenance,
-      List<ByteBuffer> networks,
-      List<BlendedTrees> trees,
-      @Nullable NoveltyDetector familiarity,
-      @Nullable Double threshold) {
-    this(provenance, networks, trees, familiarity, threshold, null);
-  }
-
   /** Sets the decision threshold of a binary classifier. Other models ignore it. */
   public ModelParameters withThreshold(@Nullable Double stored) {
     return new ModelParameters(

@@ -16,6 +16,7 @@ import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.diagnosis.FailedSettings;
+import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TrainedModel;
 import io.trainyard.engine.targets.EvaluationResult;
@@ -63,7 +64,14 @@ record AssessedTraining(
             job,
             finished.heldOut(),
             () -> {});
-    FinishedTraining training = new FinishedTraining(model, job, finished.heldOut(), () -> {});
+    FinishedTraining training =
+        new FinishedTraining(
+            model,
+            job,
+            finished.heldOut(),
+            KnownPredictions.NONE,
+            new DatasetLabels(job, 0),
+            () -> {});
     long before = cpuTime();
     Assessment assessment =
         Assessor.assess(training, diagnosis, DataChanges.NONE).orElseThrow().assessment();

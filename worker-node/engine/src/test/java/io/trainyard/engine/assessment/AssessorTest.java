@@ -15,6 +15,7 @@ import io.trainyard.contract.score.Estimate;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.diagnosis.Diagnosis;
+import io.trainyard.engine.model.KnownPredictions;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -224,7 +225,13 @@ class AssessorTest {
     try (AssessedTraining run = sample.train(UnaryOperator.identity())) {
       FinishedTraining was = run.training();
       FinishedTraining cancelled =
-          new FinishedTraining(was.model(), was.job(), was.heldOut(), cancel);
+          new FinishedTraining(
+              was.model(),
+              was.job(),
+              was.heldOut(),
+              KnownPredictions.NONE,
+              new DatasetLabels(was.job(), 0),
+              cancel);
 
       assertThatThrownBy(
               () ->

@@ -16,6 +16,7 @@ import io.trainyard.contract.score.Improvement;
 import io.trainyard.data.item.Split;
 import io.trainyard.data.item.SplitData;
 import io.trainyard.engine.diagnosis.Diagnosis;
+import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.SoftwareVersions;
@@ -62,7 +63,8 @@ class DetectorAssessorTest {
   @Test
   void validationPicturesStandInForTestPicturesWithoutObjects() throws IOException {
     double[] empty =
-        new PictureBoxes(BoundingBox.WHOLE, List.of()).toLabel(PictureBoxes.valuesFor(1));
+        new PictureBoxes(BoundingBox.WHOLE, List.of(), List.of())
+            .toLabel(PictureBoxes.valuesFor(1));
 
     List<HeldOutPrediction> test =
         List.of(new HeldOutPrediction(Split.TEST, 0, empty, new float[0]));
@@ -92,7 +94,8 @@ class DetectorAssessorTest {
   /** Each picture has one object and one false positive. */
   private static List<HeldOutPrediction> pictures(Split split, int count, int found) {
     double[] label =
-        new PictureBoxes(BoundingBox.WHOLE, List.of(OBJECT)).toLabel(PictureBoxes.valuesFor(1));
+        new PictureBoxes(BoundingBox.WHOLE, List.of(OBJECT), List.of())
+            .toLabel(PictureBoxes.valuesFor(1));
     return IntStream.range(0, count)
         .mapToObj(
             i ->
@@ -146,7 +149,8 @@ class DetectorAssessorTest {
     List<HeldOutPrediction> heldOut = Stream.concat(validation.stream(), test.stream()).toList();
     try {
       return Assessor.assess(
-          new FinishedTraining(model, job, heldOut, () -> {}),
+          new FinishedTraining(
+              model, job, heldOut, KnownPredictions.NONE, new DatasetLabels(job, 0), () -> {}),
           new Diagnosis(job, SETTINGS),
           DataChanges.NONE);
     } finally {

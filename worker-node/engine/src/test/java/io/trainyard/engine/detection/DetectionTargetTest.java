@@ -24,7 +24,8 @@ class DetectionTargetTest {
     Batch batch = new Batch(1, new int[0]);
     batch.add(new float[0]);
     batch.setOnlyLabel(
-        new PictureBoxes(BoundingBox.WHOLE, List.of(boxes)).toLabel(PictureBoxes.valuesFor(4)));
+        new PictureBoxes(BoundingBox.WHOLE, List.of(boxes), List.of())
+            .toLabel(PictureBoxes.valuesFor(4)));
     return batch;
   }
 

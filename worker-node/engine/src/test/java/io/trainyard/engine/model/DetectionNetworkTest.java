@@ -56,7 +56,7 @@ class DetectionNetworkTest {
             .flatMapToDouble(
                 box ->
                     Arrays.stream(
-                        new PictureBoxes(BoundingBox.WHOLE, List.of(box))
+                        new PictureBoxes(BoundingBox.WHOLE, List.of(box), List.of())
                             .toLabel(PictureBoxes.valuesFor(1))));
     double[] values = labels.toArray();
     ChunkCodec codec =

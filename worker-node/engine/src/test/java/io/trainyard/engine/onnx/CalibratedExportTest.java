@@ -110,7 +110,8 @@ class CalibratedExportTest {
             table.parameters().networks(),
             table.model().trees(),
             narrow,
-            unlikely == 1 ? 1e-6 : 1 - 1e-6);
+            unlikely == 1 ? 1e-6 : 1 - 1e-6,
+            null);
     try (OutputStream out = Files.newOutputStream(folder.resolve("onnx.zip"))) {
       OnnxPackage.write(stored, TABLE, TrainedSamples.NO_WEIGHTS, out);
     }

@@ -22,9 +22,11 @@ import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.DataChanges;
+import io.trainyard.engine.assessment.DatasetLabels;
 import io.trainyard.engine.assessment.FinishedTraining;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.diagnosis.Diagnosis;
+import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TestModels;
@@ -143,7 +145,13 @@ class ExpectedValuesTest {
             () -> {});
     Assessment found =
         Assessor.assess(
-                new FinishedTraining(model, job, finished.heldOut(), () -> {}),
+                new FinishedTraining(
+                    model,
+                    job,
+                    finished.heldOut(),
+                    KnownPredictions.NONE,
+                    new DatasetLabels(job, 0),
+                    () -> {}),
                 new Diagnosis(job, job.hyperparameters()),
                 DataChanges.NONE)
             .orElseThrow()

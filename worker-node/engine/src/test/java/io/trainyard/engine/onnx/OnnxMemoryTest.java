@@ -35,6 +35,7 @@ class OnnxMemoryTest {
             List.of(ByteBuffer.allocateDirect(bytes)),
             List.of(BlendedTrees.NONE),
             null,
+            null,
             null);
     // The first export also loads classes.
     allocatedByExport(model);

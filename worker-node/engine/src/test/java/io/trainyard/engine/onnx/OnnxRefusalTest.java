@@ -37,7 +37,7 @@ class OnnxRefusalTest {
     ModelProvenance provenance =
         TrainedSamples.provenance(
             ModelType.MLP, ItemShape.of(4), 2, null, new Hyperparameters(1, 16, 0.001, 7L));
-    ModelParameters model = new ModelParameters(provenance, List.of(), List.of(), null, null);
+    ModelParameters model = new ModelParameters(provenance, List.of(), List.of(), null, null, null);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
 
     assertThatThrownBy(() -> OnnxPackage.write(model, new Sounds(), TrainedSamples.NO_WEIGHTS, out))

@@ -24,9 +24,11 @@ import io.trainyard.data.item.LabelCodec;
 import io.trainyard.data.item.TextSlots;
 import io.trainyard.engine.assessment.Assessor;
 import io.trainyard.engine.assessment.DataChanges;
+import io.trainyard.engine.assessment.DatasetLabels;
 import io.trainyard.engine.assessment.FinishedTraining;
 import io.trainyard.engine.calibration.ModelCalibrator;
 import io.trainyard.engine.diagnosis.Diagnosis;
+import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.model.ModelFile;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.model.TestModels;
@@ -114,7 +116,13 @@ class TagModelTest {
   void theAssessmentHasTheFiguresOfEachTag() throws IOException {
     Assessment assessment =
         Assessor.assess(
-                new FinishedTraining(model, job, finished.heldOut(), () -> {}),
+                new FinishedTraining(
+                    model,
+                    job,
+                    finished.heldOut(),
+                    KnownPredictions.NONE,
+                    new DatasetLabels(job, 0),
+                    () -> {}),
                 new Diagnosis(job, job.hyperparameters()),
                 DataChanges.NONE)
             .orElseThrow()

@@ -65,6 +65,7 @@ final class TrainedSamples {
         model.networks().stream().map(TrainedSamples::bytes).toList(),
         model.trees(),
         model.familiarity(),
+        null,
         null);
   }
 

@@ -79,7 +79,8 @@ record BenchmarkDataset(
                     images,
                     find(files, "train-labels").orElseThrow(),
                     find(files, "t10k-images").orElse(null),
-                    find(files, "t10k-labels").orElse(null)));
+                    find(files, "t10k-labels").orElse(null),
+                    ""));
   }
 
   private static Optional<Path> find(List<Path> files, String start) {

@@ -64,7 +64,7 @@ public record CloneDefaults(
       notes.add(SettingNote.MIRROR_KEPT.reason());
     }
     if (inherits(DROPOUT, clone)
-        && parent.predictsBoxes() == null
+        && !parent.label().hasBoxes()
         && LayerSettings.lacksOutputDropout(parent.hyperparameters().additional())) {
       notes.add(SettingNote.DROPOUT_BEGINS.reason());
     }
@@ -100,7 +100,9 @@ public record CloneDefaults(
     List<String> keys = new ArrayList<>(ofParent);
     keys.removeAll(GivenKeys.differing(kept, parent));
     for (HyperparameterDefinition<?> setting : HyperparameterCatalog.additional()) {
-      if (data.flatMap(known -> LabelType.of(known.view()).obstacleTo(setting)).isPresent()) {
+      if (data.map(known -> LabelType.of(known.view()).kind())
+          .flatMap(setting::obstacleWith)
+          .isPresent()) {
         keys.remove(setting.key());
       }
     }

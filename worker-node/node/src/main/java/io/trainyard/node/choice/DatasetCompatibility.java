@@ -69,7 +69,7 @@ public final class DatasetCompatibility {
 
   private static void checkLabel(RunSpec spec, LabelType label) {
     for (HyperparameterDefinition<?> setting : HyperparameterCatalog.additional()) {
-      Optional<ReasonCode> obstacle = label.obstacleTo(setting);
+      Optional<ReasonCode> obstacle = setting.obstacleWith(label.kind());
       if (obstacle.isPresent() && isChosen(spec, setting)) {
         throw unsuitable(obstacle.get(), setting.key());
       }

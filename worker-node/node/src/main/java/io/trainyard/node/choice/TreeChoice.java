@@ -49,7 +49,7 @@ record TreeChoice(TrainingData data) {
   private boolean fit(Hyperparameters settings) {
     int columns = data.kind().columns().size();
     return columns > 0
-        && LabelType.of(data.view()).obstacleTo(HyperparameterCatalog.TREES).isEmpty()
+        && HyperparameterCatalog.TREES.obstacleWith(LabelType.of(data.view()).kind()).isEmpty()
         && columns <= MAX_COLUMNS
         && data.view().classes() <= MAX_CLASSES
         && data.embedding(ModelType.MLP, settings).isEmpty();

@@ -95,7 +95,8 @@ public record MnistFinder(
         files.getOrDefault(MnistFile.TRAIN_IMAGES, Path.of("")),
         files.getOrDefault(MnistFile.TRAIN_LABELS, Path.of("")),
         files.get(MnistFile.TEST_IMAGES),
-        files.get(MnistFile.TEST_LABELS));
+        files.get(MnistFile.TEST_LABELS),
+        "");
   }
 
   /** Earlier versions gave their partial downloads names of this form. */

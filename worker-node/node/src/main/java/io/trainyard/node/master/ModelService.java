@@ -140,7 +140,7 @@ public record ModelService(
   @Override
   public synchronized ModelView setThreshold(String model, Threshold threshold) {
     Run run = new ModelResolver(journal.registry()).runWithModel(model);
-    if (run.spec().predictsBoxes() != null) {
+    if (run.spec().label().hasBoxes()) {
       throw DetectorRefusal.DETECTOR_STORES_NO_THRESHOLD.exception();
     }
     if (resultOf(run).confusion().size() != 2) {

@@ -25,7 +25,7 @@ final class RunNaming {
             RunNames.kind(
                 spec.model(),
                 Encoder.of(spec.hyperparameters()).isPresent(),
-                spec.predictsBoxes() != null),
+                spec.label().hasBoxes()),
             Stream.concat(known, reserved.stream()));
     reserved.add(name);
     return name;

@@ -1,6 +1,6 @@
 package io.trainyard.node.run;
 
-import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.journal.JournalEvent.Imported;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.Checkpoint;
@@ -85,7 +85,7 @@ final class ImportRules {
     return new RunSpec(view.model(), view.dataset(), settings, view.name(), view.tags())
         .withChoice(view.choice())
         .by(view.submittedBy())
-        .withPredict(labelKind(view));
+        .withPredict(ReleasedForm.Label.of(view).stated());
   }
 
   /** Returns the checkpoint to continue from, if the bundle contained it. */
@@ -134,12 +134,5 @@ final class ImportRules {
       all = all.containsKey(label) ? all : all.plus(label, run.id());
     }
     return all;
-  }
-
-  private static @Nullable LabelKind labelKind(RunView view) {
-    if (view.predictsBoxes() != null) {
-      return LabelKind.BOXES;
-    }
-    return view.predictsTags() == null ? view.predict() : LabelKind.TAGS;
   }
 }

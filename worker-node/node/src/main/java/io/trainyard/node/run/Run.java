@@ -1,15 +1,5 @@
 package io.trainyard.node.run;
 
-import static io.trainyard.contract.run.HyperparameterCatalog.ANSWER;
-import static io.trainyard.contract.run.HyperparameterCatalog.CLIP_NORM;
-import static io.trainyard.contract.run.HyperparameterCatalog.FINE_TUNE;
-import static io.trainyard.contract.run.HyperparameterCatalog.GRADIENT;
-import static io.trainyard.contract.run.HyperparameterCatalog.LABEL_SMOOTHING;
-import static io.trainyard.contract.run.HyperparameterCatalog.LAYERS;
-import static io.trainyard.contract.run.HyperparameterCatalog.OPTIMIZER;
-import static io.trainyard.contract.run.HyperparameterCatalog.SCHEDULE;
-
-import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.Started;
 import io.trainyard.contract.model.Threshold;
@@ -21,10 +11,8 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.telemetry.Counting;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
@@ -136,21 +124,9 @@ public record Run(
 
   /** Returns the oldest format whose workers and imports know its settings; 0 if all do. */
   public int formatOfSettings() {
-    Map<String, Object> settings = spec().hyperparameters().additional();
-    if (settings.containsKey(LayerSettings.OUTPUT_DROPOUT)
-        || settings.containsKey(LayerSettings.SCALED_ROUNDS)) {
-      return 7;
-    }
-    if (spec().predictsBoxes() != null
-        || Stream.of(LAYERS, LABEL_SMOOTHING, CLIP_NORM)
-            .anyMatch(set -> settings.containsKey(set.key()))
-        || "muon".equals(settings.get(OPTIMIZER.key()))
-        || "linear".equals(settings.get(SCHEDULE.key()))) {
-      return 6;
-    }
-    return Stream.of(ANSWER, FINE_TUNE, GRADIENT).anyMatch(set -> settings.containsKey(set.key()))
-        ? 5
-        : 0;
+    int format = Math.max(spec().hyperparameters().since(), spec().label().hasBoxes() ? 6 : 0);
+    // Workers state their format from 0.5.0 on, and refuse older settings that they do not know.
+    return format < 5 ? 0 : format;
   }
 
   public @Nullable RunError error() {

@@ -1,5 +1,6 @@
 package io.trainyard.node.run;
 
+import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.journal.JournalEvent.Started;
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.run.RunError;
@@ -61,6 +62,7 @@ public final class RunViews {
             .filter(java.util.Objects::nonNull)
             .findFirst()
             .orElse(null);
+    ReleasedForm.Label label = ReleasedForm.Label.of(run.spec());
     return new RunView(
         run.id(),
         run.annotations().name(),
@@ -94,10 +96,10 @@ public final class RunViews {
         workers(progress, result),
         progress == null ? null : progress.workerLimit(),
         run.spec().choice(),
-        run.spec().predict(),
-        run.spec().predictsTags(),
+        label.predict(),
+        label.tags(),
         run.spec().submittedBy(),
-        run.spec().predictsBoxes());
+        label.boxes());
   }
 
   private static @Nullable Integer workers(

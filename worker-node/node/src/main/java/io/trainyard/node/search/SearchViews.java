@@ -1,6 +1,7 @@
 package io.trainyard.node.search;
 
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.Hyperparameters;
@@ -62,6 +63,7 @@ public final class SearchViews {
     SearchSpec spec = search.spec();
     Optional<BestTrial> best = BestTrial.soFar(search, registry);
     Search.End end = search.end();
+    ReleasedForm.Label label = ReleasedForm.Label.of(spec.run());
     return new SearchView(
         search.id(),
         spec.run().name(),
@@ -91,12 +93,12 @@ public final class SearchViews {
         spec.run().choice(),
         best.map(BestTrial::score).map(Score::errorOf).orElse(null),
         best.map(trial -> withinNoise(trial.run(), trials, registry)).orElse(List.of()),
-        spec.run().predict(),
+        label.predict(),
         new FinalRuns(registry, search).runs().stream().map(Run::id).toList(),
         end == null ? null : end.event().conclusion(),
-        spec.run().predictsTags(),
+        label.tags(),
         spec.run().submittedBy(),
-        spec.run().predictsBoxes());
+        label.boxes());
   }
 
   private static List<Integer> withinNoise(Run best, List<TrialView> trials, RunRegistry registry) {

@@ -16,12 +16,9 @@ public record DatasetUpload(
     UploadOptions options,
     boolean ask,
     @Nullable String submittedBy) {
-  public DatasetUpload(String name, Content content, UploadOptions options, boolean ask) {
-    this(name, content, options, ask, null);
-  }
 
   public DatasetUpload(String name, Content content, UploadOptions options) {
-    this(name, content, options, false);
+    this(name, content, options, false, null);
   }
 
   public sealed interface Content {

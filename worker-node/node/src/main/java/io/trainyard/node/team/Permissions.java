@@ -16,65 +16,16 @@ import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.Uploads;
 import io.trainyard.node.team.References.Thing;
 import io.vertx.core.MultiMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 /** Decides whether a person may call a route, and records what must leave a trace. Thread-safe. */
 public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploads) {
-  private static final Map<Route, Code> EVENTS =
-      Map.of(
-          Route.RUN_REMOVE,
-          Code.RUN_DELETED,
-          Route.RUN_CANCEL,
-          Code.RUN_CANCELLED,
-          Route.SEARCH_REMOVE,
-          Code.SEARCH_DELETED,
-          Route.SEARCH_CANCEL,
-          Code.SEARCH_CANCELLED,
-          Route.DATASET_REMOVE,
-          Code.DATASET_DELETED,
-          Route.MODEL_REMOVE,
-          Code.MODEL_DELETED,
-          Route.PERSON_SET,
-          Code.PERSON_CHANGED,
-          Route.PERSON_REMOVE,
-          Code.PERSON_REMOVED,
-          Route.PERSON_TOKEN_CREATE,
-          Code.PERSON_INVITED,
-          Route.TOKEN_REVOKE,
-          Code.TOKEN_REVOKED);
-
-  private static final Set<Route> STORING =
-      EnumSet.of(
-          Route.SEND_TASK,
-          Route.RUN_RETRY,
-          Route.RUN_CONTINUE,
-          Route.RUN_CLONE,
-          Route.SEARCH_SUBMIT,
-          Route.DATASET_ADD,
-          Route.UPLOAD_STAGE);
-
-  /** The routes that take a reference in the query, with the names of these parameters. */
-  private static final Map<Route, List<String>> QUERY_REFERENCES =
-      Map.of(
-          Route.LOG_STREAM,
-          List.of("run"),
-          Route.EXPORT,
-          List.of("run", "model", "dataset"),
-          Route.WARM_CACHE,
-          List.of("dataset"),
-          Route.DATASET_ITEMS,
-          List.of("model"),
-          Route.MODEL_IMPROVEMENT,
-          List.of("since"));
-
   public People people() {
     return storage.people();
   }
@@ -86,9 +37,9 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
 
   /** Returns whether {@link #admit} asks the store of datasets. */
   public static boolean blocks(Route route) {
-    return STORING.contains(route)
+    return route.stores()
         || route.path().contains("{dataset}")
-        || QUERY_REFERENCES.getOrDefault(route, List.of()).contains("dataset");
+        || route.queryReferences().contains("dataset");
   }
 
   /**
@@ -104,7 +55,7 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
     References references =
         new References(caller.person(), storage.registry().get(), datasets, uploads);
     Optional<Thing> thing = resolve(path, references);
-    for (String kind : QUERY_REFERENCES.getOrDefault(route, List.of())) {
+    for (String kind : route.queryReferences()) {
       List<String> given = query.getAll(kind);
       query.remove(kind);
       given.forEach(
@@ -120,13 +71,13 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
       // The handler might find what was not checked, for example a run that has appeared meanwhile.
       references.refuseUnknown(path);
     }
-    if (STORING.contains(route)) {
+    if (route.stores()) {
       storage.check(caller.person(), Stream.empty());
     }
     // A new person's first token is the event of the invitation.
     boolean adds =
         route == Route.PERSON_SET && people().find(subject.toLowerCase(Locale.ROOT)).isEmpty();
-    Optional<Code> event = Optional.ofNullable(adds ? null : EVENTS.get(route));
+    Optional<Code> event = adds ? Optional.empty() : route.event();
     return new Admission(
         caller,
         name -> references.ownDataset(name).map(Thing::reference).orElse(name),

@@ -48,7 +48,7 @@ class StoredBoxesTest {
   private static byte[] chunk(ClassBox... boxes) {
     ByteBuffer raw = ByteBuffer.allocate(VALUES * Double.BYTES + MANIFEST.itemSize());
     LabelCodec.of(MANIFEST)
-        .write(new PictureBoxes(BoundingBox.WHOLE, List.of(boxes)).toLabel(VALUES), raw);
+        .write(new PictureBoxes(BoundingBox.WHOLE, List.of(boxes), List.of()).toLabel(VALUES), raw);
     return raw.array();
   }
 

@@ -1,6 +1,7 @@
 package io.trainyard.contract.internal.facts;
 
 import io.trainyard.contract.dataset.DatasetView;
+import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.Sentences;
@@ -57,12 +58,16 @@ public record RunFacts(
 
   /** Returns the facts that the run has in a group, which may be none. */
   public List<Fact> of(Group group) {
+    return Stream.concat(understood(group).stream(), SentFacts.of(run, group)).toList();
+  }
+
+  private List<Fact> understood(Group group) {
     TrainingSentences training = new TrainingSentences(sentences, run);
     return switch (group) {
       case RUN -> ofRun();
       case DATA -> ofData();
       case MODEL -> ofModel(training);
-      case SETTINGS -> ofSettings();
+      case SETTINGS -> run.hasKnownKind() ? ofSettings() : List.of();
       case TRAINING ->
           present(
               fact("progress", training.progress()),
@@ -114,13 +119,15 @@ public record RunFacts(
         fact(forecast ? "examples" : "items", splits(dataset)),
         dataset.numberLabel() == null
             ? fact(
-                run.predictsTags() == null ? "classes" : "tags", dataset.classes(), String::valueOf)
+                run.labelKind().isOneValue() || run.labelKind().hasBoxes() ? "classes" : "tags",
+                dataset.classes(),
+                String::valueOf)
             : fact("number", String.join(", ", dataset.labels())));
   }
 
   private List<Fact> ofModel(TrainingSentences training) {
     return present(
-        fact("model", new ModelNames(sentences).of(run)),
+        fact("model", run.modelName().isEmpty() ? null : new ModelNames(sentences).of(run)),
         fact("size", training.modelSize()),
         fact("modelId", run.result(), RunResult::modelId));
   }
@@ -137,7 +144,10 @@ public record RunFacts(
                         || settings.additional().containsKey(setting.key()))
             .map(
                 setting ->
-                    setting(setting.label(sentences.locale()), settings.get(setting, run.model())));
+                    setting(
+                        setting.label(sentences.locale()),
+                        Optional.ofNullable(settings.additional().get(setting.key()))
+                            .orElseGet(() -> settings.get(setting, run.model()))));
     // A newer cluster may have hyperparameters that this version does not know.
     Stream<Fact> unknown =
         LayerSettings.unmarked(settings.additional()).entrySet().stream()
@@ -173,7 +183,9 @@ public record RunFacts(
 
   /** Words the relation to a parent: "clone of 3f2a9c01". */
   public static String parent(Lineage parent, Sentences sentences) {
-    return sentences.get("fact.parent." + parent.kind(), parent.runId());
+    return AsSent.unknown(parent, "kind")
+        .map(kind -> kind + " " + parent.runId())
+        .orElseGet(() -> sentences.get("fact.parent." + parent.kind(), parent.runId()));
   }
 
   /** Says why the master has chosen a model; in English if a reason is unknown to this version. */
@@ -205,7 +217,12 @@ public record RunFacts(
   }
 
   private String steering(Steering steering) {
-    return new SteeringSentences(sentences, run).of(steering, times.apply(steering.requestedAt()));
+    return AsSent.unknown(steering, "key")
+        .map(key -> key + " " + settingValue(steering.value(), sentences))
+        .orElseGet(
+            () ->
+                new SteeringSentences(sentences, run)
+                    .of(steering, times.apply(steering.requestedAt())));
   }
 
   private Fact setting(String label, Object value) {

@@ -1,5 +1,6 @@
 package io.trainyard.contract.internal.facts;
 
+import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.Checkpoint;
@@ -47,7 +48,8 @@ public record TrainingSentences(Sentences sentences, RunView run) {
     Double speed = progress.imagesPerSecond();
     return sentences.get(
             "fact.progress.at",
-            sentences.get("fact.progress." + progress.phase()),
+            AsSent.unknown(progress, "phase")
+                .orElseGet(() -> sentences.get("fact.progress." + progress.phase())),
             progress.epoch(),
             progress.epochs(),
             progress.iteration(),

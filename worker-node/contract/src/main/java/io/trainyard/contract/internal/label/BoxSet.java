@@ -6,9 +6,6 @@ import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.detection.ObjectBox;
 import io.trainyard.contract.detection.PredictedObjects;
-import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.contract.run.HyperparameterDefinition;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,21 +109,5 @@ public record BoxSet(List<String> names, BoxLabel source) implements LabelType {
   @Override
   public List<String> answerColumns(int top) {
     return PredictedObjects.COLUMNS;
-  }
-
-  @Override
-  public Optional<ReasonCode> obstacleTo(HyperparameterDefinition<?> setting) {
-    return setting.group() == HyperparameterDefinition.Group.AUGMENTATION
-            || List.of(
-                    HyperparameterCatalog.FINE_TUNE,
-                    HyperparameterCatalog.RECIPE,
-                    HyperparameterCatalog.CLASS_WEIGHTS,
-                    HyperparameterCatalog.LABEL_SMOOTHING,
-                    HyperparameterCatalog.TREES,
-                    HyperparameterCatalog.ANSWER,
-                    HyperparameterCatalog.FOLDS)
-                .contains(setting)
-        ? Optional.of(ReasonCode.SETTING_NOT_WITH_BOXES)
-        : Optional.empty();
   }
 }

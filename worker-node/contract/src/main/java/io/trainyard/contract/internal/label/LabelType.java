@@ -10,10 +10,8 @@ import io.trainyard.contract.dataset.TagLabel;
 import io.trainyard.contract.dataset.UploadPreview;
 import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.detection.ObjectBox;
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.model.ItemPrediction;
 import io.trainyard.contract.model.ModelInputs;
-import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.score.ScoreMetric;
 import java.util.List;
 import java.util.Optional;
@@ -172,7 +170,4 @@ public sealed interface LabelType permits BoxSet, OneClass, OneNumber, TagSet {
 
   /** The columns of an answer in CSV that has up to so many classes. */
   List<String> answerColumns(int top);
-
-  /** Why a setting must keep its default with this label; empty if it is free. */
-  Optional<ReasonCode> obstacleTo(HyperparameterDefinition<?> setting);
 }

@@ -1,11 +1,7 @@
 package io.trainyard.contract.internal.label;
 
 import io.trainyard.contract.dataset.LabelKind;
-import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.contract.run.HyperparameterDefinition;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -42,12 +38,5 @@ public record OneClass(List<String> names) implements LabelType {
         .mapToObj(rank -> rank == 1 ? "" : Integer.toString(rank))
         .flatMap(rank -> Stream.of("prediction" + rank, "probability" + rank))
         .toList();
-  }
-
-  @Override
-  public Optional<ReasonCode> obstacleTo(HyperparameterDefinition<?> setting) {
-    return setting == HyperparameterCatalog.ANSWER
-        ? Optional.of(ReasonCode.SETTING_NEEDS_NUMBER)
-        : Optional.empty();
   }
 }

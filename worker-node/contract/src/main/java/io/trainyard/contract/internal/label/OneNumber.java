@@ -4,10 +4,7 @@ import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.NumberLabel;
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.model.PredictedNumber;
-import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.contract.run.HyperparameterDefinition;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -70,13 +67,5 @@ public record OneNumber(String column, NumberLabel scale) implements LabelType {
   @Override
   public List<String> answerColumns(int top) {
     return PredictedNumber.COLUMNS;
-  }
-
-  @Override
-  public Optional<ReasonCode> obstacleTo(HyperparameterDefinition<?> setting) {
-    return setting == HyperparameterCatalog.CLASS_WEIGHTS
-            || setting == HyperparameterCatalog.LABEL_SMOOTHING
-        ? Optional.of(ReasonCode.SETTING_NEEDS_CLASSES)
-        : Optional.empty();
   }
 }

@@ -23,10 +23,6 @@ public record PictureBoxes(BoundingBox picture, List<ClassBox> boxes, List<Class
     crowds = List.copyOf(crowds);
   }
 
-  public PictureBoxes(BoundingBox picture, List<ClassBox> boxes) {
-    this(picture, boxes, List.of());
-  }
-
   /** Returns how many values each label has, if no picture of the dataset has more boxes. */
   public static int valuesFor(int mostBoxes) {
     return PICTURE_VALUES + BOX_VALUES * mostBoxes;

@@ -2,12 +2,8 @@ package io.trainyard.contract.internal.label;
 
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.TagLabel;
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.model.PredictedTags;
-import io.trainyard.contract.run.HyperparameterCatalog;
-import io.trainyard.contract.run.HyperparameterDefinition;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -60,17 +56,5 @@ public record TagSet(List<String> names, TagLabel source) implements LabelType {
   @Override
   public List<String> answerColumns(int top) {
     return PredictedTags.columns(names.stream());
-  }
-
-  @Override
-  public Optional<ReasonCode> obstacleTo(HyperparameterDefinition<?> setting) {
-    return List.of(
-                HyperparameterCatalog.CLASS_WEIGHTS,
-                HyperparameterCatalog.LABEL_SMOOTHING,
-                HyperparameterCatalog.TREES,
-                HyperparameterCatalog.ANSWER)
-            .contains(setting)
-        ? Optional.of(ReasonCode.SETTING_NOT_WITH_TAGS)
-        : Optional.empty();
   }
 }

@@ -2,6 +2,7 @@ package io.trainyard.contract.internal.layers;
 
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.compat.NewerValue;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.HyperparameterType;
@@ -36,7 +37,7 @@ public final class LayerSettings {
 
   public static boolean hasOwnLayers(Map<String, ?> values) {
     Object layers = values.get(LayerText.KEY);
-    return layers != null && !layers.equals(LayerText.AUTO);
+    return layers != null && !layers.equals(LayerText.AUTO) && !(layers instanceof NewerValue);
   }
 
   /** Returns whether the model type has this hyperparameter, and own layers do not replace it. */
@@ -93,6 +94,11 @@ public final class LayerSettings {
         && "muon".equals(values.get(HyperparameterCatalog.OPTIMIZER.key()))
         && !(values.get(HyperparameterCatalog.FOLDS.key()) instanceof Long folds && folds > 1)
         && !values.containsKey(SCALED_ROUNDS);
+  }
+
+  /** Returns the oldest version that knows the marks among the values: 7 for 0.7.0. */
+  public static int sinceOfMarks(Map<String, ?> values) {
+    return values.containsKey(OUTPUT_DROPOUT) || values.containsKey(SCALED_ROUNDS) ? 7 : 1;
   }
 
   /** Returns the values without the marks, which are no settings of a user. */

@@ -2,6 +2,7 @@ package io.trainyard.contract.internal.text;
 
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.model.ModelView;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -21,7 +22,10 @@ public record ModelNames(Sentences sentences) {
   public static final ModelNames PLAIN = new ModelNames(Sentences.PLAIN);
 
   public String of(RunView run) {
-    if (run.predictsBoxes() != null) {
+    if (!run.hasKnownKind()) {
+      return run.modelName().isEmpty() ? "-" : run.modelName();
+    }
+    if (run.labelKind().hasBoxes()) {
       return detector(encoderOf(run.hyperparameters()));
     }
     return of(run.model(), encoderOf(run.hyperparameters()), run.hasAdapters(), run.hasTrees());
@@ -32,17 +36,20 @@ public record ModelNames(Sentences sentences) {
     if (Estimate.shareOf(model.estimate()) == ScoreMetric.MAP50) {
       return detector(encoderOf(settings));
     }
-    return of(model.model(), encoderOf(settings), settings.fineTunes(), settings.trees());
+    return AsSent.unknown(model, "model")
+        .orElseGet(
+            () -> of(model.model(), encoderOf(settings), settings.fineTunes(), settings.trees()));
   }
 
   public String of(SearchView search) {
-    if (search.predictsBoxes() == null
+    if (!search.labelKind().hasBoxes()
         && search.space().containsKey(HyperparameterCatalog.ENCODER.key())) {
       return sentences.get("model.pretrained");
     }
-    return search.predictsBoxes() != null
+    return search.labelKind().hasBoxes()
         ? detector(search.encoder())
-        : of(search.model(), search.encoder(), false, false);
+        : AsSent.unknown(search, "model")
+            .orElseGet(() -> of(search.model(), search.encoder(), false, false));
   }
 
   /** Names a model that finds objects, whose model type says nothing about its network. */
@@ -68,6 +75,7 @@ public record ModelNames(Sentences sentences) {
 
   /** Returns the key of the encoder, or null for a model that is trained from scratch. */
   public static @Nullable String encoderOf(Hyperparameters settings) {
-    return Encoder.of(settings).map(Encoder::key).orElse(null);
+    Object key = settings.additional().get(HyperparameterCatalog.ENCODER.key());
+    return key == null || key.equals(Encoder.NONE) ? null : key.toString();
   }
 }

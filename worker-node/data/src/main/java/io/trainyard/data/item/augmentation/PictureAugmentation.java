@@ -22,10 +22,6 @@ public record PictureAugmentation(
     boolean mirror,
     double brightness,
     boolean wholePixels) {
-  public PictureAugmentation(
-      double shift, double rotation, double zoom, boolean mirror, double brightness) {
-    this(shift, rotation, zoom, mirror, brightness, false);
-  }
 
   /** Runs without own layers may come from older versions, and must resume with the same moves. */
   public static PictureAugmentation of(Hyperparameters hyperparameters, ModelType model) {

@@ -36,7 +36,8 @@ class PictureAugmenterTest {
   private static final int SIDE = 21;
   private static final int MIDDLE = SIDE / 2;
   private static final int PICTURES = 200;
-  private static final PictureAugmentation ALL = new PictureAugmentation(0.1, 15, 0.2, true, 0.3);
+  private static final PictureAugmentation ALL =
+      new PictureAugmentation(0.1, 15, 0.2, true, 0.3, false);
 
   /** Grows by 10 with each column, so that a value tells where it comes from. */
   private static int rising(int row, int column) {
@@ -45,7 +46,7 @@ class PictureAugmenterTest {
 
   @Test
   void mirrorReversesHalfOfThePicturesAndTheOthersInTheNextEpoch() {
-    PictureAugmentation mirror = new PictureAugmentation(0, 0, 0, true, 0);
+    PictureAugmentation mirror = new PictureAugmentation(0, 0, 0, true, 0, false);
     ItemShape shape = ItemShape.of(SIDE, SIDE);
     int mirrored = 0;
     for (int i = 0; i < PICTURES; i++) {
@@ -90,7 +91,7 @@ class PictureAugmenterTest {
   void shiftMovesByUpToItsShareAndRepeatsTheEdge() {
     List<Float> moves = new ArrayList<>();
     for (float[] changed :
-        change(new PictureAugmentation(0.2, 0, 0, false, 0), PictureAugmenterTest::rising)) {
+        change(new PictureAugmentation(0.2, 0, 0, false, 0, false), PictureAugmenterTest::rising)) {
       float move = (at(changed, MIDDLE, MIDDLE) - 10 * MIDDLE) / 10;
       moves.add(move);
       for (int column = 0; column < SIDE; column++) {
@@ -125,7 +126,8 @@ class PictureAugmenterTest {
   void zoomChangesTheScaleAroundTheCentre() {
     List<Float> scales = new ArrayList<>();
     for (float[] changed :
-        change(new PictureAugmentation(0, 0, 0.25, false, 0), PictureAugmenterTest::rising)) {
+        change(
+            new PictureAugmentation(0, 0, 0.25, false, 0, false), PictureAugmenterTest::rising)) {
       assertThat(at(changed, MIDDLE, MIDDLE)).isCloseTo(10 * MIDDLE, within(0.01f));
       scales.add(10 / (at(changed, 0, MIDDLE + 1) - at(changed, 0, MIDDLE)));
     }
@@ -137,7 +139,7 @@ class PictureAugmenterTest {
   void rotationTurnsAroundTheCentreInBothDirections() {
     List<Double> angles = new ArrayList<>();
     for (float[] changed :
-        change(new PictureAugmentation(0, 30, 0, false, 0), PictureAugmenterTest::rising)) {
+        change(new PictureAugmentation(0, 30, 0, false, 0, false), PictureAugmenterTest::rising)) {
       float centre = at(changed, MIDDLE, MIDDLE);
       float right = at(changed, MIDDLE, MIDDLE + 1) - centre;
       float down = at(changed, MIDDLE + 1, MIDDLE) - centre;
@@ -152,7 +154,7 @@ class PictureAugmenterTest {
   void brightnessMultipliesAllPixelsAndKeepsThemBelowWhite() {
     Set<Float> factors = new HashSet<>();
     for (float[] changed :
-        change(new PictureAugmentation(0, 0, 0, false, 0.5), PictureAugmenterTest::rising)) {
+        change(new PictureAugmentation(0, 0, 0, false, 0.5, false), PictureAugmenterTest::rising)) {
       float factor = at(changed, 0, 1) / 10;
       factors.add(factor);
       assertThat(at(changed, 5, SIDE - 1)).isCloseTo(Math.min(255, 200 * factor), within(0.05f));
@@ -225,7 +227,8 @@ class PictureAugmenterTest {
               random.nextDouble(180),
               random.nextDouble(0.5),
               random.nextBoolean(),
-              0);
+              0,
+              false);
       byte[] item = new byte[shape.size()];
       for (int k = 0; k < item.length; k++) {
         item[k] = (byte) (100 + random.nextInt(50));

@@ -232,7 +232,8 @@ class StyleMeasurementTest {
             mnist(where, "train-images-idx3"),
             mnist(where, "train-labels-idx1"),
             mnist(where, "t10k-images-idx3"),
-            mnist(where, "t10k-labels-idx1"));
+            mnist(where, "t10k-labels-idx1"),
+            "");
 
     try (ParsedDataset dataset = IdxDatasetReader.read(files, folder, limits(), HoldOut.NONE)) {
       assertThat(StyleMeasurement.addTo(dataset, false).preparation())

@@ -83,7 +83,7 @@ class MeanAveragePrecisionTest {
     MeanAveragePrecision map = new MeanAveragePrecision(1);
 
     map.add(
-        new PictureBoxes(picture, List.of(new ClassBox(0, 1, picture))),
+        new PictureBoxes(picture, List.of(new ClassBox(0, 1, picture)), List.of()),
         List.of(
             new ClassBox(0, 0.9, new BoundingBox(0, 0, 1, 0.3)),
             new ClassBox(0, 0.5, BoundingBox.WHOLE)));
@@ -96,7 +96,7 @@ class MeanAveragePrecisionTest {
     MeanAveragePrecision map = new MeanAveragePrecision(1);
 
     map.add(
-        new PictureBoxes(BoundingBox.WHOLE, List.of()),
+        new PictureBoxes(BoundingBox.WHOLE, List.of(), List.of()),
         List.of(new ClassBox(0, 0.5, BoundingBox.WHOLE)));
 
     assertThat(map.map50()).isZero();

@@ -38,7 +38,7 @@ record SimulatedDetector(Random random, int classes, int mostObjects, int grid) 
   static HeldOutPrediction picture(
       Split split, int index, List<ClassBox> objects, List<ClassBox> boxes) {
     double[] label =
-        new PictureBoxes(BoundingBox.WHOLE, objects)
+        new PictureBoxes(BoundingBox.WHOLE, objects, List.of())
             .toLabel(PictureBoxes.valuesFor(objects.size()));
     return new HeldOutPrediction(split, index, label, ClassBox.toOutputs(boxes));
   }

@@ -73,7 +73,8 @@ final class SharingMonitor {
               .map(worker -> new WorkerSpeed(worker, pace.itemsPerSecondOf(worker)))
               .toList();
       listener.accept(
-          new RunWorkers(speeds.size(), pace.lossOf(ledger.owner()), speeds, bottleneck(all)));
+          new RunWorkers(
+              speeds.size(), pace.lossOf(ledger.owner()), speeds, bottleneck(all), List.of()));
     }
   }
 

@@ -10,22 +10,23 @@ import io.trainyard.contract.score.Score;
 import io.trainyard.contract.search.Trial;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes runs as CSV: one line each, with the result and all hyperparameters. */
 final class RunsCsv {
-  /** These come last, so that the columns of released versions keep their places. */
-  private static final List<HyperparameterDefinition<?>> APPENDED =
-      List.of(
-          HyperparameterCatalog.FINE_TUNE,
-          HyperparameterCatalog.ANSWER,
-          HyperparameterCatalog.GRADIENT,
-          HyperparameterCatalog.LAYERS,
-          HyperparameterCatalog.LABEL_SMOOTHING,
-          HyperparameterCatalog.CLIP_NORM);
 
-  private static final CsvColumns<RunView> COLUMNS = columns();
+  /** Up to this version, the hyperparameters have the order of their catalogue. */
+  private static final int FIRST_LAYOUT = 4;
+
+  private static final int SUBMITTED_BY_SINCE = 6;
+  private static final CsvColumns<RunView> COLUMNS =
+      columns(HyperparameterCatalog.all(), HyperparameterDefinition::since);
+
+  private record Column(int since, String name, Function<RunView, @Nullable Object> value) {}
 
   private RunsCsv() {}
 
@@ -33,7 +34,12 @@ final class RunsCsv {
     return runs.stream().map(COLUMNS::line).collect(Collectors.joining("", COLUMNS.header(), ""));
   }
 
-  private static CsvColumns<RunView> columns() {
+  /**
+   * The columns of each version follow those of the versions before it, which keep their places.
+   */
+  static CsvColumns<RunView> columns(
+      List<HyperparameterDefinition<?>> settings,
+      ToIntFunction<HyperparameterDefinition<?>> since) {
     CsvColumns<RunView> columns =
         new CsvColumns<RunView>()
             .add("runId", RunView::runId)
@@ -51,10 +57,16 @@ final class RunsCsv {
             .add("startedAt", RunView::startedAt)
             .add("endedAt", RunView::endedAt);
     addResult(columns);
-    HyperparameterCatalog.all().stream()
-        .sorted(Comparator.comparingInt(APPENDED::indexOf))
-        .forEachOrdered(setting -> columns.add(setting.key(), run -> value(setting, run)));
-    return columns.add("submittedBy", RunView::submittedBy);
+    Stream.concat(
+            settings.stream()
+                .map(
+                    setting ->
+                        new Column(
+                            since.applyAsInt(setting), setting.key(), run -> value(setting, run))),
+            Stream.of(new Column(SUBMITTED_BY_SINCE, "submittedBy", RunView::submittedBy)))
+        .sorted(Comparator.comparingInt(column -> Math.max(FIRST_LAYOUT, column.since())))
+        .forEachOrdered(column -> columns.add(column.name(), column.value()));
+    return columns;
   }
 
   private static void addResult(CsvColumns<RunView> columns) {

@@ -7,6 +7,8 @@ import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.run.HyperparameterCatalog;
+import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.RunView;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -49,5 +51,19 @@ class RunsCsvTest {
                 + "trees,units,filters,dropout,optimizer,weightDecay,schedule,warmupEpochs,"
                 + "classWeights,folds,shift,rotation,zoom,mirror,brightness,patience,keep,"
                 + "fineTune,answer,gradient,layers,labelSmoothing,clipNorm,submittedBy");
+  }
+
+  @Test
+  void aNewHyperparameterMovesNoReleasedColumn() {
+    // One from the middle of the catalogue plays the new one.
+    HyperparameterDefinition<?> added = HyperparameterCatalog.DROPOUT;
+
+    String header =
+        RunsCsv.columns(
+                HyperparameterCatalog.all(), setting -> setting == added ? 99 : setting.since())
+            .header();
+
+    assertThat(header.strip())
+        .isEqualTo(RunsCsv.of(List.of()).strip().replace(",dropout", "") + ",dropout");
   }
 }

@@ -140,7 +140,7 @@ class RunReporterTest {
   @Test
   void onlyTheProgressHasTheComputers() {
     List<ComputerWork> work = List.of(new ComputerWork("laptop", 0.4, 2.0, null, null));
-    RunWorkers two = new RunWorkers(2, 0.06, List.of(), Bottleneck.link());
+    RunWorkers two = new RunWorkers(2, 0.06, List.of(), Bottleneck.link(), List.of());
     reporter.showComputers(() -> work);
     report(1, 0.5);
     assertThat(reporter.progress().workers()).isNull();
@@ -155,7 +155,7 @@ class RunReporterTest {
 
   @Test
   void anOwnerThatIsAloneSaysWhyInItsProgress() {
-    RunWorkers waiting = new RunWorkers(1, 0, List.of(), Bottleneck.data());
+    RunWorkers waiting = new RunWorkers(1, 0, List.of(), Bottleneck.data(), List.of());
     reporter.workersMeasured(waiting);
     report(1, 0.5);
     assertThat(reporter.progress().workers()).isEqualTo(waiting);
