@@ -37,7 +37,10 @@ record SearchTexts(Translations texts) {
   }
 
   State state(TrialView trial) {
-    String word = new RunTexts(texts).state(DisplayedState.of(trial.state(), trial.codedReason()));
+    String word =
+        AsSent.unknown(trial, "state")
+            .orElse(
+                new RunTexts(texts).state(DisplayedState.of(trial.state(), trial.codedReason())));
     return new State(StatusTone.of(trial.state()), word, ReasonTexts.of(texts, trial));
   }
 

@@ -33,6 +33,7 @@ import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** The list and the page show a run in the words of a newer master. */
+@SuppressWarnings("NullAway.Init") // The page and its stage are made on the JavaFX thread.
 class UnknownKindOfRunTest {
   /** A run of a kind and in a state that no version has. */
   private static final String SCRIPT =

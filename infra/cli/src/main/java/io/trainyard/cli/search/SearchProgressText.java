@@ -6,6 +6,7 @@ import io.trainyard.cli.text.ProgressBar;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.ScoreText;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.run.ModelChoice;
 import io.trainyard.contract.run.RunState;
@@ -60,7 +61,11 @@ final class SearchProgressText implements SearchProgressView {
     inFinal |= finalBegins;
     if (now.state() != state || finalBegins) {
       state = now.state();
-      line(output.style().state(state) + ": " + Words.safe(now.reason()) + resumption(now));
+      line(
+          AsSent.unknown(now, "state").orElse(output.style().state(state))
+              + ": "
+              + Words.safe(now.reason())
+              + resumption(now));
     }
     if (!Objects.equals(now.bestRunId(), bestRunId)) {
       bestRunId = now.bestRunId();

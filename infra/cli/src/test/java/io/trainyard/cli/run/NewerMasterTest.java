@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.cli.ExampleRuns;
+import io.trainyard.contract.api.Golden;
+import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.search.SearchList;
 import java.io.IOException;
@@ -89,6 +91,21 @@ class NewerMasterTest {
 
     assertThat(tree(cluster.lines().get(0))).isEqualTo(tree(SCRIPT));
     assertThat(cluster.lines().get(1)).contains(Json.text(tree(SCRIPT)));
+  }
+
+  @Test
+  void comparesTheRunWithAKnownOne() {
+    byte[] history = Golden.answer(Route.RUN_METRICS).orElseThrow();
+    cluster.on("/api/v1/runs/r-1", ExampleRuns.queued("r-1", "x"));
+    for (String run : List.of("s-1", "r-1")) {
+      cluster.on(
+          "/api/v1/runs/" + run + "/metrics",
+          exchange -> CommandTestCluster.json(exchange, 200, Json.tree(history)));
+    }
+
+    assertThat(cluster.run("compare", "s-1", "r-1")).isZero();
+
+    assertThat(cluster.out()).contains("HIBERNATING", "SCRIPT").doesNotContain("CANCELLED");
   }
 
   @Test

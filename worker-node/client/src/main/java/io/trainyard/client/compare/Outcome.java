@@ -1,6 +1,7 @@
 package io.trainyard.client.compare;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.internal.compat.NewerJson;
 import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunState;
@@ -157,23 +158,28 @@ public record Outcome(
             .map(Metric.Epoch.class::cast)
             .toList();
     RunResult result = run.result();
-    return new Outcome(
-        run.runId(),
-        run.name(),
-        run.state(),
-        Curve.ofLoss(batches.stream().map(Metric.Iteration::loss).toList()),
-        Curve.ofLoss(
-            epochs.stream().map(Metric.Epoch::validationLoss).filter(Objects::nonNull).toList()),
-        curve(ScoreMetric.ACCURACY, epochs),
-        Score.accuracyOf(run.testScore()),
-        result == null ? null : result.testLoss(),
-        speed(result, batches),
-        seconds(run),
-        EarlyStopping.epochOf(run),
-        curve(ScoreMetric.ERROR, epochs),
-        Score.errorOf(run.testScore()),
-        result == null ? null : result.withEstimate().estimate(),
-        ReleasedForm.Label.of(run.labelKind()).boxes());
+    Outcome outcome =
+        new Outcome(
+            run.runId(),
+            run.name(),
+            run.state(),
+            Curve.ofLoss(batches.stream().map(Metric.Iteration::loss).toList()),
+            Curve.ofLoss(
+                epochs.stream()
+                    .map(Metric.Epoch::validationLoss)
+                    .filter(Objects::nonNull)
+                    .toList()),
+            curve(ScoreMetric.ACCURACY, epochs),
+            Score.accuracyOf(run.testScore()),
+            result == null ? null : result.testLoss(),
+            speed(result, batches),
+            seconds(run),
+            EarlyStopping.epochOf(run),
+            curve(ScoreMetric.ERROR, epochs),
+            Score.errorOf(run.testScore()),
+            result == null ? null : result.withEstimate().estimate(),
+            ReleasedForm.Label.of(run.labelKind()).boxes());
+    return NewerJson.withWordOf(run, "state", outcome);
   }
 
   private static @Nullable Curve curve(ScoreMetric metric, List<Metric.Epoch> epochs) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.PropertyWriter;
 import com.fasterxml.jackson.databind.ser.impl.SimpleBeanPropertyFilter;
 import com.fasterxml.jackson.databind.ser.impl.SimpleFilterProvider;
@@ -17,6 +18,7 @@ import io.trainyard.contract.score.Estimate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The JSON codec of clients, which also reads what a newer master sends: {@link PartialReader} puts
@@ -55,6 +57,16 @@ public final class NewerJson {
   /** Returns whether the JSON names a constant or a subtype that this version lacks. */
   public static boolean isUnknown(JsonNode json, Class<?> type) {
     return PARTS.isUnknown(json, MAPPER.constructType(type));
+  }
+
+  /** Gives a derived record the unknown word that the source has in a field of the same name. */
+  public static <T extends Record> T withWordOf(Object source, String field, T derived) {
+    AsSent.unknown(source, field)
+        .ifPresent(
+            word ->
+                new AsSent(MAPPER.<ObjectNode>valueToTree(derived).put(field, word), Set.of(field))
+                    .keepFor(derived));
+    return derived;
   }
 
   /** Like {@link Json#text}, but with the original values in place of stand-ins. */
