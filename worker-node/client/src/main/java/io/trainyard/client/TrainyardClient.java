@@ -110,6 +110,10 @@ public final class TrainyardClient {
     return new RunsClient(calls, timer);
   }
 
+  public ScriptsClient scripts() {
+    return new ScriptsClient(calls, timer);
+  }
+
   public SearchesClient searches() {
     return new SearchesClient(calls, timer);
   }

@@ -49,7 +49,8 @@ record MasterHistory(
     return new MetricSource(
         run.id(),
         Partition.ofKey(Topics.METRICS, run.id()).number(),
-        complete.contain(run) ? run.id() + " " + selection : null,
+        // A script can report after its end.
+        complete.contain(run) && !run.isScript() ? run.id() + " " + selection : null,
         end(run.id()),
         reader);
   }

@@ -2,6 +2,7 @@ package io.trainyard.node;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.trainyard.contract.cluster.Computer;
+import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.topic.Topics;
 import io.trainyard.data.threads.ComputeThreads;
@@ -34,6 +35,10 @@ import io.trainyard.node.messaging.RecordSender;
 import io.trainyard.node.metrics.LoadMeter;
 import io.trainyard.node.monitor.Monitor;
 import io.trainyard.node.monitor.Observer;
+import io.trainyard.node.script.ScriptService;
+import io.trainyard.node.script.ScriptTelemetry;
+import io.trainyard.node.script.ScriptTracker;
+import io.trainyard.node.script.StoredScriptTelemetry;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.HealthProbe;
 import io.trainyard.node.service.Workers;
@@ -128,15 +133,25 @@ final class MasterNode {
     RunSettings settings =
         new RunSettings(
             resources(new CurrentResources(core.workers(), encoders, shared.journal()::registry)));
+    SubmissionService submissions =
+        new SubmissionService(shared.journal(), datasets, settings, timer);
+    ScriptTelemetry telemetry =
+        new StoredScriptTelemetry(
+            shared.log(),
+            sender("scripts", StoredScriptTelemetry.TIMEOUT),
+            archiver,
+            history.samples());
+    ScriptTracker scripts = startScripts(telemetry);
     RunService runs =
         new RunService(
             shared.journal(),
-            new SubmissionService(shared.journal(), datasets, settings, timer),
+            submissions,
             core.workers(),
             core.waitReasons(),
             history,
             models,
-            new NetworkFinder(datasets, shared.blobs()::copyTo));
+            new NetworkFinder(datasets, shared.blobs()::copyTo),
+            scripts);
     HealthProbe health =
         shared.health(
             config,
@@ -170,10 +185,22 @@ final class MasterNode {
             new TokenService(tokens),
             new Permissions(storage, datasets, datasets.uploads()),
             monitor,
-            stores.storage());
+            stores.storage(),
+            new ScriptService(
+                shared.journal(), submissions, runs, scripts, telemetry, shared.blobs()));
     nodeResources.closeLater(
         "rest", WebServer.start(config, version, services, shared.meters(), HttpLimits.DEFAULTS));
     startMonitor(monitor, health, workers);
+  }
+
+  private ScriptTracker startScripts(ScriptTelemetry telemetry) {
+    ScriptTracker scripts = new ScriptTracker(shared.journal(), telemetry, shared.clock());
+    long seconds = ScriptLimits.HEARTBEAT.toSeconds();
+    var unused =
+        nodeResources
+            .scheduler("script checks")
+            .scheduleWithFixedDelay(scripts::check, seconds, seconds, TimeUnit.SECONDS);
+    return scripts;
   }
 
   private Computer computer(String name) {

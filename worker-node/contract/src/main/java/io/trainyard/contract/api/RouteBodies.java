@@ -58,6 +58,12 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.score.SimilarPictures;
+import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptReceipt;
+import io.trainyard.contract.script.ScriptReport;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.search.SearchList;
 import io.trainyard.contract.search.SearchRequest;
 import io.trainyard.contract.search.SearchView;
@@ -83,6 +89,9 @@ public final class RouteBodies {
   public static Optional<Class<?>> request(Route route) {
     return switch (route) {
       case SEND_TASK, TASK_CHECK, NETWORK_PREVIEW -> Optional.of(TaskRequest.class);
+      case SCRIPT_BEGIN -> Optional.of(ScriptRequest.class);
+      case SCRIPT_BATCHES -> Optional.of(ScriptReport.class);
+      case SCRIPT_END -> Optional.of(ScriptEnd.class);
       case WORKER_EXITED -> Optional.of(WorkerExit.class);
       case RUN_ANNOTATE -> Optional.of(AnnotateRequest.class);
       case RUN_STEER -> Optional.of(SteerRequest.class);
@@ -142,6 +151,10 @@ public final class RouteBodies {
           RUN_CONTINUE,
           RUN_CLONE ->
           Optional.of(RunView.class);
+      case SCRIPT_BEGIN, SCRIPT_END -> Optional.of(RunView.class);
+      case SCRIPT_BATCHES -> Optional.of(ScriptReceipt.class);
+      case SCRIPT_SERIES -> Optional.of(ScriptSeries.class);
+      case SCRIPT_FILE_STORE -> Optional.of(ScriptFile.class);
       case RUN_METRICS -> Optional.of(MetricHistory.class);
       case RUN_NETWORK -> Optional.of(RunNetwork.class);
       case RUN_CHANGES -> Optional.of(RunChanges.class);
@@ -193,6 +206,7 @@ public final class RouteBodies {
           MODEL_ONNX,
           MODEL_REMOVE,
           ENCODER_FILE,
+          SCRIPT_FILE,
           TOKEN_REVOKE,
           PERSON_REMOVE,
           EXPORT ->

@@ -19,7 +19,7 @@ public final class RecordCodec {
   public static final int PROTOCOL = 1;
 
   /** The newest version that this node understands. */
-  public static final int NEWEST_PROTOCOL = 3;
+  public static final int NEWEST_PROTOCOL = 4;
 
   private static final Set<String> KNOWN_VERSIONS =
       IntStream.rangeClosed(PROTOCOL, NEWEST_PROTOCOL)

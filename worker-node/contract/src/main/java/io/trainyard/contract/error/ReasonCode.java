@@ -395,5 +395,17 @@ public enum ReasonCode {
    * An IDX file is invalid (0 for the training images, 1 for their labels, 2 for the test images or
    * 3 for their labels; first invalid byte, the end of an English sentence that says why).
    */
-  INVALID_IDX_FILE
+  INVALID_IDX_FILE,
+  /** A script that its user has started runs (computer). */
+  SCRIPT_RUNNING,
+  /** A script is silent, and may return (hours after which it fails). */
+  SCRIPT_NO_CONTACT,
+  /** A script has been silent for too long (hours). */
+  SCRIPT_SILENT,
+  /** A queued script was interrupted, and is not started again (worker, why). */
+  SCRIPT_LOST,
+  /** A script has failed without saying why (its exit code). */
+  SCRIPT_EXIT_CODE,
+  /** The user of a script has stopped it. */
+  SCRIPT_INTERRUPTED
 }

@@ -58,11 +58,30 @@ import org.jspecify.annotations.Nullable;
   @JsonSubTypes.Type(value = JournalEvent.SearchControlled.class, name = "SearchControlled"),
   @JsonSubTypes.Type(value = JournalEvent.SearchEnded.class, name = "SearchEnded"),
   @JsonSubTypes.Type(value = JournalEvent.SearchRemoved.class, name = "SearchRemoved"),
+  @JsonSubTypes.Type(value = ScriptEvent.ScriptStarted.class, name = "ScriptStarted"),
+  @JsonSubTypes.Type(value = ScriptEvent.ScriptUpdated.class, name = "ScriptUpdated"),
+  @JsonSubTypes.Type(value = ScriptEvent.ScriptEnded.class, name = "ScriptEnded"),
 })
 public sealed interface JournalEvent {
 
   /** An event of one run. The run's id is the key of the Kafka record. */
-  sealed interface RunEvent extends JournalEvent {
+  sealed interface RunEvent extends JournalEvent
+      permits OwnerEvent,
+          ScriptEvent,
+          Submitted,
+          AttemptOpened,
+          ClaimExpired,
+          CancelRequested,
+          PauseRequested,
+          ResumeRequested,
+          SteerRequested,
+          PriorityChanged,
+          Annotated,
+          Removed,
+          ModelRemoved,
+          ModelLabelled,
+          ModelUnlabelled,
+          Imported {
     String runId();
   }
 

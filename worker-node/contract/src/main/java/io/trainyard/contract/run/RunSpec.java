@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.compat.ReleasedForm;
+import io.trainyard.contract.script.ScriptSpec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *     that in {@code predict}
  * @param submittedBy the name of a person; null for the host
  * @param predictsBoxes true if the label is boxes, otherwise null
+ * @param script null unless the run is that of a user's script. Model type, dataset and
+ *     hyperparameters then only stand in
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunSpec(
@@ -35,9 +38,40 @@ public record RunSpec(
     @Nullable Boolean newerDataset,
     @Nullable Boolean predictsTags,
     @Nullable String submittedBy,
-    @Nullable Boolean predictsBoxes) {
+    @Nullable Boolean predictsBoxes,
+    @Nullable ScriptSpec script) {
   public RunSpec {
     tags = List.copyOf(tags);
+  }
+
+  /** The constructor of 0.6.0, without a script. */
+  public RunSpec(
+      ModelType model,
+      String dataset,
+      Hyperparameters hyperparameters,
+      @Nullable String name,
+      List<String> tags,
+      @Nullable Integer workers,
+      @Nullable ModelChoice choice,
+      @Nullable LabelKind predict,
+      @Nullable Boolean newerDataset,
+      @Nullable Boolean predictsTags,
+      @Nullable String submittedBy,
+      @Nullable Boolean predictsBoxes) {
+    this(
+        model,
+        dataset,
+        hyperparameters,
+        name,
+        tags,
+        workers,
+        choice,
+        predict,
+        newerDataset,
+        predictsTags,
+        submittedBy,
+        predictsBoxes,
+        null);
   }
 
   /** The settings of a run of the host. */
@@ -174,7 +208,8 @@ public record RunSpec(
         newerDataset,
         predictsTags,
         submittedBy,
-        predictsBoxes);
+        predictsBoxes,
+        script);
   }
 
   /** Returns a copy that records whether older workers would misread its dataset. */
@@ -196,7 +231,8 @@ public record RunSpec(
         newerDataset,
         predictsTags,
         person,
-        predictsBoxes);
+        predictsBoxes,
+        script);
   }
 
   private RunSpec with(
@@ -213,7 +249,8 @@ public record RunSpec(
         newerDataset,
         predictsTags,
         submittedBy,
-        predictsBoxes);
+        predictsBoxes,
+        script);
   }
 
   private RunSpec withData(@Nullable LabelKind kind, @Nullable Boolean newer) {
@@ -230,6 +267,25 @@ public record RunSpec(
         newer,
         label.tags(),
         submittedBy,
-        label.boxes());
+        label.boxes(),
+        script);
+  }
+
+  /** The settings of the run of a script. */
+  public static RunSpec of(ScriptSpec script, @Nullable String name, List<String> tags) {
+    return new RunSpec(
+        ModelType.MLP,
+        script.title(),
+        Hyperparameters.defaultsOf(ModelType.MLP),
+        name,
+        tags,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        script);
   }
 }

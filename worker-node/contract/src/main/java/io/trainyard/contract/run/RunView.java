@@ -10,6 +10,7 @@ import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.internal.compat.StandIns;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.search.Trial;
 import java.time.Instant;
 import java.util.List;
@@ -47,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  *     that in {@code predict}
  * @param submittedBy the name of a person; null for the host
  * @param predictsBoxes true if the label is boxes, otherwise null
+ * @param script null unless the run is that of a user's script. Released clients need a model type,
+ *     a dataset and hyperparameters, so it has MLP, the name of its file and the defaults. It has
+ *     no result
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RunView(
@@ -89,7 +93,8 @@ public record RunView(
         @Nullable LabelKind predict,
     @Nullable Boolean predictsTags,
     @Nullable String submittedBy,
-    @Nullable Boolean predictsBoxes) {
+    @Nullable Boolean predictsBoxes,
+    @Nullable ScriptView script) {
   public RunView {
     // An empty name or note removes the old one.
     name = name == null || name.isEmpty() ? null : name;
@@ -97,6 +102,84 @@ public record RunView(
     tags = List.copyOf(tags);
     steering = List.copyOf(steering);
     attempts = List.copyOf(attempts);
+  }
+
+  /** The constructor of 0.6.0, without a script. */
+  public RunView(
+      String runId,
+      @Nullable String name,
+      RunState state,
+      Instant since,
+      String reason,
+      ModelType model,
+      String dataset,
+      @Nullable String datasetId,
+      Hyperparameters hyperparameters,
+      List<String> tags,
+      @Nullable String notes,
+      boolean archived,
+      int priority,
+      @Nullable Lineage parent,
+      int attempt,
+      int losses,
+      @Nullable String worker,
+      Instant submittedAt,
+      @Nullable Instant startedAt,
+      @Nullable Instant endedAt,
+      @Nullable Checkpoint checkpoint,
+      List<Steering> steering,
+      @Nullable RunProgress progress,
+      @Nullable RunResult result,
+      @Nullable RunError error,
+      List<AttemptView> attempts,
+      @Nullable Origin origin,
+      @Nullable Trial trial,
+      @Nullable CodedReason codedReason,
+      @Nullable Integer workers,
+      @Nullable CodedReason workerLimit,
+      @Nullable ModelChoice choice,
+      @Nullable LabelKind predict,
+      @Nullable Boolean predictsTags,
+      @Nullable String submittedBy,
+      @Nullable Boolean predictsBoxes) {
+    this(
+        runId,
+        name,
+        state,
+        since,
+        reason,
+        model,
+        dataset,
+        datasetId,
+        hyperparameters,
+        tags,
+        notes,
+        archived,
+        priority,
+        parent,
+        attempt,
+        losses,
+        worker,
+        submittedAt,
+        startedAt,
+        endedAt,
+        checkpoint,
+        steering,
+        progress,
+        result,
+        error,
+        attempts,
+        origin,
+        trial,
+        codedReason,
+        workers,
+        workerLimit,
+        choice,
+        predict,
+        predictsTags,
+        submittedBy,
+        predictsBoxes,
+        null);
   }
 
   /** A run of the host. */
@@ -201,15 +284,15 @@ public record RunView(
 
   /** The name of its model type, also of an unknown one; empty if it has none. */
   public String modelName() {
-    return AsSent.word(this, "model", model);
+    return script != null ? "script" : AsSent.word(this, "model", model);
   }
 
   /**
-   * False for a kind of run that only a newer master knows. Its model type and hyperparameters are
-   * stand-ins then, and it has no progress, checkpoint or result.
+   * False for a script, and for a kind of run that only a newer master knows. Its model type and
+   * hyperparameters are stand-ins then, and it has no progress, checkpoint or result.
    */
   public boolean hasKnownKind() {
-    return !StandIns.hasUnknownKind(this);
+    return script == null && !StandIns.hasUnknownKind(this);
   }
 
   /** What the scores of this run measure. */

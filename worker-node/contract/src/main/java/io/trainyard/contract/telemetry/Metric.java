@@ -7,6 +7,7 @@ import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.Score;
+import io.trainyard.contract.script.ScriptData;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,8 @@ public sealed interface Metric {
    * @param network the statistics of the layers; null except at a few points of a run
    * @param findings what keeps the network from learning; null if the earlier findings still hold,
    *     and empty if there are none. A point with statistics may repeat them
+   * @param script one batch of a user's script; the loss is then the mean of its training loss, or
+   *     the previous one
    */
   record Iteration(
       String runId,
@@ -75,11 +78,54 @@ public sealed interface Metric {
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RunWorkers contributions,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double learningRate,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable NetworkSample network,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Finding> findings)
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Finding> findings,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ScriptData script)
       implements Metric {
 
     public Iteration {
       findings = findings == null ? null : List.copyOf(findings);
+    }
+
+    /** The constructor of 0.6.0, without a script. */
+    public Iteration(
+        String runId,
+        int attempt,
+        long sequence,
+        String workerId,
+        int epoch,
+        int epochs,
+        long iteration,
+        long totalIterations,
+        double loss,
+        double imagesPerSecond,
+        Instant at,
+        @Nullable Integer workers,
+        @Nullable Double accuracy,
+        @Nullable WorkerLoad load,
+        @Nullable RunWorkers contributions,
+        @Nullable Double learningRate,
+        @Nullable NetworkSample network,
+        @Nullable List<Finding> findings) {
+      this(
+          runId,
+          attempt,
+          sequence,
+          workerId,
+          epoch,
+          epochs,
+          iteration,
+          totalIterations,
+          loss,
+          imagesPerSecond,
+          at,
+          workers,
+          accuracy,
+          load,
+          contributions,
+          learningRate,
+          network,
+          findings,
+          null);
     }
 
     public @Nullable Score trainingScore() {
@@ -237,7 +283,8 @@ public sealed interface Metric {
           contributions,
           learningRate,
           network,
-          findings);
+          findings,
+          script);
     }
   }
 

@@ -1,6 +1,10 @@
 package io.trainyard.node.history;
 
 import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.internal.series.SeriesSample;
+import io.trainyard.contract.network.NetworkSample;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.script.ScriptData;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.store.table.MetricPosition;
@@ -32,6 +36,7 @@ final class MetricSample {
   /** The points with statistics or findings. */
   private final List<Metric.Iteration> reports = new ArrayList<>();
 
+  private SeriesSample series = new SeriesSample();
   private long segmentSize = 1;
   private int points;
   private long reportBytes;
@@ -41,13 +46,14 @@ final class MetricSample {
     this.maxPoints = maxPoints;
   }
 
-  /** Version 0.5.0 and older stored no reports. */
+  /** Version 0.5.0 and older stored no reports, and 0.6.0 no series. */
   private record StoredSample(
       long groupSize,
       MetricPosition end,
       List<CurveSegment> groups,
       List<Metric.Epoch> epochs,
-      @Nullable List<Metric.Iteration> reports) {}
+      @Nullable List<Metric.Iteration> reports,
+      SeriesSample.@Nullable Stored series) {}
 
   static MetricSample read(byte[] stored, int maxPoints) throws IOException {
     try (GZIPInputStream json = new GZIPInputStream(new ByteArrayInputStream(stored))) {
@@ -59,6 +65,9 @@ final class MetricSample {
       sample.epochs.addAll(state.epochs());
       sample.reports.addAll(Objects.requireNonNullElse(state.reports(), List.of()));
       sample.reportBytes = Json.bytes(sample.reports).length;
+      if (state.series() != null) {
+        sample.series = SeriesSample.of(state.series());
+      }
       return sample;
     }
   }
@@ -66,7 +75,9 @@ final class MetricSample {
   byte[] toBytes() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
-      gzip.write(Json.bytes(new StoredSample(segmentSize, end, segments, epochs, reports)));
+      gzip.write(
+          Json.bytes(
+              new StoredSample(segmentSize, end, segments, epochs, reports, series.stored())));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -89,13 +100,30 @@ final class MetricSample {
 
   /** Returns the point without its statistics and findings, which a chart does not need. */
   private Metric.Iteration setReportAside(Metric.Iteration point) {
-    if (point.network() == null && point.findings() == null) {
-      return point;
+    ScriptData script = point.script();
+    if (script != null) {
+      series.add(point.sequence(), script.points());
     }
-    if (reportBytes < MAX_REPORT_BYTES) {
-      reports.add(point);
-      reportBytes += Json.bytes(point).length;
+    if ((point.network() != null || point.findings() != null) && reportBytes < MAX_REPORT_BYTES) {
+      Metric.Iteration report =
+          script == null
+              ? point
+              : copy(
+                  point,
+                  point.network(),
+                  point.findings(),
+                  new ScriptData(List.of(), script.probe()));
+      reports.add(report);
+      reportBytes += Json.bytes(report).length;
     }
+    return copy(point, null, null, null);
+  }
+
+  private static Metric.Iteration copy(
+      Metric.Iteration point,
+      @Nullable NetworkSample network,
+      @Nullable List<Finding> findings,
+      @Nullable ScriptData script) {
     return new Metric.Iteration(
         point.runId(),
         point.attempt(),
@@ -113,8 +141,13 @@ final class MetricSample {
         point.load(),
         point.contributions(),
         point.learningRate(),
-        null,
-        null);
+        network,
+        findings,
+        script);
+  }
+
+  SeriesSample series() {
+    return series;
   }
 
   List<Metric.Iteration> reports() {

@@ -1,6 +1,7 @@
 package io.trainyard.node.history;
 
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.service.Runs;
@@ -44,6 +45,11 @@ public record SampledMetrics(
   /** Returns all points of a run that have statistics of its layers or findings, in order. */
   public List<Metric.Iteration> reports(String runId) {
     return current(runId).reports();
+  }
+
+  /** Returns the curves of a script. */
+  public SeriesSample series(String runId) {
+    return current(runId).series();
   }
 
   private MetricSample current(String runId) {

@@ -26,6 +26,7 @@ import io.trainyard.node.http.route.ReportRoute;
 import io.trainyard.node.http.route.RunControlRoutes;
 import io.trainyard.node.http.route.RunMetricsRoute;
 import io.trainyard.node.http.route.RunRoutes;
+import io.trainyard.node.http.route.ScriptRoutes;
 import io.trainyard.node.http.route.SearchRoutes;
 import io.trainyard.node.http.route.SingleItemPredictRoutes;
 import io.trainyard.node.http.route.StagedUploadRoutes;
@@ -181,6 +182,7 @@ record NodeRouter(
         new RequestFolders(uploads, executors.transfers(), limits, config.http().uploadMaxBytes());
     new FileUploadRoutes(master.datasets(), master.uploads(), master.transfers(), folders)
         .addTo(handlers);
+    new ScriptRoutes(master.scripts(), master.runs(), folders).addTo(handlers, executors);
     new EncoderRoutes(master.encoders(), folders).addTo(handlers, executors.shortCalls());
     UploadTempFolder answers = UploadTempFolder.forAnswers(config.dataDir());
     new PredictionsRoute(

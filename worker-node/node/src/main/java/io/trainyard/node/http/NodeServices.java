@@ -14,6 +14,7 @@ import io.trainyard.node.service.Monitoring;
 import io.trainyard.node.service.Predictor;
 import io.trainyard.node.service.Recovery;
 import io.trainyard.node.service.Runs;
+import io.trainyard.node.service.Scripts;
 import io.trainyard.node.service.Searches;
 import io.trainyard.node.service.Storage;
 import io.trainyard.node.service.Tokens;
@@ -49,7 +50,8 @@ public sealed interface NodeServices {
       Tokens tokens,
       Permissions permissions,
       Monitoring monitoring,
-      Storage storage)
+      Storage storage,
+      Scripts scripts)
       implements NodeServices {}
 
   /** The services of a worker. It forwards all other requests to a master. */

@@ -15,6 +15,7 @@ import io.trainyard.contract.internal.converter.HeifFile;
  * @param batches predictions for many items
  * @param conversions predictions for a HEIC or AVIF file, which wait for another program
  * @param explanations heat maps, which take seconds with an encoder, filters and activations
+ * @param scripts the reports of scripts, which wait for the log
  */
 public record RequestExecutors(
     RequestExecutor shortCalls,
@@ -25,7 +26,8 @@ public record RequestExecutors(
     RequestExecutor rows,
     RequestExecutor batches,
     RequestExecutor conversions,
-    RequestExecutor explanations)
+    RequestExecutor explanations,
+    RequestExecutor scripts)
     implements AutoCloseable {
 
   /** The largest body that waits in the long queue. */
@@ -54,7 +56,8 @@ public record RequestExecutors(
         new RequestExecutor("rows", 8, 256, registry),
         new RequestExecutor("batches", 4, 8, registry),
         new RequestExecutor("conversions", 1, 16, registry),
-        new RequestExecutor("explanations", 2, 16, registry));
+        new RequestExecutor("explanations", 2, 16, registry),
+        new RequestExecutor("scripts", 16, 256, registry));
   }
 
   @Override
@@ -68,5 +71,6 @@ public record RequestExecutors(
     batches.close();
     conversions.close();
     explanations.close();
+    scripts.close();
   }
 }

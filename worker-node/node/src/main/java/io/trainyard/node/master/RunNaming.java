@@ -22,10 +22,12 @@ final class RunNaming {
     String name =
         RunNames.next(
             dataset,
-            RunNames.kind(
-                spec.model(),
-                Encoder.of(spec.hyperparameters()).isPresent(),
-                spec.label().hasBoxes()),
+            spec.script() != null
+                ? "script"
+                : RunNames.kind(
+                    spec.model(),
+                    Encoder.of(spec.hyperparameters()).isPresent(),
+                    spec.label().hasBoxes()),
             Stream.concat(known, reserved.stream()));
     reserved.add(name);
     return name;

@@ -12,7 +12,7 @@ import io.trainyard.node.run.EventDecision;
 import io.trainyard.node.run.RunRegistry;
 
 /** Appends users' requests and returns the result. Blocking; safe for use by any thread. */
-record RunRequestAppender(Journal journal) {
+public record RunRequestAppender(Journal journal) {
 
   /**
    * Appends a request and returns the run registry that contains it.
@@ -20,7 +20,7 @@ record RunRequestAppender(Journal journal) {
    * @throws TrainyardException ILLEGAL_TRANSITION if the run's state does not allow it,
    *     RUN_NOT_FOUND, or OUTCOME_UNKNOWN if Kafka did not acknowledge it in time
    */
-  RunRegistry append(RunEvent event) {
+  public RunRegistry append(RunEvent event) {
     Journal.AppliedEvent applied =
         journal.appendAndWait(event, e -> RunErrors.outcomeUnknown(event.runId(), e));
     if (applied.decision() instanceof EventDecision.Rejected rejected) {

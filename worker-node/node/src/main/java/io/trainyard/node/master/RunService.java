@@ -38,6 +38,7 @@ import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.run.RunViews;
 import io.trainyard.node.run.RunViews.Detail;
 import io.trainyard.node.run.StateExplanation;
+import io.trainyard.node.script.ScriptTracker;
 import io.trainyard.node.search.SearchLookup;
 import io.trainyard.node.service.MetricSource;
 import io.trainyard.node.service.Runs;
@@ -56,7 +57,8 @@ public record RunService(
     WaitReasons waitReasons,
     History history,
     ModelService models,
-    NetworkFinder networks)
+    NetworkFinder networks,
+    ScriptTracker scripts)
     implements Runs {
   private static final Logger LOG = LoggerFactory.getLogger(RunService.class);
 
@@ -83,7 +85,7 @@ public record RunService(
   @Override
   public Runs as(@Nullable String person) {
     return new RunService(
-        journal, submissions.as(person), workers, waitReasons, history, models, networks);
+        journal, submissions.as(person), workers, waitReasons, history, models, networks, scripts);
   }
 
   @Override
@@ -132,7 +134,12 @@ public record RunService(
     RunRegistry registry = journal.registry();
     Run run = requireRun(registry, runId);
     return run.phase() instanceof RunPhase.Failed failed
-        ? RunViews.of(run, null, null, withLastLogLines(run, failed.error()), Detail.FULL)
+        ? RunViews.of(
+            scripts.withProgress(run),
+            null,
+            null,
+            withLastLogLines(run, failed.error()),
+            Detail.FULL)
         : view(run, registry);
   }
 
@@ -254,7 +261,8 @@ public record RunService(
   @Override
   public RunNetwork network(String runId) throws IOException {
     Run run = requireRun(journal.registry(), runId);
-    return networks.find(run, history.reports(run));
+    List<Metric.Iteration> reports = history.reports(run);
+    return run.isScript() ? scripts.network(run, reports) : networks.find(run, reports);
   }
 
   @Override
@@ -270,13 +278,18 @@ public record RunService(
     // After the loss of a worker, its last heartbeat is still known.
     RunProgress progress =
         run.worker() == null ? null : workers.progress(run.id(), run.attemptNumber()).orElse(null);
-    return RunViews.of(run, progress, explanation(run, registry), run.error(), detail);
+    return RunViews.of(
+        scripts.withProgress(run),
+        run.isScript() ? null : progress,
+        explanation(run, registry),
+        run.error(),
+        detail);
   }
 
   public StateExplanation explanation(Run run, RunRegistry registry) {
     return run.phase() instanceof RunPhase.Queued
         ? waitReasons.explain(run, registry)
-        : StateExplanation.of(run);
+        : scripts.lostContact(run).orElseGet(() -> StateExplanation.of(run));
   }
 
   private RunView view(RunRegistry registry, String runId) {

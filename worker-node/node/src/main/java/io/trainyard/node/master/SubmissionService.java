@@ -18,6 +18,7 @@ import io.trainyard.contract.run.NetworkPreview;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.SubmitAnswer;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.node.choice.GivenKeys;
 import io.trainyard.node.choice.GivenSettings;
 import io.trainyard.node.choice.NetworkPreviewer;
@@ -33,6 +34,7 @@ import io.trainyard.node.time.MonotonicTimer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -80,7 +82,7 @@ public final class SubmissionService {
     this.person = person;
   }
 
-  SubmissionService as(@Nullable String submitter) {
+  public SubmissionService as(@Nullable String submitter) {
     return new SubmissionService(this, submitter);
   }
 
@@ -102,6 +104,21 @@ public final class SubmissionService {
         run.state(),
         Route.RUN.with(run.id()),
         Route.LOG_STREAM.path() + "?run=" + run.id());
+  }
+
+  /** Submits the run of a script. */
+  public Run submit(ScriptRequest request, @Nullable String idempotencyKey) {
+    RunSpec spec =
+        RunSpec.of(
+            request.script(),
+            request.name(),
+            Objects.requireNonNullElse(request.tags(), List.of()));
+    return submitOnce(
+        idempotencyKey,
+        request,
+        () ->
+            new NewRun(
+                spec, spec.dataset().replaceAll("\\.py$", ""), null, null, null, null, List.of()));
   }
 
   /** Throws what {@link #submit} would throw because of the settings, and submits nothing. */

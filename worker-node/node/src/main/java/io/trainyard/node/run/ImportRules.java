@@ -7,6 +7,7 @@ import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptView;
 import io.trainyard.node.run.JournalReducer.Transition;
 import java.util.Arrays;
 import java.util.List;
@@ -39,8 +40,10 @@ final class ImportRules {
     return switch (view.state()) {
       // Exports leave the held-out answers out.
       case SUCCEEDED ->
-          Optional.ofNullable(view.result())
-              .map(result -> new RunPhase.Succeeded(result.withAnswers(null)));
+          view.script() != null
+              ? Optional.of(new RunPhase.Completed())
+              : Optional.ofNullable(view.result())
+                  .map(result -> new RunPhase.Succeeded(result.withAnswers(null)));
       case FAILED -> Optional.ofNullable(view.error()).map(RunPhase.Failed::new);
       case CANCELLED ->
           Optional.of(
@@ -77,10 +80,15 @@ final class ImportRules {
         view.losses(),
         checkpoints(view.checkpoint(), blob),
         new SteeringList(TreePVector.from(view.steering())),
-        end instanceof RunPhase.Succeeded succeeded && !succeeded.result().modelId().equals(blob));
+        end instanceof RunPhase.Succeeded succeeded && !succeeded.result().modelId().equals(blob),
+        view.script());
   }
 
   private static RunSpec spec(RunView view) {
+    ScriptView script = view.script();
+    if (script != null) {
+      return RunSpec.of(script.spec(), view.name(), view.tags()).by(view.submittedBy());
+    }
     Hyperparameters settings = view.hyperparameters();
     return new RunSpec(view.model(), view.dataset(), settings, view.name(), view.tags())
         .withChoice(view.choice())

@@ -11,7 +11,9 @@ import io.trainyard.contract.journal.JournalEvent.RunEvent;
 import io.trainyard.contract.journal.JournalEvent.SearchEvent;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.journal.JournalEvent.WorkerStarted;
+import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.run.PlainRunReasons;
+import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.search.Trial;
 import java.util.Optional;
 
@@ -57,6 +59,9 @@ public final class JournalReducer {
   }
 
   private static Transition applyToRun(RunEventContext context) {
+    if (context.entry().event() instanceof ScriptEvent event) {
+      return ScriptRules.apply(context, event);
+    }
     return RequestRules.apply(context).orElseGet(() -> applyInPhase(context));
   }
 
@@ -103,6 +108,11 @@ public final class JournalReducer {
         new RunStatus(new RunPhase.Queued(), entry.appendedAt(), PlainRunReasons.QUEUED);
     int priority = event.priority() == null ? 0 : event.priority();
     Run run = Run.submitted(submission, priority, status);
+    ScriptSpec script = event.spec().script();
+    if (script != null && script.job() == null) {
+      return Transition.counted(
+          registry.with(ScriptRules.tracked(run, script, entry.appendedAt())));
+    }
     return Transition.counted(
         trial == null ? registry.with(run) : SearchRules.addTrial(registry, run, trial));
   }

@@ -39,6 +39,10 @@ final class RequestRules {
   }
 
   private static Optional<Transition> applyRequest(RunEventContext context, RunEvent event) {
+    if (context.run().isScript()
+        && (event instanceof PauseRequested || event instanceof SteerRequested)) {
+      return Optional.of(context.rejected("a script can be neither paused nor steered"));
+    }
     Supplier<Transition> rule;
     if (event instanceof CancelRequested request) {
       rule = () -> cancel(context, request);
@@ -123,6 +127,7 @@ final class RequestRules {
 
   private static Run closeOpenAttempt(RunEventContext context, Attempt.Outcome how) {
     return context.run().phase() instanceof RunPhase.Open
+            || context.run().phase() instanceof RunPhase.Tracked
         ? context.withClosedAttempt(how, null, null)
         : context.run();
   }

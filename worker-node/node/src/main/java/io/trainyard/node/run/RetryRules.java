@@ -1,5 +1,7 @@
 package io.trainyard.node.run;
 
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.journal.JournalEvent.AttemptFailed;
 import io.trainyard.contract.journal.JournalEvent.AttemptLost;
 import io.trainyard.contract.journal.JournalEvent.HandedOver;
@@ -80,6 +82,14 @@ final class RetryRules {
   }
 
   private static Transition retry(RunEventContext context, Interruption ended) {
+    if (context.run().isScript() && context.lastAttempt().started() != null) {
+      // A script may have had effects that must not happen twice.
+      RunError error =
+          ScriptRules.failure(
+              CodedReason.of(ReasonCode.SCRIPT_LOST, context.lastAttempt().worker(), ended.why()));
+      return context.ended(
+          close(context, ended.outcome(), ended), new RunPhase.Failed(error), error.message());
+    }
     int failed =
         context.run().failedAttempts() + (UNCOUNTED_REASONS.contains(ended.code()) ? 0 : 1);
     Run closed = close(context, ended.outcome(), ended).withFailedAttempts(failed);
@@ -94,6 +104,9 @@ final class RetryRules {
 
   /** Without a report of its owner, an attempt counts up to its last checkpoint. */
   private static Run close(RunEventContext context, Attempt.Outcome outcome, Interruption ended) {
+    if (context.run().isScript()) {
+      return context.withClosedAttempt(outcome, ended.why(), null);
+    }
     boolean began = context.lastAttempt().started() != null;
     Long saved = began ? context.run().checkpoints().latestIteration() : null;
     Long last = ended.lastIteration();

@@ -8,6 +8,8 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.telemetry.Counting;
 import java.time.Instant;
@@ -23,6 +25,7 @@ import org.pcollections.TreePVector;
  * @param datasetId the id of its dataset; null until the first attempt is opened
  * @param failedAttempts attempts that were lost or failed since the run last advanced; three end
  *     the run
+ * @param script what a script has reported; null for other runs
  */
 public record Run(
     Submission submission,
@@ -34,9 +37,11 @@ public record Run(
     int failedAttempts,
     KeptCheckpoints checkpoints,
     SteeringList steering,
-    boolean modelRemoved) {
+    boolean modelRemoved,
+    @Nullable ScriptView script) {
 
   static Run submitted(Submission submission, int priority, RunStatus status) {
+    ScriptSpec script = submission.spec().script();
     RunAnnotations annotations =
         new RunAnnotations(
             submission.spec().name(), submission.spec().tags(), null, false, null, null);
@@ -50,7 +55,8 @@ public record Run(
         0,
         KeptCheckpoints.NONE,
         SteeringList.NONE,
-        false);
+        false,
+        script == null ? null : ScriptView.of(script));
   }
 
   public String id() {
@@ -86,6 +92,15 @@ public record Run(
     return phase().state();
   }
 
+  /** Whether it is a script that its user has started, also after its end. */
+  public boolean isTracked() {
+    return script != null && script.spec().job() == null;
+  }
+
+  public boolean isScript() {
+    return script != null;
+  }
+
   public boolean hasEnded() {
     return phase() instanceof RunPhase.Ended;
   }
@@ -99,7 +114,7 @@ public record Run(
 
   /** Returns the worker of its current or last attempt; null while it is queued or paused. */
   public @Nullable String worker() {
-    return phase() instanceof RunPhase.Queued || phase() instanceof RunPhase.Paused
+    return phase() instanceof RunPhase.Queued || phase() instanceof RunPhase.Paused || isTracked()
         ? null
         : lastAttempt().map(Attempt::worker).orElse(null);
   }
@@ -222,6 +237,10 @@ public record Run(
     return copy(parts -> parts.steering = next);
   }
 
+  public Run with(ScriptView next) {
+    return copy(parts -> parts.script = next);
+  }
+
   Run withPriority(int next) {
     return copy(parts -> parts.priority = next);
   }
@@ -260,7 +279,8 @@ public record Run(
         parts.failedAttempts,
         parts.checkpoints,
         parts.steering,
-        parts.modelRemoved);
+        parts.modelRemoved,
+        parts.script);
   }
 
   /** The components that events can change. */
@@ -275,6 +295,7 @@ public record Run(
     private KeptCheckpoints checkpoints;
     private SteeringList steering;
     private boolean modelRemoved;
+    private @Nullable ScriptView script;
 
     Parts(Run run) {
       submission = run.submission;
@@ -287,6 +308,7 @@ public record Run(
       checkpoints = run.checkpoints;
       steering = run.steering;
       modelRemoved = run.modelRemoved;
+      script = run.script;
     }
   }
 }

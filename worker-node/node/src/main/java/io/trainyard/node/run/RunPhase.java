@@ -90,7 +90,23 @@ public sealed interface RunPhase {
     }
   }
 
+  /** A script that its user has started. It has no worker, and its reports show that it lives. */
+  record Tracked() implements RunPhase {
+    @Override
+    public RunState state() {
+      return RunState.RUNNING;
+    }
+  }
+
   sealed interface Ended extends RunPhase {}
+
+  /** A script has succeeded. It has neither a result nor a model. */
+  record Completed() implements Ended {
+    @Override
+    public RunState state() {
+      return RunState.SUCCEEDED;
+    }
+  }
 
   record Succeeded(RunResult result) implements Ended {
     @Override

@@ -9,6 +9,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.RunWorkers;
 import io.trainyard.contract.run.WorkerCountChange;
+import io.trainyard.contract.script.ScriptView;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,7 @@ public final class RunViews {
       @Nullable StateExplanation reason,
       @Nullable RunError error,
       Detail detail) {
+    ScriptView script = run.script();
     RunResult result = run.shownResult();
     StateExplanation explained = reason == null ? StateExplanation.of(run) : reason;
     Instant started =
@@ -99,7 +101,8 @@ public final class RunViews {
         label.predict(),
         label.tags(),
         run.spec().submittedBy(),
-        label.boxes());
+        label.boxes(),
+        script == null || detail == Detail.FULL ? script : script.brief());
   }
 
   private static @Nullable Integer workers(

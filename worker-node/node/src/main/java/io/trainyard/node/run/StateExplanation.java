@@ -2,6 +2,8 @@ package io.trainyard.node.run;
 
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.RunState;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +35,9 @@ public record StateExplanation(String sentence, @Nullable CodedReason coded) {
     } else if (phase instanceof RunPhase.Paused paused) {
       StateExplanation why = paused.why();
       return why == null ? CodedReason.of(ReasonCode.PAUSED) : why.coded();
-    } else if (phase instanceof RunPhase.Succeeded) {
+    } else if (phase instanceof RunPhase.Tracked) {
+      return ScriptRules.running(Objects.requireNonNull(run.spec().script()));
+    } else if (phase.state() == RunState.SUCCEEDED) {
       return CodedReason.of(ReasonCode.SUCCEEDED);
     } else if (phase instanceof RunPhase.Cancelled cancelled) {
       return cancelled.why().coded();

@@ -147,7 +147,8 @@ final class TestWebServer implements AutoCloseable {
                 new FakeDatasets(fakeBackend),
                 new FakeUploads(fakeBackend)),
             new FakeClusterServices.FakeMonitoring(fakeBackend),
-            new FakeClusterServices.FakeStorage(fakeBackend));
+            new FakeClusterServices.FakeStorage(fakeBackend),
+            new FakeScripts(fakeBackend));
   }
 
   private static String readHeader(Path home) {

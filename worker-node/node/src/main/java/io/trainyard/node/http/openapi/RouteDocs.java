@@ -44,6 +44,7 @@ public final class RouteDocs {
       List.of(
           "training",
           "runs",
+          "scripts",
           "searches",
           "datasets",
           "models",

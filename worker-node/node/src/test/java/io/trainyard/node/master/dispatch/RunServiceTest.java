@@ -32,8 +32,11 @@ import io.trainyard.node.master.TestHeartbeat;
 import io.trainyard.node.master.WorkerRegistry;
 import io.trainyard.node.run.EndReasons;
 import io.trainyard.node.run.Run;
+import io.trainyard.node.script.InMemoryTelemetry;
+import io.trainyard.node.script.ScriptTracker;
 import io.trainyard.node.service.MetricSource;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +75,8 @@ class RunServiceTest {
                 model -> new PicturePreparation(Fit.PAD),
                 file -> Path.of(file.name())),
             (run, threshold) -> null),
-        new NetworkFinder(new InMemoryDatasets(), (id, out) -> false));
+        new NetworkFinder(new InMemoryDatasets(), (id, out) -> false),
+        new ScriptTracker(journal, new InMemoryTelemetry(), Clock.systemUTC()));
   }
 
   private void lostThrice(String run) {

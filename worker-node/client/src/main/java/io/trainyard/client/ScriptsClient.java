@@ -1,0 +1,85 @@
+package io.trainyard.client;
+
+import io.trainyard.client.http.Call;
+import io.trainyard.client.http.Calls;
+import io.trainyard.client.http.CountedBody;
+import io.trainyard.client.http.Timer;
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptReceipt;
+import io.trainyard.contract.script.ScriptReport;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptSeries;
+import java.io.FileNotFoundException;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * Requests about the runs of users' scripts. Blocking; thread-safe; failures are
+ * TrainyardExceptions.
+ */
+public final class ScriptsClient {
+  private static final Duration UPLOADING = Duration.ofHours(6);
+
+  private final Calls calls;
+  private final SubmissionRetry submissionRetry;
+
+  ScriptsClient(Calls calls, Timer timer) {
+    this.calls = calls;
+    this.submissionRetry = new SubmissionRetry(calls, timer);
+  }
+
+  /** The same key and request always give the same run. */
+  public RunView begin(ScriptRequest request, String idempotencyKey) {
+    return submissionRetry.send(
+        Call.of(Route.SCRIPT_BEGIN).json(request), idempotencyKey, RunView.class);
+  }
+
+  public ScriptReceipt report(String runId, ScriptReport report) {
+    return calls.json(
+        Call.of(Route.SCRIPT_BATCHES, runId).json(report).asRepeatable(), ScriptReceipt.class);
+  }
+
+  public RunView end(String runId, ScriptEnd end) {
+    return calls.json(Call.of(Route.SCRIPT_END, runId).json(end).asRepeatable(), RunView.class);
+  }
+
+  /** Returns each metric with at most so many points, from 10 to 1,000. */
+  public ScriptSeries series(String runId, int max) {
+    return calls.json(Call.of(Route.SCRIPT_SERIES, runId).query("max", max), ScriptSeries.class);
+  }
+
+  public ScriptFile storeFile(String runId, String name, Path file, TransferProgress progress) {
+    try {
+      CountedBody body =
+          new CountedBody(BodyPublishers.ofFile(file), file.toFile().length(), progress);
+      Call call =
+          Call.of(Route.SCRIPT_FILE_STORE, runId)
+              .query("name", name)
+              .body("application/octet-stream", body);
+      return calls.json(call.asRepeatable().within(UPLOADING), ScriptFile.class);
+    } catch (FileNotFoundException e) {
+      throw new TrainyardException(
+          ErrorCode.INVALID_REQUEST, file + " does not exist or cannot be read.", e);
+    }
+  }
+
+  /** Saves a file of a run. The target is created or replaced only if the hash is right. */
+  public void download(String runId, ScriptFile file, Path target, TransferProgress progress) {
+    Call call = Call.of(Route.SCRIPT_FILE, runId).query("name", file.name());
+    new FileDownload(calls, call, (part, hash) -> check(file, hash), progress).saveTo(target);
+  }
+
+  private static void check(ScriptFile file, String hash) {
+    if (!hash.equals(file.id())) {
+      throw new TrainyardException(
+          ErrorCode.INTERNAL,
+          "The run has replaced " + file.name() + " meanwhile; please try again.");
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package io.trainyard.contract.script;
+
+import java.util.regex.Pattern;
+
+/**
+ * A file that a run keeps.
+ *
+ * @param name a relative path with slashes
+ * @param id the SHA-256 of its content
+ */
+public record ScriptFile(String name, String id, long bytes) {
+  private static final Pattern UNSAFE = Pattern.compile("[\\\\:]|(^|/)[. ]*(/|$)");
+
+  public ScriptFile {
+    checkName(name);
+    ScriptLimits.require(
+        id.matches("[0-9a-f]{64}") && bytes >= 0, "id", "A file needs a hash and a size.");
+  }
+
+  /** Refuses a name that could lead out of the folder into which the file is saved. */
+  public static void checkName(String name) {
+    ScriptLimits.require(
+        ScriptLimits.isName(name) && !UNSAFE.matcher(name).find(),
+        "name",
+        "The name of a file must be a relative path of up to 250 printable characters, without \"..\", \\ and :.");
+  }
+}

@@ -1,0 +1,49 @@
+package io.trainyard.contract.script;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
+import java.time.Duration;
+
+/** The limits for the runs of users' scripts. */
+public final class ScriptLimits {
+  public static final int MAX_NAMES = 500;
+
+  /** For the names of metrics, settings and files. */
+  public static final int MAX_NAME_LENGTH = 250;
+
+  public static final int MAX_SETTINGS = 500;
+  public static final int MAX_SETTING_LENGTH = 500;
+
+  /** A batch must fit into one record of the log, together with its findings. */
+  public static final int MAX_BATCH_BYTES = 400_000;
+
+  /** Beyond this, a run's batches wait at their sender. */
+  public static final int MAX_VALUES_PER_SECOND = 20_000;
+
+  public static final int MAX_LINE_LENGTH = 4_000;
+  public static final int MAX_FILES = 200;
+  public static final long MAX_FILE_BYTES = 2_000_000_000L;
+
+  /** A sender without a batch sends an empty report this often. */
+  public static final Duration HEARTBEAT = Duration.ofSeconds(10);
+
+  public static final Duration NO_CONTACT = Duration.ofMinutes(1);
+
+  /** A laptop that was closed for the night can still return. */
+  public static final Duration FAILURE_WITHOUT_CONTACT = Duration.ofHours(24);
+
+  private ScriptLimits() {}
+
+  public static boolean isName(String name) {
+    return !name.isBlank()
+        && name.length() <= MAX_NAME_LENGTH
+        && name.codePoints().allMatch(Words::isPrintable);
+  }
+
+  static void require(boolean holds, String field, String message) {
+    if (!holds) {
+      throw TrainyardException.ofField(ErrorCode.INVALID_REQUEST, field, message);
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package io.trainyard.contract.script;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.codec.Words;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is known of a user's script when its run begins.
+ *
+ * @param command the program and its arguments
+ * @param computer on which it was started or queued
+ * @param commit of its git repository, with "-dirty" after it if files have changed
+ * @param job null unless the cluster is to run it
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record ScriptSpec(
+    List<String> command,
+    @Nullable String computer,
+    @Nullable String commit,
+    @Nullable ScriptJob job) {
+  private static final int MAX_COMMAND_LENGTH = 16_000;
+  private static final int MAX_TITLE_LENGTH = 60;
+
+  public ScriptSpec {
+    ScriptLimits.require(
+        command != null
+            && !command.isEmpty()
+            && command.stream().allMatch(Objects::nonNull)
+            && String.join(" ", command).length() <= MAX_COMMAND_LENGTH,
+        "command",
+        "The command must have 1 to 16,000 characters.");
+    ScriptLimits.require(
+        computer == null || ScriptLimits.isName(computer),
+        "computer",
+        "The computer needs a printable name.");
+    ScriptLimits.require(
+        commit == null || commit.matches("[0-9a-f]{7,64}(-dirty)?"),
+        "commit",
+        "The commit must be a hash.");
+    command = List.copyOf(command);
+  }
+
+  /** The name of its Python file, or else of its program, such as "train.py". */
+  public String title() {
+    String file =
+        command.stream().filter(word -> word.endsWith(".py")).findFirst().orElse(command.get(0));
+    String name =
+        Words.printable(
+            file.substring(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1));
+    return name.isBlank() || name.length() > MAX_TITLE_LENGTH ? "script" : name;
+  }
+}

@@ -1,0 +1,29 @@
+package io.trainyard.contract.script;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.score.Finding;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far a script has come.
+ *
+ * @param step the highest one
+ * @param latest the last value of each metric, the losses first; in a list of runs, only the first
+ *     few
+ * @param loss the name of the metric that counts as the training loss
+ * @param findings what keeps the network from learning, the cause first
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record ScriptSummary(
+    long step, Map<String, Double> latest, @Nullable String loss, List<Finding> findings) {
+  public static final ScriptSummary NONE = new ScriptSummary(0, Map.of(), null, List.of());
+
+  public ScriptSummary {
+    latest = Collections.unmodifiableMap(new LinkedHashMap<>(latest));
+    findings = List.copyOf(findings);
+  }
+}

@@ -1,0 +1,51 @@
+package io.trainyard.contract.script;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a run that only that of a script has.
+ *
+ * @param config its settings; empty in a list of runs, as are the files
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record ScriptView(
+    ScriptSpec spec,
+    Map<String, String> config,
+    ScriptSummary summary,
+    List<ScriptFile> files,
+    @Nullable Integer exitCode) {
+  private static final int VALUES_IN_LISTS = 8;
+
+  public ScriptView {
+    config = Collections.unmodifiableMap(new TreeMap<>(config));
+    files = List.copyOf(files);
+  }
+
+  public static ScriptView of(ScriptSpec spec) {
+    return new ScriptView(spec, Map.of(), ScriptSummary.NONE, List.of(), null);
+  }
+
+  public ScriptView with(ScriptSummary newer) {
+    return new ScriptView(spec, config, newer, files, exitCode);
+  }
+
+  /** Returns what a list of runs needs. */
+  public ScriptView brief() {
+    Map<String, Double> first = new LinkedHashMap<>();
+    summary.latest().entrySet().stream()
+        .limit(VALUES_IN_LISTS)
+        .forEach(value -> first.put(value.getKey(), value.getValue()));
+    return new ScriptView(
+        spec,
+        Map.of(),
+        new ScriptSummary(summary.step(), first, summary.loss(), summary.findings()),
+        List.of(),
+        exitCode);
+  }
+}

@@ -1,0 +1,101 @@
+package io.trainyard.node.http.route;
+
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.internal.series.SeriesSample;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptReport;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptSeries;
+import io.trainyard.node.http.RequestExecutors;
+import io.trainyard.node.http.RouteHandlers;
+import io.trainyard.node.http.RouteRequest;
+import io.trainyard.node.http.RouteResponse;
+import io.trainyard.node.http.upload.RequestFolders;
+import io.trainyard.node.service.Runs;
+import io.trainyard.node.service.Scripts;
+import io.vertx.ext.web.RoutingContext;
+import java.nio.file.Path;
+
+/** Routes for the runs of users' scripts. */
+public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
+  public void addTo(RouteHandlers handlers, RequestExecutors executors) {
+    handlers
+        .onExecutor(Route.SCRIPT_BEGIN, executors.scripts(), this::begin)
+        .onExecutor(
+            Route.SCRIPT_BATCHES,
+            executors.scripts(),
+            request -> scripts.report(run(request), request.json(ScriptReport.class)))
+        .onExecutor(
+            Route.SCRIPT_END,
+            executors.scripts(),
+            request -> scripts.end(run(request), request.json(ScriptEnd.class)))
+        .onExecutor(Route.SCRIPT_SERIES, executors.histories(), this::series)
+        .onEventLoop(Route.SCRIPT_FILE, this::send)
+        .onEventLoop(Route.SCRIPT_FILE_STORE, this::receive);
+  }
+
+  private RouteResponse begin(RouteRequest request) {
+    RunView run =
+        scripts.begin(
+            request.json(ScriptRequest.class),
+            request.admission().submitter(),
+            request.idempotencyKey());
+    return RouteResponse.accepted(run).withLocation(Route.RUN.with(run.runId()));
+  }
+
+  private ScriptSeries series(RouteRequest request) {
+    int most = SeriesSample.MAX_POINTS;
+    return scripts.series(
+        run(request), request.intParameter("max", most, Runs.MIN_SAMPLED_POINTS, most));
+  }
+
+  private void send(RoutingContext routing) {
+    RouteRequest request = RouteRequest.of(Route.SCRIPT_FILE, routing, new byte[0]);
+    ScriptFile file = scripts.file(run(request), name(request));
+    ResponseOutputStream.stream(
+        routing,
+        folders.executor(),
+        folders.limits(),
+        (out, response) -> {
+          out.beforeFirstByte(
+              () ->
+                  response
+                      .putHeader("Content-Type", "application/octet-stream")
+                      .putHeader("Content-Length", Long.toString(file.bytes())));
+          scripts.copyTo(file, out);
+          return true;
+        });
+  }
+
+  private void receive(RoutingContext routing) {
+    RouteRequest request = RouteRequest.of(Route.SCRIPT_FILE_STORE, routing, new byte[0]);
+    String runId = run(request);
+    String name = name(request);
+    folders
+        .withFolder(
+            routing,
+            folder -> {
+              Path content = folder.resolve("file");
+              return folders
+                  .bodyWriter(routing)
+                  .writeBody(content)
+                  .compose(
+                      saved ->
+                          folders.execute(routing, () -> scripts.storeFile(runId, name, content)));
+            })
+        .onSuccess(file -> RouteHandlers.send(routing, RouteResponse.ok(file)))
+        .onFailure(routing::fail);
+  }
+
+  private static String name(RouteRequest request) {
+    String name = request.queryParameter("name").orElse("");
+    ScriptFile.checkName(name);
+    return name;
+  }
+
+  private String run(RouteRequest request) {
+    return runs.idOf(request.pathParameter("run"));
+  }
+}

@@ -1,0 +1,132 @@
+package io.trainyard.node.script;
+
+import io.trainyard.contract.internal.series.SeriesSample;
+import io.trainyard.contract.network.NetworkSample;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.script.ScriptBatch;
+import io.trainyard.contract.script.ScriptData;
+import io.trainyard.contract.script.ScriptPoint;
+import io.trainyard.contract.script.ScriptProbe;
+import io.trainyard.contract.script.ScriptSummary;
+import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.script.diagnosis.ScriptDiagnosis;
+import io.trainyard.node.script.diagnosis.ScriptEvidence;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What the master knows of one script from its batches, in bounded memory. Not thread-safe. */
+final class ScriptProgress {
+  /** The older half is thinned beyond this, but the first measurement stays. */
+  private static final int MAX_MEASUREMENTS = 64;
+
+  private final SeriesSample series;
+  private final List<ScriptEvidence.Measurement> measurements = new ArrayList<>();
+  private List<Finding> findings = List.of();
+  private LossNames losses;
+  private double loss;
+
+  /**
+   * @param reports the stored metrics with statistics or findings, oldest first
+   */
+  ScriptProgress(SeriesSample series, List<Metric.Iteration> reports) {
+    this.series = series;
+    this.losses = LossNames.of(series.names());
+    for (Metric.Iteration report : reports) {
+      ScriptData data = report.script();
+      measure(report.network(), data == null ? null : data.probe());
+      findings = Objects.requireNonNullElse(report.findings(), findings);
+      loss = report.loss();
+    }
+  }
+
+  SeriesSample series() {
+    return series;
+  }
+
+  List<Finding> findings() {
+    return findings;
+  }
+
+  /**
+   * Adds a batch, and returns its metric.
+   *
+   * @param diagnose whether the rules are due even without new statistics
+   */
+  Metric.Iteration add(
+      Run run, ScriptBatch batch, List<ScriptPoint> points, boolean diagnose, Instant now) {
+    int names = series.names().size();
+    series.add(batch.sequence(), points);
+    losses = names == series.names().size() ? losses : LossNames.of(series.names());
+    loss =
+        points.stream()
+            .map(point -> point.values().get(losses.training()))
+            .filter(Objects::nonNull)
+            .mapToDouble(Double::doubleValue)
+            .filter(Double::isFinite)
+            .average()
+            .orElse(loss);
+    measure(batch.network(), batch.probe());
+    boolean changed = (diagnose || batch.network() != null) && diagnose(false);
+    ScriptProbe probe = batch.probe();
+    return new Metric.Iteration(
+        run.id(),
+        run.attemptNumber(),
+        batch.sequence(),
+        run.lastAttempt().orElseThrow().worker(),
+        /* epoch= */ 1,
+        /* epochs= */ 1,
+        series.step(),
+        /* totalIterations= */ series.step(),
+        loss,
+        /* imagesPerSecond= */ 0,
+        now,
+        /* workers= */ null,
+        /* accuracy= */ null,
+        batch.load(),
+        /* contributions= */ null,
+        probe == null ? null : probe.learningRate(),
+        batch.network(),
+        changed || batch.network() != null ? findings : null,
+        new ScriptData(points, probe));
+  }
+
+  private void measure(@Nullable NetworkSample sample, @Nullable ScriptProbe probe) {
+    if (sample == null || probe == null) {
+      return;
+    }
+    measurements.add(new ScriptEvidence.Measurement(sample, probe));
+    if (measurements.size() > MAX_MEASUREMENTS) {
+      for (int older = MAX_MEASUREMENTS / 2; older > 0; older -= 2) {
+        measurements.remove(older);
+      }
+    }
+  }
+
+  /** Returns whether the kinds of finding have changed. */
+  boolean diagnose(boolean ended) {
+    List<String> before = findings.stream().map(Finding::code).toList();
+    findings =
+        ScriptDiagnosis.of(
+            new ScriptEvidence(
+                LossNames.series(series, SeriesSample.MAX_POINTS),
+                List.copyOf(measurements),
+                ended));
+    return !before.equals(findings.stream().map(Finding::code).toList());
+  }
+
+  ScriptSummary summary() {
+    Map<String, Double> latest = new LinkedHashMap<>();
+    Stream.concat(
+            Stream.of(losses.training(), losses.validation()).filter(Objects::nonNull),
+            series.names().stream())
+        .forEach(name -> latest.putIfAbsent(name, series.last(name)));
+    return new ScriptSummary(series.step(), latest, losses.training(), findings);
+  }
+}

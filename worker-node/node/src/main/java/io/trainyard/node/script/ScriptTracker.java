@@ -1,0 +1,124 @@
+package io.trainyard.node.script;
+
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.journal.ScriptEvent;
+import io.trainyard.contract.network.RunNetwork;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.ScriptData;
+import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptLimits;
+import io.trainyard.contract.script.ScriptProbe;
+import io.trainyard.contract.script.ScriptView;
+import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.node.master.RunRequestAppender;
+import io.trainyard.node.messaging.Journal;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.run.RunPhase;
+import io.trainyard.node.run.RunRegistry;
+import io.trainyard.node.run.StateExplanation;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows the scripts that report to this master. Their silence is counted from its start, so an
+ * outage of the cluster fails none. Thread-safe.
+ */
+public final class ScriptTracker {
+  private static final Logger LOG = LoggerFactory.getLogger(ScriptTracker.class);
+
+  private final Map<String, ScriptInbox> inboxes = new ConcurrentHashMap<>();
+  private final Journal journal;
+  private final ScriptTelemetry telemetry;
+  private final Clock clock;
+
+  public ScriptTracker(Journal journal, ScriptTelemetry telemetry, Clock clock) {
+    this.journal = journal;
+    this.telemetry = telemetry;
+    this.clock = clock;
+  }
+
+  ScriptInbox inbox(Run run) {
+    return inboxes.computeIfAbsent(run.id(), id -> new ScriptInbox(telemetry, this::append, clock));
+  }
+
+  void append(ScriptEvent event) {
+    var unused = new RunRequestAppender(journal).append(event);
+  }
+
+  /** Returns a script's run with its latest values, and any other run as it is. Never blocks. */
+  public Run withProgress(Run run) {
+    ScriptView script = run.script();
+    ScriptInbox inbox = inboxes.get(run.id());
+    return script == null || inbox == null
+        ? run
+        : inbox.summary().map(script::with).map(run::with).orElse(run);
+  }
+
+  /** Returns empty unless the run is a script that is silent. Never blocks. */
+  public Optional<StateExplanation> lostContact(Run run) {
+    return run.phase() instanceof RunPhase.Tracked
+            && inbox(run).silence().compareTo(ScriptLimits.NO_CONTACT) >= 0
+        ? Optional.of(
+            StateExplanation.of(
+                ReasonCode.SCRIPT_NO_CONTACT, ScriptLimits.FAILURE_WITHOUT_CONTACT.toHours()))
+        : Optional.empty();
+  }
+
+  /** Fails the scripts that have been silent for too long, and forgets ended ones. Blocking. */
+  public void check() {
+    RunRegistry registry = journal.registry();
+    inboxes.keySet().removeIf(id -> registry.find(id).isEmpty());
+    for (Run run : registry.runs().values()) {
+      try {
+        if (run.phase() instanceof RunPhase.Tracked || inboxes.containsKey(run.id())) {
+          check(run, inbox(run));
+        }
+      } catch (TrainyardException e) {
+        LOG.atWarn()
+            .addKeyValue("runId", run.id())
+            .log("A script will be checked again later: {}", e.getMessage());
+      }
+    }
+  }
+
+  private void check(Run run, ScriptInbox inbox) {
+    if (run.hasEnded() && inbox.silence().compareTo(ScriptLimits.NO_CONTACT) >= 0) {
+      inbox.conclude(run);
+      inboxes.remove(run.id());
+    } else if (run.phase() instanceof RunPhase.Tracked
+        && inbox.silence().compareTo(ScriptLimits.FAILURE_WITHOUT_CONTACT) >= 0
+        && !inbox.reportsElsewhere(run)) {
+      append(
+          new ScriptEvent.ScriptEnded(
+              run.id(),
+              new ScriptEnd(RunState.FAILED, null, null),
+              CodedReason.of(
+                  ReasonCode.SCRIPT_SILENT, ScriptLimits.FAILURE_WITHOUT_CONTACT.toHours())));
+    }
+  }
+
+  /** The layers that the script has sent last, with all samples and the current findings. */
+  public RunNetwork network(Run run, List<Metric.Iteration> reports) {
+    Optional<ScriptProbe> described =
+        reports.stream()
+            .map(Metric.Iteration::script)
+            .filter(Objects::nonNull)
+            .map(ScriptData::probe)
+            .filter(probe -> probe != null && probe.layers() != null)
+            .reduce((earlier, later) -> later);
+    return new RunNetwork(
+        run.id(),
+        described.map(ScriptProbe::inputShape).orElse(List.of()),
+        described.map(ScriptProbe::layers).orElse(List.of()),
+        reports.stream().map(Metric.Iteration::network).filter(Objects::nonNull).toList(),
+        Objects.requireNonNull(withProgress(run).script()).summary().findings());
+  }
+}

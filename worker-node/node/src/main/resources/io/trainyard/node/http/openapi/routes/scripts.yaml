@@ -1,0 +1,62 @@
+tag: Scripts
+routes:
+  SCRIPT_BEGIN:
+    summary: Begin the run of a script
+    description: >-
+      Creates the run of a user's own script. Without a `job`, it is RUNNING at once, and the caller
+      reports for it. With one, it waits for a computer that runs scripts.
+    request:
+      headers:
+        {{> idempotency-key}}
+    response:
+      status: 202
+    errors: [IDEMPOTENCY_CONFLICT, OUTCOME_UNKNOWN, KAFKA_UNAVAILABLE]
+
+  SCRIPT_BATCHES:
+    summary: Report points and output
+    description: >-
+      Stores the batches in their order, and skips those that the run has. Send again whatever lies
+      beyond the `sequence` of the answer. Send a report at least every 10 s, if need be without
+      batches. A run accepts batches also after its end.
+    errors: [ILLEGAL_TRANSITION, KAFKA_UNAVAILABLE, CASSANDRA_UNAVAILABLE, OUTCOME_UNKNOWN]
+
+  SCRIPT_END:
+    summary: End the run of a script
+    description: Send it after the last batch. A run that has ended keeps its state.
+    errors: [ILLEGAL_TRANSITION, OUTCOME_UNKNOWN]
+
+  SCRIPT_SERIES:
+    summary: Get the curves of a script
+    description: >-
+      Returns each metric as a curve. The metrics of the run have all points, in the field `script`.
+    query:
+      - name: max
+        description: The most points of a curve.
+        schema: {type: integer, minimum: 10, maximum: 1000, default: 1000}
+    errors: [ILLEGAL_TRANSITION, CASSANDRA_UNAVAILABLE]
+
+  SCRIPT_FILE:
+    summary: Download a file of a script
+    description: Downloads one of the files that the run lists in `script.files`.
+    query:
+      - name: name
+        description: The name of the file.
+        required: true
+        schema: {type: string}
+    response:
+      fileType: application/octet-stream
+    errors: [ILLEGAL_TRANSITION, CASSANDRA_UNAVAILABLE]
+
+  SCRIPT_FILE_STORE:
+    summary: Keep a file with the run of a script
+    description: Stores the body as a file of the run, in place of any file with the same name.
+    query:
+      - name: name
+        description: A relative path with slashes.
+        required: true
+        schema: {type: string}
+    request:
+      files:
+        application/octet-stream:
+          schema: {type: string, format: binary}
+    errors: [ILLEGAL_TRANSITION, BODY_TOO_LARGE, INSUFFICIENT_STORAGE, CASSANDRA_UNAVAILABLE, OUTCOME_UNKNOWN]

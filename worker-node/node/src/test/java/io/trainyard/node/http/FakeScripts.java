@@ -1,0 +1,52 @@
+package io.trainyard.node.http;
+
+import io.trainyard.contract.api.Route;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptReceipt;
+import io.trainyard.contract.script.ScriptReport;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptSeries;
+import io.trainyard.node.service.Scripts;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+record FakeScripts(FakeBackend backend) implements Scripts {
+  @Override
+  public RunView begin(ScriptRequest request, @Nullable String person, @Nullable String key) {
+    return backend.answer("begin script", Route.SCRIPT_BEGIN, RunView.class);
+  }
+
+  @Override
+  public ScriptReceipt report(String runId, ScriptReport report) {
+    return backend.answer("report " + runId, Route.SCRIPT_BATCHES, ScriptReceipt.class);
+  }
+
+  @Override
+  public RunView end(String runId, ScriptEnd end) {
+    return backend.answer("end " + runId, Route.SCRIPT_END, RunView.class);
+  }
+
+  @Override
+  public ScriptSeries series(String runId, int max) {
+    return backend.answer("series " + runId, Route.SCRIPT_SERIES, ScriptSeries.class);
+  }
+
+  @Override
+  public ScriptFile storeFile(String runId, String name, Path content) {
+    return backend.answer("store " + name, Route.SCRIPT_FILE_STORE, ScriptFile.class);
+  }
+
+  @Override
+  public ScriptFile file(String runId, String name) {
+    return new ScriptFile(name, "0".repeat(64), 1);
+  }
+
+  @Override
+  public void copyTo(ScriptFile file, OutputStream out) throws IOException {
+    out.write(0);
+  }
+}
