@@ -1,0 +1,23 @@
+package io.trainyard.contract.internal.script;
+
+import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptReceipt;
+import io.trainyard.contract.script.ScriptReport;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes what belongs to one run to the master. Blocking. A TrainyardException whose status is 429
+ * or at least 500 makes the caller try again; any other is a refusal.
+ */
+public interface ScriptSink {
+  ScriptReceipt report(ScriptReport report);
+
+  void storeFile(String name, Path content);
+
+  /** Passes on the name and the tags that the script has chosen for its run. */
+  default void annotate(@Nullable String name, List<String> tags) {}
+
+  void end(ScriptEnd end);
+}
