@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *     of earlier versions
  * @param load null from those, too, and in the first seconds of a worker
  * @param work of this worker since its heartbeat before; null from earlier versions
+ * @param scripts null if it has no GPU and allows no scripts, and from earlier versions
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Computer(
@@ -21,7 +22,8 @@ public record Computer(
     @Nullable Double roundTripMillis,
     @Nullable Integer threads,
     @Nullable Load load,
-    @Nullable Work work) {
+    @Nullable Work work,
+    @Nullable ScriptOffer scripts) {
   /**
    * What the computer and one node on it use. Fractions are from 0 to 1.
    *
@@ -47,6 +49,18 @@ public record Computer(
   public record Work(
       double seconds, double computing, double exchanging, @Nullable Double linkMegabits) {}
 
+  /** A computer that offers nothing to scripts. */
+  public Computer(
+      String name,
+      int cores,
+      long memoryBytes,
+      @Nullable Double roundTripMillis,
+      @Nullable Integer threads,
+      @Nullable Load load,
+      @Nullable Work work) {
+    this(name, cores, memoryBytes, roundTripMillis, threads, load, work, null);
+  }
+
   /** A computer without its load. */
   public Computer(
       String name,
@@ -60,5 +74,11 @@ public record Computer(
   /** A computer whose worker does not name its threads. */
   public Computer(String name, int cores, long memoryBytes, @Nullable Double roundTripMillis) {
     this(name, cores, memoryBytes, roundTripMillis, null);
+  }
+
+  /** The same computer with what it has for scripts. */
+  public Computer with(ScriptOffer offer) {
+    ScriptOffer stated = offer.equals(ScriptOffer.NONE) ? null : offer;
+    return new Computer(name, cores, memoryBytes, roundTripMillis, threads, load, work, stated);
   }
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param linkMegabits per second; null until it has exchanged a large message with another computer
  * @param helpedRuns how many of the stored runs it has helped with
  * @param savedSeconds about how much it has shortened these
+ * @param scripts null if it has no GPU and allows no scripts
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ComputerView(
@@ -32,8 +33,41 @@ public record ComputerView(
     @Nullable Double linkMegabits,
     List<String> workers,
     int helpedRuns,
-    double savedSeconds) {
+    double savedSeconds,
+    @Nullable ScriptOffer scripts) {
   public ComputerView {
     workers = List.copyOf(workers);
+  }
+
+  /** A computer that offers nothing to scripts. */
+  public ComputerView(
+      String name,
+      boolean hasMaster,
+      String state,
+      @Nullable String runId,
+      @Nullable String idleReason,
+      int cores,
+      @Nullable Integer threads,
+      long memoryBytes,
+      @Nullable Double roundTripMillis,
+      @Nullable Double linkMegabits,
+      List<String> workers,
+      int helpedRuns,
+      double savedSeconds) {
+    this(
+        name,
+        hasMaster,
+        state,
+        runId,
+        idleReason,
+        cores,
+        threads,
+        memoryBytes,
+        roundTripMillis,
+        linkMegabits,
+        workers,
+        helpedRuns,
+        savedSeconds,
+        null);
   }
 }

@@ -72,7 +72,8 @@ record ComputerViews(Optional<Computer> own, List<WorkerView> workers, RunRegist
         help.size(),
         help.stream()
             .mapToDouble(work -> Math.max(0, Objects.requireNonNullElse(work.savedSeconds(), 0.0)))
-            .sum());
+            .sum(),
+        computer.scripts());
   }
 
   /** A heartbeat can be older than the end of its run. */
