@@ -40,8 +40,7 @@ routes:
     description: Downloads one of the files that the run lists in `script.files`.
     query:
       - name: name
-        description: The name of the file.
-        required: true
+        description: The name of the file. Required.
         schema: {type: string}
     response:
       fileType: application/octet-stream
@@ -52,8 +51,7 @@ routes:
     description: Stores the body as a file of the run, in place of any file with the same name.
     query:
       - name: name
-        description: A relative path with slashes.
-        required: true
+        description: A relative path with slashes. Required.
         schema: {type: string}
     request:
       files:
