@@ -13,6 +13,7 @@ from .network import Network
 from .person import Person
 from .run import Run
 from .search import Conclusion, Search
+from .tracking.script_run import ScriptRun, init
 
 __all__ = [
     "AccessError",
@@ -26,7 +27,9 @@ __all__ = [
     "Person",
     "Run",
     "RunFailedError",
+    "ScriptRun",
     "Search",
     "TrainyardError",
     "connect",
+    "init",
 ]

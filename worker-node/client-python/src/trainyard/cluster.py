@@ -28,19 +28,10 @@ def connect(
     embedded mode.
     Later requests wait up to `patience` seconds for a cluster that is away or busy.
     """
-    if not token and (gateway := _gateway(address)):
-        shared = Rest(gateway.locate, patience, gateway)
-        shared.send("GET", path("me"), patience=0)
-        return Cluster(shared)
-
-    def locate() -> tuple[str, str]:
-        if address and token:
-            return (address if "://" in address else f"http://{address}").rstrip("/"), token
-        found, token_file = local.find()
-        local.check_owner(found, token_file)
-        return found, token or token_file.read_text(encoding="ascii").strip()
-
-    rest = Rest(locate, patience)
+    rest, _ = destination(address, token, patience)
+    if rest.is_shared():
+        rest.send("GET", path("me"), patience=0)
+        return Cluster(rest)
     if not address and local.runs_other_mode():
         local.start()
     try:
@@ -50,6 +41,21 @@ def connect(
             raise
         rest.send("HEAD", "/openapi.yaml", patience=0)
     return Cluster(rest)
+
+
+def destination(address: str | None, token: str | None, patience: float) -> tuple[Rest, str]:
+    """The way to the cluster that `connect` means, and a lasting name for it. Sends nothing."""
+    if not token and (gateway := _gateway(address)):
+        return Rest(gateway.locate, patience, gateway), gateway.fingerprint
+
+    def locate() -> tuple[str, str]:
+        if address and token:
+            return (address if "://" in address else f"http://{address}").rstrip("/"), token
+        found, token_file = local.find()
+        local.check_owner(found, token_file)
+        return found, token or token_file.read_text(encoding="ascii").strip()
+
+    return Rest(locate, patience), address or local.folder_of_cluster().name
 
 
 def _gateway(address: str | None) -> Gateway | None:

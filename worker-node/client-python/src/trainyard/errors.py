@@ -4,6 +4,9 @@
 class TrainyardError(Exception):
     """A refusal, with the stable `code` and the sentence of the REST API."""
 
+    status = 0
+    """That of the HTTP answer, if there was one."""
+
     def __init__(self, code: str, detail: str, field: str | None = None) -> None:
         super().__init__(code, detail, field)
         self.code = code

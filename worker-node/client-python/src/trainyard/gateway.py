@@ -28,7 +28,7 @@ class Gateway:
     def __init__(self, hosts: Sequence[str], port: int, fingerprint: str, token: str) -> None:
         self._hosts = hosts
         self._port = port
-        self._fingerprint = fingerprint
+        self.fingerprint = fingerprint
         self._token = token
         self._address: str | None = None
         self.trust = _context()
@@ -65,7 +65,7 @@ class Gateway:
             except OSError as error:
                 failure = error
                 continue
-            if _fingerprint(certificate) == self._fingerprint:
+            if _fingerprint(certificate) == self.fingerprint:
                 self.trust.load_verify_locations(cadata=certificate)
                 return f"https://{host}:{self._port}"
             strangers.append(host)

@@ -18,7 +18,7 @@ _NO_WINDOW = 0x08000000
 
 def find() -> tuple[str, Path]:
     """Returns the address of the master and the file with the access token."""
-    folder = _folder()
+    folder = folder_of_cluster()
     try:
         cluster = json.loads((folder / "cluster.json").read_text(encoding="utf-8"))
     except FileNotFoundError:
@@ -31,7 +31,7 @@ def find() -> tuple[str, Path]:
 
 def remote() -> Gateway | None:
     """The cluster that this home has joined without lending, unless another one is chosen."""
-    file = _home() / "remote.json"
+    file = home() / "remote.json"
     if _kind() or not file.exists():
         return None
     joined = json.loads(file.read_text(encoding="utf-8"))
@@ -60,7 +60,7 @@ def start() -> bool:
 
 def runs_other_mode() -> bool:
     """Whether TRAINYARD_CLUSTER names the embedded mode while a cluster runs, or the reverse."""
-    file = _folder() / "cluster.json"
+    file = folder_of_cluster() / "cluster.json"
     if _kind() not in ("embedded", "box") or not file.exists():
         return False
     topology: str = json.loads(file.read_text(encoding="utf-8")).get("topology", "")
@@ -90,22 +90,22 @@ def _kind() -> str:
     return os.environ.get("TRAINYARD_CLUSTER", "").strip().lower()
 
 
-def _home() -> Path:
+def home() -> Path:
     return Path(os.environ.get("TRAINYARD_HOME") or Path.home() / ".trainyard")
 
 
-def _folder() -> Path:
-    home = _home()
+def folder_of_cluster() -> Path:
+    own = home()
     kind = _kind()
     if kind in ("", "embedded", "box"):
-        return home / "joined" if (home / "joined/box-joined/joined.json").exists() else home
+        return own / "joined" if (own / "joined/box-joined/joined.json").exists() else own
     if kind != "compose":
         sentence = f"TRAINYARD_CLUSTER must be embedded, box or compose, not {kind}."
         raise TrainyardError("INVALID_REQUEST", sentence)
     named = os.environ.get("TRAINYARD_COMPOSE_DIR")
     around = [place / "infra" / "compose" for place in (Path.cwd(), *Path.cwd().parents)]
     secrets = [folder / "secrets" for folder in ([Path(named)] if named else around)]
-    return next((place for place in secrets if (place / "cluster.json").exists()), home / "compose")
+    return next((place for place in secrets if (place / "cluster.json").exists()), own / "compose")
 
 
 def check_owner(address: str, token_file: Path, sockets: Path = Path("/proc/net")) -> None:

@@ -1,5 +1,6 @@
 """Requests to the master."""
 
+import hashlib
 import time
 import uuid
 from collections.abc import Callable, Iterator
@@ -40,6 +41,11 @@ def camel_case(name: str) -> str:
     return first + "".join(word.capitalize() for word in others)
 
 
+def is_passing(error: TrainyardError) -> bool:
+    """Whether the same request may succeed later."""
+    return error.code in _PASSING or error.status == 429 or error.status >= 500
+
+
 class Rest:
     """`locate` gives the address and the token. Both can change between two requests."""
 
@@ -50,6 +56,9 @@ class Rest:
         self._locate = locate
         self._patience = patience
         self._client: httpx.Client | None = None
+
+    def is_shared(self) -> bool:
+        return self._gateway is not None
 
     def token(self) -> str:
         return self._locate()[1]
@@ -90,6 +99,22 @@ class Rest:
         target.write_bytes(self.send("GET", route).content)
         return target
 
+    def download(self, route: str, target: Path, sha256: str, **query: Any) -> None:
+        """Holds little of it in memory, and creates or replaces the target only if it is whole."""
+        part = target.with_name(f".{uuid.uuid4().hex}.part")
+        try:
+            self.send("GET", route, params=query, into=part)
+            digest = hashlib.sha256()
+            with part.open("rb") as content:
+                while chunk := content.read(1 << 20):
+                    digest.update(chunk)
+            if digest.hexdigest() != sha256:
+                sentence = f"The run has replaced {target.name} meanwhile; please try again."
+                raise TrainyardError("INTERNAL", sentence)
+            part.replace(target)
+        finally:
+            part.unlink(missing_ok=True)
+
     def watch(self, route: str) -> Iterator[Json]:
         """Yields the state of a run or a search until it has ended."""
         while "endedAt" not in (view := self.get(route)):
@@ -102,14 +127,28 @@ class Rest:
         client = self._client = self._client or _open(address, self._gateway)
         headers = {"Authorization": f"Bearer {token}", **request.get("headers", {})}
         try:
-            answer = client.request(method, address + route, **{**request, "headers": headers})
+            answer = _request(client, method, address + route, **{**request, "headers": headers})
         except httpx.TransportError as error:
             if self._gateway:
                 self._gateway.forget_address()
             sentence = f"The master at {address} does not answer: {error}."
             raise TrainyardError("MASTER_UNAVAILABLE", sentence) from error
         if not answer.is_success:
-            raise _refusal(answer)
+            refusal = _refusal(answer)
+            refusal.status = answer.status_code
+            raise refusal
+        return answer
+
+
+def _request(
+    client: httpx.Client, method: str, url: str, into: Path | None = None, **request: Any
+) -> httpx.Response:
+    with client.stream(method, url, **request) as answer:
+        if into and answer.is_success:
+            with into.open("wb") as out:
+                out.writelines(answer.iter_bytes())
+        else:
+            answer.read()
         return answer
 
 

@@ -1,16 +1,21 @@
 """One training."""
 
+import re
 import warnings
 from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
 
 import pandas as pd
 
 from . import frames
-from .errors import RunFailedError
+from .errors import RunFailedError, TrainyardError
 from .model import Model
 from .network import Network
 from .progress import Step, follow
 from .rest import Json, Rest, path
+
+_LEADS_OUTSIDE = re.compile(r"[\\:]|(^|/)[. ]*(/|$)")
 
 
 class Run:
@@ -28,19 +33,28 @@ class Run:
         """The run as the REST API shows it: state, settings, progress and result."""
         return self._rest.get(self._route)
 
-    def wait(self, *, progress: bool = True) -> Model:
-        """Returns the model when the run has succeeded; raises RunFailedError if it has not."""
+    def wait(self, *, progress: bool = True) -> Model | Any:
+        """Returns the model when the run has succeeded; raises RunFailedError if it has not.
+
+        The run of a script has no model, and returns None.
+        """
         way_back = f'The run goes on. Get it back with: cluster.run("{self.id}").wait()'
         ended = follow(_with_notes(self._rest.watch(self._route)), _step, way_back, progress)
         if ended["state"] != "SUCCEEDED":
             error = ended.get("error") or {"code": ended["state"], "message": ended["reason"]}
             raise RunFailedError(error["code"], error["message"])
-        return Model(self._rest, self.id)
+        return None if "script" in ended else Model(self._rest, self.id)
 
     def metrics(self, per: str = "epoch") -> pd.DataFrame:
-        """The loss, score and speed of each "epoch", or of each reported "iteration"."""
+        """The loss, score and speed of each "epoch", or of each reported "iteration".
+
+        For a script, it is the `name`, `step` and `value` of up to 1,000 means for each name, or
+        with "iteration" of all that was logged.
+        """
         if per not in ("epoch", "iteration"):
             raise ValueError(f'per must be "epoch" or "iteration", not {per!r}.')
+        if "script" in self.details():
+            return self._series() if per == "epoch" else self._points()
         # All epochs come with any number of points.
         history = self._rest.get(f"{self._route}/metrics", points=10 if per == "epoch" else None)
         rows = [metric for metric in history["metrics"] if metric.pop("type") == per]
@@ -49,6 +63,23 @@ class Run:
             row.pop("network", None)
             row.pop("findings", None)
         return frames.of_records(rows)
+
+    def files(self) -> pd.DataFrame:
+        """The `name` and the `bytes` of the files that a script has kept."""
+        return pd.DataFrame(self._files(), columns=["name", "bytes"])
+
+    def download(self, name: str | None = None, folder: str | Path = ".") -> list[Path]:
+        """Saves this file of a script, or all of them, under their names in the folder."""
+        chosen = [file for file in self._files() if name in (None, file["name"])]
+        if name is not None and not chosen:
+            raise TrainyardError("NOT_FOUND", f'The run has no file "{name}".')
+        for file in chosen:
+            if _LEADS_OUTSIDE.search(file["name"]):
+                raise TrainyardError("INVALID_REQUEST", f"{file['name']!r} leaves the folder.")
+            target = Path(folder, file["name"])
+            target.parent.mkdir(parents=True, exist_ok=True)
+            self._rest.download(f"{self._route}/file", target, file["id"], name=file["name"])
+        return [Path(folder, file["name"]) for file in chosen]
 
     def network(self) -> Network:
         """The layers of the network, their statistics so far, and what keeps it from learning."""
@@ -67,9 +98,33 @@ class Run:
     def cancel(self) -> None:
         self._rest.send("POST", f"{self._route}/cancel")
 
+    def _files(self) -> list[Json]:
+        files: list[Json] = self.details().get("script", {}).get("files", [])
+        return files
+
+    def _series(self) -> pd.DataFrame:
+        rows = [
+            (curve["name"], step, float(value))
+            for curve in self._rest.get(f"{self._route}/series")["curves"]
+            for step, value in zip(curve["steps"], curve["values"], strict=True)
+        ]
+        return pd.DataFrame(rows, columns=["name", "step", "value"])
+
+    def _points(self) -> pd.DataFrame:
+        rows = [
+            (name, point["step"], float(value), point["at"])
+            for metric in self._rest.get(f"{self._route}/metrics")["metrics"]
+            for point in metric.get("script", {}).get("points", ())
+            for name, value in point["values"].items()
+        ]
+        table = pd.DataFrame(rows, columns=["name", "step", "value", "time"])
+        return table.assign(time=pd.to_datetime(table["time"], unit="ms", utc=True))
+
 
 def _step(run: Json) -> Step:
     progress = run.get("progress")
+    if run["state"] == "RUNNING" and "script" in run:
+        return f"run {run['runId']}: step {run['script']['summary']['step']}. {run['reason']}", 0, 0
     if run["state"] != "RUNNING" or not progress:
         return f"run {run['runId']}: {run['reason']}", int(run["state"] == "SUCCEEDED"), 1
     if encoding := progress.get("encoding"):

@@ -1,0 +1,57 @@
+"""Where a script runs."""
+
+import multiprocessing
+import os
+import re
+import socket
+import subprocess
+import sys
+from pathlib import Path
+
+from ..rest import Json
+from . import values
+
+_COMMAND_LENGTH = 7000
+_GIT_SECONDS = 2
+_GIT_STATUS = ["git", "--no-optional-locks", "status", "--porcelain=v2", "--branch", "-uno"]
+
+
+def reports() -> bool:
+    """False for all ranks but the first, and while a spawned worker imports the script again."""
+    if getattr(multiprocessing.current_process(), "_inheriting", False):
+        return False
+    distributed = sys.modules.get("torch.distributed")
+    if distributed and distributed.is_available() and distributed.is_initialized():
+        return bool(distributed.get_rank() == 0)
+    # Lightning starts its processes without RANK.
+    names = ["RANK"] if "RANK" in os.environ else ["LOCAL_RANK", "NODE_RANK"]
+    return not any(re.fullmatch(r"[1-9]\d*", os.environ.get(name, "")) for name in names)
+
+
+def script() -> Json:
+    words = "\0".join([Path(sys.executable or "python").name, *sys.orig_argv[1:]])
+    return {
+        "command": values.text(words, _COMMAND_LENGTH).split("\0"),
+        "computer": "".join(filter(str.isprintable, socket.gethostname())).strip() or None,
+        "commit": _commit(),
+    }
+
+
+def _commit() -> str | None:
+    """That of the script's folder; None without git or a repository."""
+    file = getattr(sys.modules.get("__main__"), "__file__", None)
+    folder = Path(file).parent if file and os.path.isfile(file) else None
+    try:
+        status = subprocess.run(
+            _GIT_STATUS,
+            cwd=folder,
+            stdin=subprocess.DEVNULL,
+            capture_output=True,
+            timeout=_GIT_SECONDS,
+            check=True,
+        ).stdout
+    except (OSError, subprocess.SubprocessError):
+        return None
+    found = re.search(rb"^# branch\.oid ([0-9a-f]{40,64})", status, re.MULTILINE)
+    dirty = "-dirty" if re.search(rb"^[12u] ", status, re.MULTILINE) else ""
+    return found[1].decode() + dirty if found else None

@@ -1,0 +1,197 @@
+"""The run of the script in which this code runs."""
+
+import hashlib
+import os
+import sys
+import tempfile
+import time
+from collections.abc import Callable, Iterable, Mapping
+from pathlib import Path
+from typing import Any
+
+from .. import local
+from ..cluster import destination
+from ..rest import Json, Rest
+from . import endings, origin, values
+from .delivery import Delivery
+from .messages import Messages
+from .recorder import Recorder
+from .spool import Spool
+
+_FILE_BYTES = 2_000_000_000
+_WRITING_SECONDS = 60
+
+
+def init(
+    name: str | None = None,
+    config: Any = None,
+    tags: Iterable[str] = (),
+    *,
+    address: str | None = None,
+    token: str | None = None,
+    patience: float = 10,
+) -> "ScriptRun":
+    """Begins a run for this script, without waiting for the cluster.
+
+    `config` is a dict, a dataclass or the result of argparse. `address` and `token` are those of
+    `connect`. At the end, the script waits until all is sent, or until the cluster has been away
+    for `patience` seconds.
+    """
+    settings = dict(values.settings({} if config is None else config))
+    run = ScriptRun()
+    if not origin.reports():
+        return run
+    request = {
+        "script": origin.script(),
+        "name": None if name is None else values.text(name, 1000),
+        "tags": [
+            values.text(tag, 1000) for tag in ([tags] if isinstance(tags, str) else tags or ())
+        ],
+    }
+    if relay := os.environ.get("TRAINYARD_RUN_URL", "").rstrip("/"):
+        # The address has the secret, and is gone with this process.
+        run._begin(request, settings, lambda: Rest(lambda: (relay, "none"), 0), None, patience)
+    else:
+        cluster = hashlib.sha256(destination(address, token, 0)[1].encode()).hexdigest()[:16]
+        folder = local.home().absolute() / "spool" / cluster
+        run._begin(request, settings, lambda: destination(address, token, 0)[0], folder, patience)
+    return run
+
+
+class ScriptRun:
+    """`init` creates it. In other ranks and in the workers of a DataLoader, it does nothing."""
+
+    def __init__(self) -> None:
+        self._process: int | None = None
+        self._delivery: Delivery | None = None
+        self._messages = Messages()
+        self._watchers: list[Any] = []
+        self._step = -1
+
+    def __enter__(self) -> "ScriptRun":
+        return self
+
+    def __exit__(self, _kind: object, error: BaseException | None, _trace: object) -> None:
+        self._finish(endings.of(error), float("inf"))
+
+    def __reduce__(self) -> tuple[type["ScriptRun"], tuple[()]]:
+        """A model or a dataset that holds the run can still be saved, or sent to a worker."""
+        return ScriptRun, ()
+
+    @property
+    def id(self) -> str | None:
+        """None until the cluster has answered."""
+        return self._delivery.sender.run.get("runId") if self._delivery else None
+
+    @property
+    def cancelled(self) -> bool:
+        """Whether somebody has cancelled the run. It is up to the script to stop."""
+        return self._delivery is not None and self._delivery.cancelled
+
+    def log(self, values: Mapping[str, Any], step: int | None = None) -> None:
+        """Records numbers, NumPy scalars or tensors with one element. Never waits or raises.
+
+        Without `step`, it is one more than in the previous call.
+        """
+        if not self._is_active():
+            return
+        try:
+            number = self._step + 1 if step is None else int(step)
+            if not 0 <= number < 2**63:
+                raise ValueError("the step must be 0 or more")
+            self._step = number
+            self._recorder.add((number, time.time(), self._snapshots(values)))
+        except Exception as error:
+            self._messages.say(f"log needs a dict of numbers and a step: {error}.", "log")
+
+    def watch(self, model: Any, optimizer: Any = None) -> None:
+        """Measures the layers of a `torch.nn.Module` now and then, for the diagnosis."""
+        if self._is_active():
+            from ..watch import Watcher
+
+            self._watchers.append(Watcher(model, optimizer, self._report))
+
+    def save(self, path: str | os.PathLike[str], name: str | None = None) -> None:
+        """Keeps a copy of the file as it is now, in place of an earlier one with the same name.
+
+        The name is its path from the working folder, or else its last part. Never raises.
+        """
+        if not self._is_active():
+            return
+        try:
+            file, here = Path(os.path.abspath(path)), Path.cwd()
+            if file.stat().st_size > _FILE_BYTES:
+                raise ValueError("a file of a run can have at most 2 GB")
+            known = file.relative_to(here).as_posix() if file.is_relative_to(here) else file.name
+            self._spool.add_file(file, values.text(name or known, 1000))
+        except (OSError, TypeError, ValueError) as error:
+            self._messages.say(f"The file {path} is left out: {error}.")
+
+    def finish(self) -> None:
+        """Ends the run, as `with` and the end of the script do.
+
+        In a `finally` or an `except`, the exception decides how it ends.
+        """
+        self._finish(endings.of(sys.exc_info()[1]), float("inf"))
+
+    def _begin(
+        self,
+        request: Json,
+        settings: dict[str, str],
+        connect: Callable[[], Rest],
+        folder: Path | None,
+        patience: float,
+    ) -> None:
+        try:
+            self._spool = self._create_spool(folder, request)
+        except OSError as error:
+            self._messages.say(f"This script gets no run, because it cannot write: {error}.")
+            return
+        self._patience = patience
+        self._delivery = Delivery(self._spool, connect, self._messages, folder)
+        self._recorder = Recorder(self._spool, self._messages, self._delivery.wake)
+        self._recorder.add_settings(settings)
+        self._process = os.getpid()
+        endings.add(self._finish)
+
+    def _create_spool(self, folder: Path | None, request: Json) -> Spool:
+        if folder:
+            try:
+                local.home().mkdir(mode=0o700, parents=True, exist_ok=True)
+                return Spool.create(folder, request)
+            except OSError as error:
+                self._messages.say(f"Points that are unsent at the end will be lost: {error}.")
+        return Spool.create(Path(tempfile.gettempdir()), request)
+
+    def _is_active(self) -> bool:
+        if self._process == 0:
+            self._messages.say("The run has ended, so it takes nothing more.")
+        return self._process == os.getpid()
+
+    def _snapshots(self, logged: Mapping[str, Any]) -> dict[str, float | values.Pending]:
+        taken = {}
+        for name, value in logged.items():
+            try:
+                taken[name] = values.snapshot(value)
+            except Exception:
+                kind = type(value).__name__
+                self._messages.say(f'"{name}" is left out: this {kind} is not one number.')
+        return taken
+
+    def _report(self, network: Json, probe: Json) -> None:
+        if self._process == os.getpid():
+            self._recorder.add({"network": network, "probe": probe})
+
+    def _finish(self, end: Json, seconds: float) -> None:
+        if self._process != os.getpid() or self._delivery is None:
+            return
+        try:
+            while self._watchers:
+                self._watchers.pop().close()
+        except Exception as error:
+            self._messages.say(f"The last statistics of the network are left out: {error!r}.")
+        finally:
+            self._process = 0
+            self._recorder.close(end, min(seconds, _WRITING_SECONDS))
+            endings.remove(self._finish)
+            self._delivery.wait(self._patience, seconds)

@@ -1,0 +1,123 @@
+"""Sends a spool to the master."""
+
+import time
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import httpx
+
+from ..errors import AccessError, TrainyardError
+from ..rest import Json, Rest, is_passing, path
+from .messages import Messages
+from .spool import Spool
+
+_HEARTBEAT_SECONDS = 3
+_TIMEOUT = httpx.Timeout(30, connect=5)
+_UPLOAD_TIMEOUT = httpx.Timeout(1800, connect=5, write=60)
+_JSON = {"Content-Type": "application/json"}
+
+
+class Sender:
+    """Removes from the spool what the master has stored, or will never store.
+
+    `report` and `upload` make one request each, return whether more can follow at once, and raise
+    if it must be repeated. Each can have a thread of its own.
+    """
+
+    def __init__(self, spool: Spool, messages: Messages, heard: Callable[[Json], None]) -> None:
+        self._spool = spool
+        self._messages = messages
+        self._heard = heard
+        self._stored = 0
+        self._heartbeat = 0.0
+        self.run: Json = {}
+        self.done = False
+
+    def report(self, rest: Rest) -> bool:
+        if not self.run:
+            self.run = self._begin(rest)
+            return True
+        # It is read first, because nothing is added after it.
+        end = self._spool.read("end")
+        if segment := self._spool.oldest_segment():
+            return self._send_segment(rest, segment)
+        if end and not self._spool.oldest_file():
+            ended = self._send(rest, "POST", "end", json=end)
+            self._heard((ended or {}).get("script", {}).get("summary", {}))
+            self._spool.remove()
+            self.done = True
+        elif time.monotonic() >= self._heartbeat:
+            self._send_batches(rest, [])
+        return False
+
+    def upload(self, rest: Rest) -> bool:
+        waiting = self._spool.oldest_file() if self.run else None
+        if waiting is None:
+            return False
+        copy, name = waiting
+        try:
+            content = copy.open("rb")
+        except FileNotFoundError:
+            # A newer copy has just replaced it.
+            return True
+        with content:
+            request = {"params": {"name": name}, "content": content, "timeout": _UPLOAD_TIMEOUT}
+            binary = {"Content-Type": "application/octet-stream"}
+            self._send(rest, "PUT", "file", f"The file {name}", headers=binary, **request)
+        copy.unlink(missing_ok=True)
+        return True
+
+    def _begin(self, rest: Rest) -> Json:
+        def send(body: Json) -> Json:
+            key = {"Idempotency-Key": self._spool.folder.name}
+            run: Json = rest.send(
+                "POST", path("scripts"), json=body, headers=key, timeout=_TIMEOUT
+            ).json()
+            return run
+
+        request = self._spool.read("begin") or {"script": {"command": ["python"]}}
+        try:
+            return send(request)
+        except TrainyardError as error:
+            if error.code == "NOT_FOUND":
+                sentence = "The cluster needs Trainyard 0.7.0 or later for scripts."
+                raise TrainyardError("UPGRADE_NEEDED", sentence) from error
+            if error.field not in ("name", "tags"):
+                raise
+            self._messages.say(f"The run gets neither its name nor its tags: {error.detail}")
+            return send({"script": request["script"]})
+
+    def _send_segment(self, rest: Rest, segment: Path) -> bool:
+        # What follows the last line break is a batch that was never completed.
+        batches = segment.read_bytes().split(b"\n")[:-1]
+        first = int(segment.stem)
+        accepted = self._send_batches(rest, batches[max(0, self._stored + 1 - first) :])
+        if accepted and batches and self._stored < first + len(batches) - 1:
+            return False
+        segment.unlink()
+        return True
+
+    def _send_batches(self, rest: Rest, batches: list[bytes]) -> bool:
+        report = b'{"batches":[' + b",".join(batches) + b"]}"
+        receipt = self._send(rest, "POST", "batches", content=report, headers=_JSON)
+        self._heartbeat = time.monotonic() + _HEARTBEAT_SECONDS
+        if receipt is not None:
+            self._stored = receipt["sequence"]
+            self._heard(receipt)
+        return receipt is not None
+
+    def _send(
+        self, rest: Rest, method: str, route: str, what: str = "A report", **request: Any
+    ) -> Json | None:
+        """None if the master refuses it for good."""
+        target = path("runs", self.run["runId"], route)
+        try:
+            answer: Json = rest.send(method, target, **{"timeout": _TIMEOUT} | request).json()
+        except TrainyardError as error:
+            no_room = route == "file" and error.code == "INSUFFICIENT_STORAGE"
+            if isinstance(error, AccessError) or (is_passing(error) and not no_room):
+                raise
+            self._messages.say(f"{what} is left out: {error.detail}")
+            return None
+        return answer
