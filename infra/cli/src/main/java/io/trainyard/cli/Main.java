@@ -81,11 +81,18 @@ public final class Main implements Callable<Integer> {
     FilePatterns patterns =
         new FilePatterns(() -> commandLine(console, first), FilePatterns::isInvalidPath);
     try {
-      return commandLine(console, first).execute(patterns.expand(args));
+      return commandLine(console, first)
+          .setExpandAtFiles(!runsScript(args))
+          .execute(patterns.expand(args));
     } catch (UsageException e) {
       console.errorWriter().println(e.getMessage());
       return CommandLine.ExitCode.USAGE;
     }
+  }
+
+  /** An argument such as {@code @options.txt} then belongs to the script. */
+  private static boolean runsScript(String[] args) {
+    return String.join(" ", args).matches("(?s)(--cluster[ =]\\S+ )?run .*");
   }
 
   /** Leaves out picocli, which would delay the window. */

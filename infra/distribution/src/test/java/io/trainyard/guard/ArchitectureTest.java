@@ -200,6 +200,7 @@ class ArchitectureTest {
               "io.trainyard.contract..",
               "java..",
               "javax.net.ssl..",
+              "com.sun.net.httpserver..",
               "com.fasterxml.jackson..",
               "org.jspecify..");
 

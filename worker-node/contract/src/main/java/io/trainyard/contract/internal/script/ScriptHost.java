@@ -1,72 +1,101 @@
 package io.trainyard.contract.internal.script;
 
+import io.trainyard.contract.internal.file.OwnerOnly;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptEnd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The one sender of a script's run, from {@link #open} to {@link #finish}. In between it can run
  * several processes one after another, such as pip and then the script. Thread-safe.
  */
 public final class ScriptHost implements AutoCloseable {
-  private final ScriptSink sink;
-  private volatile @Nullable Process process;
-  private volatile @Nullable ScriptEnd stopped;
+  private final CompletableFuture<ScriptEnd> stopped = new CompletableFuture<>();
+  private final String secret = ScriptRelay.newSecret();
+  private final Spool spool;
+  private final SpoolSender sender;
+  private final BatchCutter batches;
 
-  private ScriptHost(ScriptSink sink) {
-    this.sink = sink;
+  private ScriptHost(Spool spool, ScriptSink sink) {
+    this.spool = spool;
+    this.sender = new SpoolSender(spool, sink);
+    this.batches = new BatchCutter(spool, secret, sender::notice);
   }
 
   /**
    * Begins to send heartbeats. A receipt that says CANCELLED stops the script.
    *
-   * @param spool a folder of this run alone, which is deleted once all of it is delivered
+   * @param spool a new folder of this run alone, which is deleted once all of it is delivered
    */
   public static ScriptHost open(Path spool, ScriptSink sink) throws IOException {
     Files.createDirectories(spool);
-    return new ScriptHost(sink);
+    OwnerOnly.restrict(spool);
+    ScriptHost host =
+        new ScriptHost(
+            Spool.lock(spool).orElseThrow(() -> new IOException(spool + " is in use")), sink);
+    host.sender.start(
+        host.batches::tick,
+        host::print,
+        () -> host.stop(new ScriptEnd(RunState.CANCELLED, "The run was cancelled.", null)));
+    return host;
+  }
+
+  /**
+   * Delivers what a host has left behind. Returns false if its host lives, or as {@link #finish}.
+   */
+  public static boolean deliver(Path folder, ScriptSink sink, Duration patience)
+      throws IOException, InterruptedException {
+    Spool spool = Spool.lock(folder).orElse(null);
+    if (spool == null) {
+      return false;
+    }
+    try (SpoolSender sender = new SpoolSender(spool, sink)) {
+      sender.start(() -> {}, line -> {}, () -> {});
+      String killed = "The process that ran the script was killed, or its computer went down.";
+      return sender.finish(
+          spool.end().orElse(new ScriptEnd(RunState.FAILED, killed, null)), patience);
+    }
   }
 
   /** Blocks until the process and its descendants have ended. One that cannot start has FAILED. */
-  public ScriptEnd run(ScriptLaunch launch) throws InterruptedException {
-    ProcessBuilder builder = new ProcessBuilder(launch.command()).inheritIO();
-    builder.directory(launch.folder().toFile());
-    builder.environment().keySet().removeIf(name -> name.startsWith("TRAINYARD_"));
-    builder.environment().putAll(launch.environment());
-    try {
-      Process started = builder.start();
-      process = started;
-      int code = started.waitFor();
-      ScriptEnd asked = stopped;
-      return asked != null
-          ? new ScriptEnd(asked.state(), asked.reason(), code)
-          : new ScriptEnd(code == 0 ? RunState.SUCCEEDED : RunState.FAILED, null, code);
+  public synchronized ScriptEnd run(ScriptLaunch launch) throws InterruptedException {
+    if (stopped.isDone()) {
+      return stopped.join();
+    }
+    ExitReason exit = new ExitReason();
+    ScriptInput input = new ScriptInput(batches, spool, exit, sender::notice);
+    try (ScriptRelay relay = new ScriptRelay(secret, input, launch.command())) {
+      int code = new ScriptProcess(launch, relay.url(), input).run(stopped);
+      ScriptEnd end = stopped.getNow(exit.of(code));
+      return new ScriptEnd(
+          end.state(), end.reason() == null ? null : batches.hidden(end.reason()), code);
     } catch (IOException e) {
-      return new ScriptEnd(RunState.FAILED, e.getMessage(), null);
+      String why = String.valueOf((e.getCause() == null ? e : e.getCause()).getMessage());
+      return new ScriptEnd(
+          RunState.FAILED,
+          "Cannot start %s: %s."
+              .formatted(launch.command().get(0), why.replaceFirst(".*error=\\d+, ", "")),
+          null);
     }
   }
 
   /** Ends the processes within 5 s, and later ones at once. {@link #run} returns this end. */
   public void stop(ScriptEnd why) {
-    stopped = why;
-    Process running = process;
-    if (running != null) {
-      running.destroy();
-    }
+    stopped.complete(why);
   }
 
   /** Adds a line to the run's output. */
   public void print(String line) {
-    System.err.println(line);
+    batches.print(line);
   }
 
   /** Has the run keep a file, which must stay until {@link #finish}. A refusal is printed. */
   public void keep(String name, Path file) {
-    sink.storeFile(name, file);
+    sender.spooling(() -> spool.addFile(name, file));
   }
 
   /**
@@ -76,13 +105,17 @@ public final class ScriptHost implements AutoCloseable {
    * @return false if the rest stays in the spool
    */
   public boolean finish(ScriptEnd end, Duration patience) throws InterruptedException {
-    sink.end(end);
-    return true;
+    batches.finish();
+    return sender.finish(end, patience);
   }
 
   /** Stops the processes and the sending, without an end. */
   @Override
   public void close() {
     stop(new ScriptEnd(RunState.CANCELLED, null, null));
+    // Waits for run.
+    synchronized (this) {
+      sender.close();
+    }
   }
 }

@@ -19,5 +19,8 @@ public interface ScriptSink {
   /** Passes on the name and the tags that the script has chosen for its run. */
   default void annotate(@Nullable String name, List<String> tags) {}
 
+  /** Tells the user what was left out or is delayed. Each sentence comes once. */
+  default void notice(String sentence) {}
+
   void end(ScriptEnd end);
 }

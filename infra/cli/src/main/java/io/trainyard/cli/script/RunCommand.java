@@ -1,0 +1,60 @@
+package io.trainyard.cli.script;
+
+import io.trainyard.cli.command.ClusterCommand;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.command.UsageException;
+import io.trainyard.contract.script.ScriptJob;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.localcluster.sharing.ComputerName;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code trainyard run}: runs a user's script unchanged, and keeps what it reports as a run. */
+@Command(name = "run", mixinStandardHelpOptions = true)
+public final class RunCommand extends ClusterCommand {
+  @Option(names = "--name", paramLabel = "NAME", description = "A name for the run.")
+  private @Nullable String name;
+
+  @Option(
+      names = {"--tag", "--tags"},
+      paramLabel = "TAG",
+      split = ",",
+      descriptionKey = "train-options.tags")
+  private @Nullable List<String> tags;
+
+  @Parameters(arity = "0..*", paramLabel = "COMMAND", descriptionKey = "command")
+  private List<String> command = new ArrayList<>();
+
+  private RunCommand(CommandContext context) {
+    super(context);
+  }
+
+  /** All words from the program on belong to the script, also without {@code --}. */
+  public static CommandLine with(CommandContext context) {
+    return new CommandLine(new RunCommand(context)).setStopAtPositional(true);
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (command.isEmpty()) {
+      throw new UsageException(
+          "Give the command to run, as in `trainyard run -- python train.py`. To list the runs, use `trainyard runs`.");
+    }
+    return new LocalScript(context, json).run(request(null));
+  }
+
+  private ScriptRequest request(@Nullable ScriptJob job) {
+    String computer = ComputerName.ofThisComputer(context.terminal().console().environment());
+    String commit = GitCommit.of(Path.of("").toAbsolutePath()).orElse(null);
+    return UsageException.ifRefused(
+        () -> new ScriptRequest(new ScriptSpec(command, computer, commit, job), name, tags));
+  }
+}

@@ -1,0 +1,136 @@
+package io.trainyard.cli.script;
+
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.script.ScriptSink;
+import io.trainyard.contract.run.AnnotateRequest;
+import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptReceipt;
+import io.trainyard.contract.script.ScriptReport;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptView;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The run of a local script at the master. If that is away at first, the run begins with the first
+ * request that arrives. Prints each kind of finding once. Thread-safe.
+ */
+final class ScriptRun implements ScriptSink {
+  private static final String FILE = "run.json";
+
+  /** With this, a later command can deliver the spool. */
+  record Saved(ScriptRequest request, String key, @Nullable String runId) {}
+
+  private final Set<String> shown = ConcurrentHashMap.newKeySet();
+  private final Supplier<TrainyardClient> client;
+  private final Consumer<String> say;
+  private volatile Saved saved;
+
+  private ScriptRun(Supplier<TrainyardClient> client, Saved saved, Consumer<String> say) {
+    this.client = client;
+    this.saved = saved;
+    this.say = say;
+  }
+
+  /** Throws a refusal, so that the script does not start. An outage does not keep it waiting. */
+  static ScriptRun begin(
+      Supplier<TrainyardClient> client, ScriptRequest request, Consumer<String> say) {
+    ScriptRun run =
+        new ScriptRun(client, new Saved(request, UUID.randomUUID().toString(), null), say);
+    try {
+      var unused =
+          CompletableFuture.supplyAsync(run::begun)
+              .completeOnTimeout("", 5, TimeUnit.SECONDS)
+              .join();
+    } catch (CompletionException e) {
+      if (!(e.getCause() instanceof TrainyardException failure)) {
+        throw e;
+      } else if (failure.code().status() != 503) {
+        throw failure;
+      }
+    }
+    return run;
+  }
+
+  static Optional<ScriptRun> savedIn(
+      Path spool, Supplier<TrainyardClient> client, Consumer<String> say) throws IOException {
+    Path file = spool.resolve(FILE);
+    return file.toFile().length() == 0
+        ? Optional.empty()
+        : Optional.of(new ScriptRun(client, Json.read(Files.readAllBytes(file), Saved.class), say));
+  }
+
+  void saveIn(Path spool) throws IOException {
+    Files.write(spool.resolve(FILE), Json.bytes(saved));
+  }
+
+  Optional<String> id() {
+    return Optional.ofNullable(saved.runId());
+  }
+
+  private synchronized String begun() {
+    String id = saved.runId();
+    if (id == null) {
+      id = client.get().scripts().begin(saved.request(), saved.key()).runId();
+      saved = new Saved(saved.request(), saved.key(), id);
+      say.accept("This is run " + id + ".");
+    }
+    return id;
+  }
+
+  @Override
+  public ScriptReceipt report(ScriptReport report) {
+    ScriptReceipt receipt = client.get().scripts().report(begun(), report);
+    show(receipt.findings());
+    return receipt;
+  }
+
+  @Override
+  public void storeFile(String name, Path content) {
+    var unused = client.get().scripts().storeFile(begun(), name, content, TransferProgress.NONE);
+  }
+
+  /** What the user has given on the command line stays. */
+  @Override
+  public void annotate(@Nullable String name, List<String> tags) {
+    String newName = saved.request().name() == null ? name : null;
+    List<String> newTags = saved.request().tags() == null && !tags.isEmpty() ? tags : null;
+    if (newName != null || newTags != null) {
+      var unused =
+          client.get().runs().annotate(begun(), new AnnotateRequest(newName, newTags, null, null));
+    }
+  }
+
+  @Override
+  public void notice(String sentence) {
+    say.accept(sentence);
+  }
+
+  @Override
+  public void end(ScriptEnd end) {
+    ScriptView script = client.get().scripts().end(begun(), end).script();
+    show(script == null ? List.of() : script.summary().findings());
+  }
+
+  private void show(List<Finding> findings) {
+    findings.stream()
+        .filter(finding -> shown.add(finding.code()))
+        .forEach(finding -> say.accept("Warning: " + finding.text()));
+  }
+}

@@ -1,0 +1,165 @@
+package io.trainyard.contract.internal.script;
+
+import io.trainyard.contract.codec.Json;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.network.NetworkSample;
+import io.trainyard.contract.script.ScriptBatch;
+import io.trainyard.contract.script.ScriptLimits;
+import io.trainyard.contract.script.ScriptOutput;
+import io.trainyard.contract.script.ScriptPoint;
+import io.trainyard.contract.script.ScriptProbe;
+import io.trainyard.contract.telemetry.Metric;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gathers what a script reports into batches, and spools each when it is full or due, so memory
+ * stays bounded. Of a flood of output, it keeps the beginning and the end. Thread-safe.
+ */
+final class BatchCutter {
+  private static final long WINDOW_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final int CHARACTERS_IN_WINDOW = 1_000_000;
+  private static final int COST_OF_LINE = 100;
+  private static final int LAST_LINES = 100;
+
+  private final List<ScriptPoint> points = new ArrayList<>();
+  private final List<String> lines = new ArrayList<>();
+  private final Map<String, String> config = new HashMap<>();
+  private final Deque<String> flood = new ArrayDeque<>();
+  private final Spool spool;
+  private final String secret;
+  private final Consumer<String> notices;
+  private Metric.@Nullable WorkerLoad load;
+  private boolean due;
+  private int bytes;
+  private long sequence;
+  private long nextLine = 1;
+  private long windowStart = System.nanoTime();
+  private long characters;
+  private long leftOut;
+
+  BatchCutter(Spool spool, String secret, Consumer<String> notices) {
+    this.spool = spool;
+    this.secret = secret;
+    this.notices = notices;
+  }
+
+  synchronized void print(String line) {
+    characters += COST_OF_LINE + Math.min(line.length(), ScriptLimits.MAX_LINE_LENGTH);
+    if (characters <= CHARACTERS_IN_WINDOW) {
+      addLine(line);
+    } else if (flood.add(line) && flood.size() > LAST_LINES) {
+      flood.removeFirst();
+      leftOut++;
+    }
+  }
+
+  private void addLine(String line) {
+    String text = Words.safe(shortened(line, ScriptLimits.MAX_LINE_LENGTH));
+    makeRoom(text);
+    lines.add(text);
+  }
+
+  synchronized void add(ScriptPoint point) {
+    makeRoom(point);
+    points.add(point);
+  }
+
+  synchronized void set(String name, String value) {
+    String text = shortened(value, ScriptLimits.MAX_SETTING_LENGTH);
+    makeRoom(List.of(name, text));
+    config.put(name, text);
+  }
+
+  /** Takes a batch of {@code trainyard.init}. Its probe stays together with its points. */
+  synchronized void add(ScriptBatch batch) {
+    Objects.requireNonNullElse(batch.config(), Map.<String, String>of()).forEach(this::set);
+    if (batch.output() != null) {
+      batch.output().lines().forEach(this::print);
+    }
+    batch.points().forEach(this::add);
+    if (batch.network() != null || batch.probe() != null) {
+      makeRoom(Arrays.asList(batch.network(), batch.probe()));
+      cut(batch.network(), batch.probe());
+    }
+  }
+
+  synchronized void load(Metric.WorkerLoad measured) {
+    load = measured;
+    due = true;
+  }
+
+  synchronized void tick() {
+    if (System.nanoTime() - windowStart >= WINDOW_NANOS) {
+      finish();
+    } else {
+      cut(null, null);
+    }
+  }
+
+  /** Spools all that is held back. */
+  synchronized void finish() {
+    if (leftOut > 0) {
+      addLine(String.format(Locale.ROOT, "trainyard: %,d lines are left out here.", leftOut));
+    }
+    flood.forEach(this::addLine);
+    flood.clear();
+    leftOut = 0;
+    characters = 0;
+    windowStart = System.nanoTime();
+    cut(null, null);
+  }
+
+  String hidden(String text) {
+    return text.replace(secret, "***");
+  }
+
+  private String shortened(String given, int most) {
+    String text = hidden(given);
+    return text.length() <= most
+        ? text
+        : text.substring(0, text.offsetByCodePoints(most, -1)) + "…";
+  }
+
+  private void makeRoom(Object part) {
+    int size = Json.bytes(part).length + 1;
+    if (bytes + size > ScriptLimits.MAX_BATCH_BYTES - 1_000) {
+      cut(null, null);
+    }
+    bytes += size;
+    due = true;
+  }
+
+  private void cut(@Nullable NetworkSample network, @Nullable ScriptProbe probe) {
+    if (!due) {
+      return;
+    }
+    ScriptOutput output =
+        lines.isEmpty() ? null : new ScriptOutput(nextLine, System.currentTimeMillis(), lines);
+    ScriptBatch batch =
+        new ScriptBatch(
+            ++sequence, points, output, config.isEmpty() ? null : config, network, probe, load);
+    nextLine += lines.size();
+    points.clear();
+    lines.clear();
+    config.clear();
+    bytes = 0;
+    due = false;
+    try {
+      spool.add(batch);
+    } catch (IOException e) {
+      notices.accept(Spool.failure(e));
+    }
+  }
+}

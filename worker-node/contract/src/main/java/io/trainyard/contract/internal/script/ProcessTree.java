@@ -1,0 +1,80 @@
+package io.trainyard.contract.internal.script;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The processes of a script. One that has lost its parent still belongs to them if it was seen
+ * before, or, on Linux, if it has inherited the script's variables. For one thread.
+ */
+final class ProcessTree {
+  private static final Duration GRACE = Duration.ofSeconds(3);
+  private static final Duration LIMIT = Duration.ofSeconds(4);
+
+  private final Set<ProcessHandle> known = new LinkedHashSet<>();
+  private final String mark;
+
+  /**
+   * @param mark a variable that only this script has, as NAME=value
+   */
+  ProcessTree(String mark) {
+    this.mark = mark;
+  }
+
+  void add(ProcessHandle process) {
+    known.removeIf(other -> !other.isAlive());
+    known.add(process);
+  }
+
+  List<ProcessHandle> refresh() {
+    // A zombie counts as alive, and stays in a container without an init process.
+    known.removeIf(process -> !process.isAlive() || proc(process, "status").contains("State:\tZ"));
+    known.stream()
+        .filter(process -> process.parent().filter(known::contains).isEmpty())
+        .flatMap(ProcessHandle::descendants)
+        .filter(process -> !proc(process, "status").contains("State:\tZ"))
+        .toList()
+        .forEach(known::add);
+    return List.copyOf(known);
+  }
+
+  /** Asks all to end, and kills those that remain. Windows knows no asking. */
+  void end() {
+    long start = System.nanoTime();
+    List<ProcessHandle> alive = withOrphans();
+    alive.forEach(ProcessHandle::destroy);
+    while (!alive.isEmpty() && System.nanoTime() - start < LIMIT.toNanos()) {
+      if (System.nanoTime() - start > GRACE.toNanos()) {
+        alive.forEach(ProcessHandle::destroyForcibly);
+      }
+      ProcessHandle first = alive.get(0);
+      var unused = first.onExit().completeOnTimeout(first, 50, TimeUnit.MILLISECONDS).join();
+      alive = withOrphans();
+    }
+    alive.forEach(ProcessHandle::destroyForcibly);
+  }
+
+  private List<ProcessHandle> withOrphans() {
+    ProcessHandle.allProcesses()
+        .filter(process -> proc(process, "environ").contains(mark))
+        .forEach(known::add);
+    return refresh();
+  }
+
+  /** Returns what Linux tells of a process; nothing elsewhere, or if it is gone or not ours. */
+  static String proc(ProcessHandle process, String file) {
+    try {
+      return Files.readString(
+          Path.of("/proc", Long.toString(process.pid()), file), StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      return "";
+    }
+  }
+}

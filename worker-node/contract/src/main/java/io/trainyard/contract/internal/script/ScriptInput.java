@@ -1,0 +1,6 @@
+package io.trainyard.contract.internal.script;
+
+import java.util.function.Consumer;
+
+/** Where the process and the relay leave what a script reports. None of them waits for a master. */
+record ScriptInput(BatchCutter batches, Spool spool, ExitReason exit, Consumer<String> notices) {}
