@@ -314,6 +314,11 @@ class ArchitectureTest {
         .containsExactly("DataKinds", "KindDefaults", "KindViews", "ModelKinds", "ReleasedForm");
   }
 
+  @ArchTest
+  static void onlyTheListsOfLabelsTestWhichKindOfLabelTheyHave(JavaClasses all) {
+    assertThat(LabelRule.filesThatTestTheKind(all)).containsExactly("X");
+  }
+
   /** Of these, only DatasetKind and ModelKinds compare the string; the others write it. */
   @ArchTest
   static void nothingElseCanCompareTheStringOfAKind(JavaClasses all) {
