@@ -314,9 +314,21 @@ class ArchitectureTest {
         .containsExactly("DataKinds", "KindDefaults", "KindViews", "ModelKinds", "ReleasedForm");
   }
 
+  /** DatasetPublisher, TrainingData and UploadReader only copy a description into a view. */
   @ArchTest
   static void onlyTheListsOfLabelsTestWhichKindOfLabelTheyHave(JavaClasses all) {
-    assertThat(LabelRule.filesThatTestTheKind(all)).containsExactly("X");
+    assertThat(LabelRule.filesThatTestTheKind(all))
+        .containsExactly(
+            "Answers",
+            "DatasetPublisher",
+            "LabelKind",
+            "LabelPresenters",
+            "LabelType",
+            "ModelLabels",
+            "ReleasedForm",
+            "ScoreMetric",
+            "TrainingData",
+            "UploadReader");
   }
 
   /** Of these, only DatasetKind and ModelKinds compare the string; the others write it. */

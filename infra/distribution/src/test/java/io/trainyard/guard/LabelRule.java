@@ -35,6 +35,7 @@ final class LabelRule {
     return all.stream()
         .filter(type -> !OWN_PACKAGES.matcher(type.getPackageName()).matches())
         .filter(LabelRule::testsTheKind)
+        .filter(type -> DESCRIPTIONS.stream().noneMatch(type::isEquivalentTo))
         .map(type -> type.getName().replaceAll(".*\\.|\\$.*", ""))
         .distinct()
         .sorted()
@@ -42,8 +43,7 @@ final class LabelRule {
   }
 
   private static boolean testsTheKind(JavaClass type) {
-    return (!type.isInterface() && type.isAssignableTo(LabelType.Cases.class))
-        || type.getInstanceofChecks().stream()
+    return type.getInstanceofChecks().stream()
             .map(InstanceofCheck::getRawType)
             .anyMatch(LabelRule::isKind)
         || (!isKind(type)
@@ -58,7 +58,8 @@ final class LabelRule {
   }
 
   private static boolean readsTheFieldOfAKind(JavaAccess<?> call) {
-    return FIELD_OF_A_KIND.matcher(call.getName()).matches()
+    return (FIELD_OF_A_KIND.matcher(call.getName()).matches()
+            && call.getTargetOwner().getPackageName().startsWith("io.trainyard.contract"))
         || (call.getName().equals("of")
             && DESCRIPTIONS.stream().anyMatch(call.getTargetOwner()::isEquivalentTo));
   }

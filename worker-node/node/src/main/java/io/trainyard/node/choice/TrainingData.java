@@ -6,7 +6,6 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.encoder.Encoder;
-import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.run.FineTuningRecipe;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -212,10 +211,10 @@ public record TrainingData(
             || (preparation != null && preparation.derivesInputs())
             || (manifest.testDrawn() != null
                 && (variesFolds || spec.hyperparameters().folds() > 1));
-    LabelKind label = LabelType.of(view).kind();
+    LabelKind label = LabelKind.of(manifest.preparation());
     // The name alone will mean a later version.
     return spec.withDataset(view.version() == null ? spec.dataset() : view.pinnedName())
-        .withPredict(label == LabelKind.CLASSES ? null : label)
+        .withPredict(label)
         .withNewerDataset(derived ? true : null);
   }
 }

@@ -1,6 +1,7 @@
 package io.trainyard.node.recovery;
 
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.internal.compat.ReleasedForm;
 import io.trainyard.contract.journal.JournalEvent.Imported;
 import io.trainyard.contract.run.EndedRun;
 import io.trainyard.contract.run.Origin;
@@ -54,6 +55,7 @@ record RecoveredModel(
   private RunView view(String runId) {
     Instant at = blob.storedAt();
     LabelKind label = LabelKind.of(provenance.preparation());
+    ReleasedForm.Label released = ReleasedForm.Label.of(label);
     return new RunView(
         runId,
         /* name= */ null,
@@ -87,15 +89,15 @@ record RecoveredModel(
         /* workers= */ null,
         /* workerLimit= */ null,
         /* choice= */ null,
-        label == LabelKind.NUMBER ? label : null,
-        label == LabelKind.TAGS ? true : null,
+        released.predict(),
+        released.tags(),
         /* submittedBy= */ null,
-        label == LabelKind.BOXES ? true : null);
+        released.boxes());
   }
 
   private RunResult result(LabelKind label) {
     Optional<Estimate> estimate = assessment.map(Assessment::estimate);
-    boolean number = label == LabelKind.NUMBER;
+    boolean number = !label.hasClasses();
     return new RunResult(
         blob.id(),
         blob.rawBytes(),

@@ -36,6 +36,9 @@ public final class ReleasedForm {
   public record Label(
       @Nullable LabelKind predict, @Nullable Boolean tags, @Nullable Boolean boxes) {
     public static Label of(@Nullable LabelKind kind) {
+      if (kind == LabelKind.CLASSES) {
+        return new Label(null, null, null);
+      }
       if (kind == LabelKind.TAGS) {
         return new Label(null, true, null);
       }

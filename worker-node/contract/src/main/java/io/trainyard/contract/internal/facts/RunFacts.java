@@ -2,6 +2,7 @@ package io.trainyard.contract.internal.facts;
 
 import io.trainyard.contract.dataset.DatasetView;
 import io.trainyard.contract.internal.compat.AsSent;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.text.ModelNames;
 import io.trainyard.contract.internal.text.Sentences;
@@ -117,11 +118,9 @@ public record RunFacts(
         id,
         fact("source", dataset.source()),
         fact(forecast ? "examples" : "items", splits(dataset)),
-        dataset.numberLabel() == null
+        LabelType.of(dataset).kind().hasClasses()
             ? fact(
-                run.labelKind().isOneValue() || run.labelKind().hasBoxes() ? "classes" : "tags",
-                dataset.classes(),
-                String::valueOf)
+                run.labelKind().isList() ? "tags" : "classes", dataset.classes(), String::valueOf)
             : fact("number", String.join(", ", dataset.labels())));
   }
 

@@ -28,11 +28,6 @@ public record BoxSet(List<String> names, BoxLabel source) implements LabelType {
   }
 
   @Override
-  public <R> R match(Cases<R> cases) {
-    return cases.boxes(this);
-  }
-
-  @Override
   public LabelKind kind() {
     return LabelKind.BOXES;
   }

@@ -82,23 +82,6 @@ public sealed interface LabelType permits BoxSet, OneClass, OneNumber, TagSet {
     return answer.number() == null ? LabelKind.CLASSES : LabelKind.NUMBER;
   }
 
-  /**
-   * One method for each kind of label. Each layer implements it once, where it lists its kinds, so
-   * the compiler names every list that lacks a new kind.
-   */
-  interface Cases<R> {
-    R classes(OneClass label);
-
-    R number(OneNumber label);
-
-    R tags(TagSet label);
-
-    R boxes(BoxSet label);
-  }
-
-  /** Calls the method of {@code cases} for this kind of label. */
-  <R> R match(Cases<R> cases);
-
   LabelKind kind();
 
   /** Whether a dataset can be changed into a new version. */

@@ -7,10 +7,6 @@ import java.util.stream.Stream;
 
 /** Each item has exactly one of these classes. */
 public record OneClass(List<String> names) implements LabelType {
-  @Override
-  public <R> R match(Cases<R> cases) {
-    return cases.classes(this);
-  }
 
   @Override
   public LabelKind kind() {

@@ -12,10 +12,6 @@ import java.util.stream.IntStream;
 
 /** Each item has a number from this column. */
 public record OneNumber(String column, NumberLabel scale) implements LabelType {
-  @Override
-  public <R> R match(Cases<R> cases) {
-    return cases.number(this);
-  }
 
   @Override
   public LabelKind kind() {

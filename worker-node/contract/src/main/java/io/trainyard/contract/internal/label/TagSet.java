@@ -9,10 +9,6 @@ import java.util.stream.IntStream;
 
 /** Each item has any of these tags, also none. */
 public record TagSet(List<String> names, TagLabel source) implements LabelType {
-  @Override
-  public <R> R match(Cases<R> cases) {
-    return cases.tags(this);
-  }
 
   @Override
   public LabelKind kind() {
