@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.telemetry.LogLine;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
 
 /** Shows an event that only a newer cluster knows in the log of its run. */
 final class UnknownEvents {
@@ -20,6 +22,15 @@ final class UnknownEvents {
         "INFO",
         event.name(),
         event.text(),
-        at);
+        timeOf(fields).orElse(at));
+  }
+
+  /** With its own time, a repeated event is recognised. */
+  private static Optional<Instant> timeOf(JsonNode fields) {
+    try {
+      return Optional.of(Instant.parse(fields.path("at").asText()));
+    } catch (DateTimeParseException none) {
+      return Optional.empty();
+    }
   }
 }

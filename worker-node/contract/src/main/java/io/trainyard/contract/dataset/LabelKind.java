@@ -26,12 +26,18 @@ public enum LabelKind {
 
   /** Whether labels name classes or tags, which can be counted, filtered and renamed. */
   public boolean hasClasses() {
-    return this != NUMBER;
+    return switch (this) {
+      case CLASSES, TAGS, BOXES -> true;
+      case NUMBER -> false;
+    };
   }
 
   /** Whether a label is a single value, as trees need it. */
   public boolean isOneValue() {
-    return this != TAGS && this != BOXES;
+    return switch (this) {
+      case CLASSES, NUMBER -> true;
+      case TAGS, BOXES -> false;
+    };
   }
 
   /** Whether each item has exactly one class, so that classes divide the items. */

@@ -214,6 +214,9 @@ public record RunView(
 
   /** What the scores of this run measure. */
   public ScoreMetric scoreMetric() {
+    if (result != null && result.testScore().metric() == ScoreMetric.F1) {
+      return ScoreMetric.F1;
+    }
     ScoreMetric metric = ScoreMetric.forLabel(labelKind());
 
     // A run may have been submitted before its dataset, and so without its label.

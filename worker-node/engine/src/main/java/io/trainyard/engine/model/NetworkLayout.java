@@ -212,7 +212,7 @@ public record NetworkLayout(
 
   /** Returns whether the memory of the layers has no bound but {@link LayerMemory#check}. */
   public boolean hasLargeLayers() {
-    return hasOwnLayers() || description.output().isPicture();
+    return hasOwnLayers() || target.perItem().isEmpty();
   }
 
   public boolean hasOwnLayers() {
@@ -227,8 +227,7 @@ public record NetworkLayout(
 
   /** Returns whether these are the settings of a run of 0.6.0 whose dropout has never acted. */
   public boolean ignoresDropout(Hyperparameters settings) {
-    return !description.output().isPicture()
-        && LayerSettings.lacksOutputDropout(settings.additional());
+    return target.perItem().isPresent() && LayerSettings.lacksOutputDropout(settings.additional());
   }
 
   /** Returns, for each input of the network, the index of its value in the stored item. */
