@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -141,7 +142,7 @@ class PollingClusterConnectionTest {
   void asksForTheRightsAgainOnlyWhenTheRoleChanges() throws Exception {
     AtomicReference<Rights> rights = new AtomicReference<>(SampleRights.of(Role.MEMBER));
     master
-        .onEach(Route.ME.path(), () -> rights.get().person())
+        .onEach(Route.ME.path(), () -> Objects.requireNonNull(rights.get()).person())
         .onEach(Route.MY_RIGHTS.path(), rights::get);
     cluster.token = Person.TOKEN_PREFIX + "secret";
     serve("UP");

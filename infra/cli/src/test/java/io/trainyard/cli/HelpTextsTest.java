@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.cli.terminal.Console;
 import io.trainyard.contract.dataset.LabelKind;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,12 +22,10 @@ class HelpTextsTest {
 
   @Test
   void theHelpOffersEveryKindOfLabel() {
-    CommandLine add =
-        Main.commandLine(Console.ofThisProcess())
-            .getSubcommands()
-            .get("dataset")
-            .getSubcommands()
-            .get("add");
+    CommandLine dataset =
+        Objects.requireNonNull(
+            Main.commandLine(Console.ofThisProcess()).getSubcommands().get("dataset"));
+    CommandLine add = Objects.requireNonNull(dataset.getSubcommands().get("add"));
 
     assertThat(add.getCommandSpec().findOption("--predict").paramLabel())
         .isEqualTo(

@@ -10,7 +10,6 @@ import static java.util.function.Predicate.not;
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.internal.layers.LayerText;
-import io.trainyard.contract.run.HyperparameterDefinition.Builder;
 import io.trainyard.contract.run.HyperparameterDefinition.Group;
 import io.trainyard.contract.run.HyperparameterType.Choice;
 import io.trainyard.contract.run.HyperparameterType.DecimalNumber;
@@ -34,7 +33,7 @@ public final class HyperparameterCatalog {
   public static final HyperparameterDefinition<Long> EPOCHS =
       since(
           1,
-          new Builder<>(
+          new HyperparameterDefinition.Builder<>(
               "epochs",
               BASIC,
               new WholeNumber(1, Hyperparameters.MAX_EPOCHS),
@@ -42,7 +41,7 @@ public final class HyperparameterCatalog {
   public static final HyperparameterDefinition<Long> BATCH_SIZE =
       since(
           1,
-          new Builder<>(
+          new HyperparameterDefinition.Builder<>(
               "batchSize",
               BASIC,
               new WholeNumber(1, Hyperparameters.LARGEST_BATCH),
@@ -50,7 +49,7 @@ public final class HyperparameterCatalog {
   public static final HyperparameterDefinition<Double> LEARNING_RATE =
       since(
           1,
-          new Builder<>(
+          new HyperparameterDefinition.Builder<>(
               "learningRate",
               BASIC,
               new DecimalNumber(0, false, Hyperparameters.HIGHEST_LEARNING_RATE),
@@ -58,7 +57,7 @@ public final class HyperparameterCatalog {
   public static final HyperparameterDefinition<Long> SEED =
       since(
           1,
-          new Builder<>(
+          new HyperparameterDefinition.Builder<>(
               "seed",
               BASIC,
               new WholeNumber(Long.MIN_VALUE, Long.MAX_VALUE),
@@ -67,7 +66,7 @@ public final class HyperparameterCatalog {
   public static final HyperparameterDefinition<String> ENCODER =
       since(
           2,
-          new Builder<>(
+          new HyperparameterDefinition.Builder<>(
               "encoder",
               NETWORK,
               new Choice(
@@ -78,13 +77,13 @@ public final class HyperparameterCatalog {
   public static final HyperparameterDefinition<Boolean> FINE_TUNE =
       since(
           5,
-          new Builder<>(
+          new HyperparameterDefinition.Builder<>(
                   "fineTune", NETWORK, new Switch(), model -> model == ModelType.MLP ? false : null)
               .onlyFor(not(LabelKind::hasBoxes)));
   public static final HyperparameterDefinition<String> RECIPE =
       since(
           2,
-          new Builder<>(
+          new HyperparameterDefinition.Builder<>(
                   "recipe",
                   NETWORK,
                   new Choice(List.of(TabularRecipe.PLAIN, TabularRecipe.NAME)),
@@ -94,7 +93,7 @@ public final class HyperparameterCatalog {
   public static final HyperparameterDefinition<Boolean> TREES =
       since(
           3,
-          new Builder<>(
+          new HyperparameterDefinition.Builder<>(
                   "trees", NETWORK, new Switch(), model -> model == ModelType.MLP ? false : null)
               .onlyFor(LabelKind::isOneValue));
   public static final HyperparameterDefinition<List<Integer>> UNITS =
@@ -104,7 +103,7 @@ public final class HyperparameterCatalog {
   public static final HyperparameterDefinition<String> LAYERS =
       since(
           6,
-          new Builder<>(
+          new HyperparameterDefinition.Builder<>(
               LayerText.KEY, NETWORK, new HyperparameterType.Layers(), model -> LayerText.AUTO));
   public static final HyperparameterDefinition<Double> DROPOUT =
       since(1, number("dropout", NETWORK, 0.9));
@@ -139,7 +138,8 @@ public final class HyperparameterCatalog {
   public static final HyperparameterDefinition<Long> FOLDS =
       since(
           2,
-          new Builder<>("folds", LEARNING, new WholeNumber(1, 20), model -> 1L)
+          new HyperparameterDefinition.Builder<>(
+                  "folds", LEARNING, new WholeNumber(1, 20), model -> 1L)
               .onlyFor(not(LabelKind::hasBoxes)));
 
   public static final HyperparameterDefinition<Double> SHIFT =
@@ -151,13 +151,17 @@ public final class HyperparameterCatalog {
   public static final HyperparameterDefinition<Boolean> MIRROR =
       since(
           1,
-          new Builder<>("mirror", AUGMENTATION, new Switch(), model -> false)
+          new HyperparameterDefinition.Builder<>(
+                  "mirror", AUGMENTATION, new Switch(), model -> false)
               .onlyFor(not(LabelKind::hasBoxes)));
   public static final HyperparameterDefinition<Double> BRIGHTNESS =
       since(1, number("brightness", AUGMENTATION, 0.9).onlyFor(not(LabelKind::hasBoxes)));
 
   public static final HyperparameterDefinition<Long> PATIENCE =
-      since(1, new Builder<>("patience", STOPPING, new WholeNumber(0, 1000), model -> 0L));
+      since(
+          1,
+          new HyperparameterDefinition.Builder<>(
+              "patience", STOPPING, new WholeNumber(0, 1000), model -> 0L));
   public static final HyperparameterDefinition<String> KEEP =
       since(1, choice("keep", STOPPING, "auto", "last", "best"));
 
@@ -189,25 +193,31 @@ public final class HyperparameterCatalog {
   }
 
   /** Declares a hyperparameter that a version has introduced: 6 for 0.6.0. */
-  private static <T> HyperparameterDefinition<T> since(int version, Builder<T> described) {
+  private static <T> HyperparameterDefinition<T> since(
+      int version, HyperparameterDefinition.Builder<T> described) {
     HyperparameterDefinition<T> definition = described.since(version);
     DECLARED.add(definition);
     return definition;
   }
 
   /** Sizes of consecutive layers. */
-  private static Builder<List<Integer>> layers(String key, int most, int largest) {
-    return new Builder<>(
+  private static HyperparameterDefinition.Builder<List<Integer>> layers(
+      String key, int most, int largest) {
+    return new HyperparameterDefinition.Builder<>(
         key, NETWORK, new WholeNumbers(most, 1, largest), model -> model.layers.get(key));
   }
 
   /** A number that is 0 by default. */
-  private static Builder<Double> number(String key, Group group, double max) {
-    return new Builder<>(key, group, new DecimalNumber(0, true, max), model -> 0.0);
+  private static HyperparameterDefinition.Builder<Double> number(
+      String key, Group group, double max) {
+    return new HyperparameterDefinition.Builder<>(
+        key, group, new DecimalNumber(0, true, max), model -> 0.0);
   }
 
   /** The first option is the default. */
-  private static Builder<String> choice(String key, Group group, String... options) {
-    return new Builder<>(key, group, new Choice(List.of(options)), model -> options[0]);
+  private static HyperparameterDefinition.Builder<String> choice(
+      String key, Group group, String... options) {
+    return new HyperparameterDefinition.Builder<>(
+        key, group, new Choice(List.of(options)), model -> options[0]);
   }
 }

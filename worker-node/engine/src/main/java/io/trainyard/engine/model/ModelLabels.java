@@ -20,6 +20,8 @@ public final class ModelLabels {
   private ModelLabels() {}
 
   /**
+   * Returns the target of a network that learns this label.
+   *
    * @param input the shape of what the network receives
    * @param answer a value of the hyperparameter of that name
    */
