@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.dataset.Preparation;
 import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.label.LabelType;
 import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.run.FineTuningRecipe;
 import io.trainyard.contract.run.HyperparameterCatalog;
@@ -211,7 +212,7 @@ public record TrainingData(
             || (preparation != null && preparation.derivesInputs())
             || (manifest.testDrawn() != null
                 && (variesFolds || spec.hyperparameters().folds() > 1));
-    LabelKind label = LabelKind.of(manifest.preparation());
+    LabelKind label = LabelType.of(view).kind();
     // The name alone will mean a later version.
     return spec.withDataset(view.version() == null ? spec.dataset() : view.pinnedName())
         .withPredict(label)
