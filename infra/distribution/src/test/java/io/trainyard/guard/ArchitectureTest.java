@@ -315,6 +315,23 @@ class ArchitectureTest {
         .containsExactly("DataKinds", "KindDefaults", "KindViews", "ModelKinds", "ReleasedForm");
   }
 
+  /** DatasetPublisher, TrainingData and UploadReader only copy a description into a view. */
+  @ArchTest
+  static void onlyTheListsOfLabelsTestWhichKindOfLabelTheyHave(JavaClasses all) {
+    assertThat(LabelRule.filesThatTestTheKind(all))
+        .containsExactly(
+            "Answers",
+            "DatasetPublisher",
+            "LabelKind",
+            "LabelPresenters",
+            "LabelType",
+            "ModelLabels",
+            "ReleasedForm",
+            "ScoreMetric",
+            "TrainingData",
+            "UploadReader");
+  }
+
   /** Of these, only DatasetKind and ModelKinds compare the string; the others write it. */
   @ArchTest
   static void nothingElseCanCompareTheStringOfAKind(JavaClasses all) {

@@ -215,7 +215,7 @@ public record TrainingData(
     LabelKind label = LabelType.of(view).kind();
     // The name alone will mean a later version.
     return spec.withDataset(view.version() == null ? spec.dataset() : view.pinnedName())
-        .withPredict(label == LabelKind.CLASSES ? null : label)
+        .withPredict(label)
         .withNewerDataset(derived ? true : null);
   }
 }
