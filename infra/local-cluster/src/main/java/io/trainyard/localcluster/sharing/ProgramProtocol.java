@@ -18,6 +18,9 @@ public record ProgramProtocol(String version, int newest, int oldestCluster) {
    */
   static final ProgramProtocol UNSTATED = new ProgramProtocol("0.3.0 or earlier", 3, 2);
 
+  /** A master sends later records only from the first script on. */
+  private static final int NEEDED_WITHOUT_SCRIPTS = 3;
+
   public static final String OTHER_VERSION = "This computer has Trainyard ";
 
   /** The protocol of this program. Sharing was introduced with protocol 2. */
@@ -30,7 +33,7 @@ public record ProgramProtocol(String version, int newest, int oldestCluster) {
 
   /** Throws if the computer cannot work in a cluster of this program. */
   void admit(ProgramProtocol computer) {
-    if (computer.newest < newest) {
+    if (computer.newest < Math.min(newest, NEEDED_WITHOUT_SCRIPTS)) {
       throw refusal(computer, "this computer");
     }
     if (computer.oldestCluster > newest) {

@@ -90,7 +90,8 @@ class GatewayTest extends RunningGateway {
 
     assertThat(connectAs(new ProgramProtocol("0.9.1", own, own))).isNull();
     assertThat(connectAs(new ProgramProtocol("1.0.0", own + 1, own))).isNull();
-    assertThat(connectAs(new ProgramProtocol("0.2.5", own - 1, 2)))
+    assertThat(connectAs(new ProgramProtocol("0.6.0", 3, 2))).isNull();
+    assertThat(connectAs(new ProgramProtocol("0.2.5", 2, 2)))
         .contains("Trainyard 0.2.5", "upgrade this computer");
     assertThat(connectAs(new ProgramProtocol("2.0.0", own + 2, own + 1)))
         .contains("Trainyard 2.0.0", "upgrade the sharing computer");
