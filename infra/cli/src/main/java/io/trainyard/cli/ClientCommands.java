@@ -10,6 +10,7 @@ import io.trainyard.cli.model.ModelCommand;
 import io.trainyard.cli.predict.PredictCommand;
 import io.trainyard.cli.predict.ProposeCommand;
 import io.trainyard.cli.run.ArchiveCommand;
+import io.trainyard.cli.run.FilesCommand;
 import io.trainyard.cli.run.LogsCommand;
 import io.trainyard.cli.run.ReportCommand;
 import io.trainyard.cli.run.RunControlCommand;
@@ -57,6 +58,7 @@ public final class ClientCommands {
     commands.add("runs", () -> new RunListCommand(context));
     commands.add("show", () -> new RunShowCommand(context));
     commands.add("report", () -> new ReportCommand(context));
+    commands.add("files", () -> new FilesCommand(context));
     commands.add("compare", () -> new CompareCommand(context));
     commands.add("logs", () -> new LogsCommand(context));
     commands.add("pause", () -> new RunControlCommand(context, RunsClient::pause));

@@ -35,10 +35,17 @@ public final class RunsClient {
 
   private final Calls calls;
   private final SubmissionRetry submissionRetry;
+  private final ScriptsClient scripts;
 
   RunsClient(Calls calls, Timer timer) {
     this.calls = calls;
     this.submissionRetry = new SubmissionRetry(calls, timer);
+    this.scripts = new ScriptsClient(calls, timer);
+  }
+
+  /** What only the runs of scripts have. */
+  public ScriptsClient scripts() {
+    return scripts;
   }
 
   /** Submits a run. The client retries after connection failures but never creates a second run. */

@@ -13,8 +13,9 @@ import io.trainyard.client.compare.Outcome;
 import io.trainyard.client.compare.Setting;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.internal.compat.AsSent;
+import io.trainyard.contract.internal.facts.ScriptFacts;
 import io.trainyard.contract.internal.label.LabelType;
-import io.trainyard.contract.internal.layers.LayerText;
+import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.score.ScoreMetric;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 record ComparisonText(Comparison comparison, NetworkComparison networks, DatasetNames datasets) {
   private static final String NONE = "-";
 
-  /** Longer layers would make the table wider than a terminal. */
+  /** Longer layers or commands would make the table wider than a terminal. */
   private static final int MAX_LAYERS_IN_CELL = 24;
 
   List<String> lines(Style style) {
@@ -53,7 +54,7 @@ record ComparisonText(Comparison comparison, NetworkComparison networks, Dataset
         continue;
       }
       List<String> values = setting.values().stream().map(datasets::replaceIds).toList();
-      if (LayerText.KEY.equals(setting.hyperparameter())) {
+      if (setting.hyperparameter() != null) {
         layers(table, below, setting.word(), values);
       } else {
         row(table, setting.word(), values);
@@ -69,6 +70,17 @@ record ComparisonText(Comparison comparison, NetworkComparison networks, Dataset
         .map(Outcome::scoreMetric)
         .distinct()
         .forEach(metric -> scores(table, metric));
+    comparison
+        .latest()
+        .forEach(
+            (name, values) ->
+                row(
+                    table,
+                    "last " + name,
+                    o ->
+                        text(
+                            values.get(o.runId()),
+                            value -> ScriptFacts.value(value, Sentences.PLAIN))));
     row(table, "test loss", outcome -> text(outcome.testLoss(), QuantityFormat::loss));
     row(
         table,
@@ -77,7 +89,7 @@ record ComparisonText(Comparison comparison, NetworkComparison networks, Dataset
             text(outcome.imagesPerSecond(), speed -> QuantityFormat.count(Math.round(speed))));
     row(table, "time", outcome -> text(outcome.seconds(), QuantityFormat::seconds));
     List<String> lines = new ArrayList<>(table.lines(style));
-    lines.addAll(below);
+    below.forEach(line -> lines.add(Words.safe(line)));
     if (comparison.differing().isEmpty()) {
       lines.add("");
       lines.add("The runs have the same settings.");
@@ -181,7 +193,10 @@ record ComparisonText(Comparison comparison, NetworkComparison networks, Dataset
     row(table, name, comparison.outcomes().stream().map(cell).toList());
   }
 
-  private static void row(Table table, String name, List<String> cells) {
-    table.row(Stream.concat(Stream.of(name), cells.stream()).toArray(String[]::new));
+  private void row(Table table, String name, List<String> cells) {
+    // Most rows do not apply to scripts.
+    if (comparison.latest().isEmpty() || !cells.stream().allMatch(NONE::equals)) {
+      table.row(Stream.concat(Stream.of(name), cells.stream()).toArray(String[]::new));
+    }
   }
 }

@@ -6,6 +6,7 @@ import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.cli.text.Table;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.facts.Fact;
 import io.trainyard.contract.internal.facts.RunFacts;
 import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.AttemptView;
@@ -18,6 +19,7 @@ import io.trainyard.contract.telemetry.LogLine;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -29,6 +31,16 @@ import org.jspecify.annotations.Nullable;
 final class RunDetailsPrinter {
   private static final int LABEL_WIDTH = 12;
   private static final int MAX_CLASSES_IN_MATRIX = 20;
+
+  /** A user's names can be longer than the column of labels, and must keep their case. */
+  private static final Map<RunFacts.Group, String> NAMED_BY_SCRIPT =
+      Map.of(
+          RunFacts.Group.SETTINGS,
+          "config",
+          RunFacts.Group.SCORES,
+          "latest",
+          RunFacts.Group.FILES,
+          "files");
 
   private final RunView run;
   private final TerminalOutput terminal;
@@ -79,6 +91,13 @@ final class RunDetailsPrinter {
             facts.of(group).stream()
                 .map(fact -> fact.label().toLowerCase(Locale.ROOT) + " " + fact.value())
                 .collect(Collectors.joining("; ")));
+      } else if (run.script() != null && NAMED_BY_SCRIPT.containsKey(group)) {
+        List<Fact> named = facts.of(group);
+        for (int i = 0; i < named.size(); i++) {
+          line(
+              i == 0 ? Objects.requireNonNull(NAMED_BY_SCRIPT.get(group)) : "",
+              named.get(i).label() + ": " + named.get(i).value());
+        }
       } else {
         facts
             .of(group)
@@ -124,7 +143,7 @@ final class RunDetailsPrinter {
   }
 
   private void attempts() {
-    if (run.attempts().isEmpty()) {
+    if (run.attempts().isEmpty() || run.script() != null) {
       return;
     }
     Table table =

@@ -41,7 +41,7 @@ public final class RunShowCommand extends ClusterCommand {
     RunView view = client.runs().find(RunLookup.find(client, run).runId());
     Optional<RunNetwork> network =
         Optional.of(view)
-            .filter(RunView::hasKnownKind)
+            .filter(shown -> shown.hasKnownKind() || shown.script() != null)
             .flatMap(
                 known -> RunExtras.of(context, "the layers", runs -> runs.network(known.runId())))
             .map(all -> withOneSample(all, json ? Optional.empty() : all.citedSample()));
@@ -57,7 +57,8 @@ public final class RunShowCommand extends ClusterCommand {
         result == null ? network.map(RunNetwork::findings).orElse(List.of()) : List.of(),
         effect.orElse(null));
     new RunDetailsPrinter(view, context, dataset, assessment).print();
-    network.filter(known -> !known.layers().isEmpty()).ifPresent(this::printLayers);
+    String unit = view.script() == null ? "iteration " : "step ";
+    network.filter(known -> !known.layers().isEmpty()).ifPresent(known -> printLayers(known, unit));
     return ExitCode.OK;
   }
 
@@ -86,10 +87,10 @@ public final class RunShowCommand extends ClusterCommand {
     }
   }
 
-  private void printLayers(RunNetwork network) {
+  private void printLayers(RunNetwork network, String unit) {
     String measured =
         network.samples().stream()
-            .map(shown -> ", measured at iteration " + QuantityFormat.count(shown.iteration()))
+            .map(shown -> ", measured at " + unit + QuantityFormat.count(shown.iteration()))
             .collect(Collectors.joining());
     TerminalOutput terminal = context.terminal();
     Table table = LayerTable.of(network);

@@ -5,8 +5,12 @@ import io.trainyard.cli.text.ScoreText;
 import io.trainyard.cli.text.Table;
 import io.trainyard.cli.text.TimeFormat;
 import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.internal.facts.ScriptFacts;
 import io.trainyard.contract.internal.facts.SentFacts;
 import io.trainyard.contract.internal.text.ModelNames;
+import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.internal.text.VerdictSentences;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.EncodingProgress;
@@ -17,6 +21,7 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
+import io.trainyard.contract.script.ScriptSummary;
 import io.trainyard.contract.search.SearchView;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -118,7 +123,7 @@ final class RunTable {
             run.runId(),
             name == null ? "-" : name,
             ModelNames.PLAIN.of(run),
-            run.dataset().isEmpty() ? "-" : datasets.of(run),
+            run.dataset().isEmpty() || run.script() != null ? "-" : datasets.of(run),
             run.stateName(),
             progress));
   }
@@ -136,7 +141,27 @@ final class RunTable {
         .orElse(words.figure(estimate) + " " + ScoreText.name(estimate.score().metric()));
   }
 
+  private static String progress(RunView run, ScriptSummary summary) {
+    CodedReason reason = run.codedReason();
+    if (reason != null && reason.code().equals(ReasonCode.SCRIPT_NO_CONTACT.name())) {
+      return "no contact";
+    }
+    return summary.latest().entrySet().stream()
+        .findFirst()
+        .map(
+            first ->
+                "step %s, %s %s"
+                    .formatted(
+                        QuantityFormat.count(summary.step()),
+                        first.getKey(),
+                        ScriptFacts.value(first.getValue(), Sentences.PLAIN)))
+        .orElse("-");
+  }
+
   private static String progress(RunView run) {
+    if (run.script() != null && run.state() != RunState.QUEUED) {
+      return progress(run, run.script().summary());
+    }
     RunResult result = run.result();
     if (result != null) {
       return score(result);

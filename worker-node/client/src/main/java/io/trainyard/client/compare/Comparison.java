@@ -1,10 +1,14 @@
 package io.trainyard.client.compare;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.client.RunsClient;
+import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.run.Ranking;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptSummary;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +20,13 @@ import java.util.function.Function;
  * @param outcomes one outcome for each run, in the requested order
  * @param differing only the settings in which the runs differ
  * @param rankings one for each dataset on which at least two of the runs have succeeded
+ * @param latest the last values of scripts, by the name of the metric and then by run id
  */
-public record Comparison(List<Outcome> outcomes, List<Setting> differing, List<Ranking> rankings) {
+public record Comparison(
+    List<Outcome> outcomes,
+    List<Setting> differing,
+    List<Ranking> rankings,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<String, Double>> latest) {
   public static final int MIN_RUNS = 2;
   public static final int MAX_RUNS = 10;
 
@@ -34,6 +43,12 @@ public record Comparison(List<Outcome> outcomes, List<Setting> differing, List<R
     outcomes = List.copyOf(outcomes);
     differing = List.copyOf(differing);
     rankings = rankings == null ? List.of() : List.copyOf(rankings);
+    latest = latest == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(latest));
+  }
+
+  /** A comparison without scripts. */
+  public Comparison(List<Outcome> outcomes, List<Setting> differing, List<Ranking> rankings) {
+    this(outcomes, differing, rankings, Map.of());
   }
 
   /** A comparison without rankings. */
@@ -72,9 +87,27 @@ public record Comparison(List<Outcome> outcomes, List<Setting> differing, List<R
     for (String id : ids) {
       RunView view = runs.find(id);
       views.add(view);
-      outcomes.add(Outcome.of(view, runs.metrics(id, METRIC_POINTS).metrics()));
+      outcomes.add(
+          view.script() == null
+              ? Outcome.of(view, runs.metrics(id, METRIC_POINTS).metrics())
+              : Outcome.ofScript(view, runs.scripts().series(id, SeriesSample.MAX_POINTS)));
     }
-    return new Comparison(outcomes, Setting.differing(views, models), rank(views));
+    return new Comparison(outcomes, Setting.differing(views, models), rank(views), latest(views));
+  }
+
+  private static Map<String, Map<String, Double>> latest(List<RunView> runs) {
+    Map<String, Map<String, Double>> byName = new LinkedHashMap<>();
+    for (RunView run : runs) {
+      ScriptSummary summary = run.script() == null ? ScriptSummary.NONE : run.script().summary();
+      summary
+          .latest()
+          .forEach(
+              (name, value) ->
+                  byName
+                      .computeIfAbsent(name, any -> new LinkedHashMap<>())
+                      .put(run.runId(), value));
+    }
+    return byName;
   }
 
   private static List<Ranking> rank(List<RunView> runs) {

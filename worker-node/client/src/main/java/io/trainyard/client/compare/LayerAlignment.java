@@ -28,7 +28,6 @@ final class LayerAlignment {
             .orElse(List.of());
     Map<Map<String, String>, List<String>> places = new LinkedHashMap<>();
     String after = "input";
-    // Each network ends with its output layer, so nothing follows the last shared part.
     for (String text : shared) {
       Map<String, String> between = new LinkedHashMap<>();
       rest.forEach((id, parts) -> between.put(id, takeUpTo(text, parts)));
@@ -37,6 +36,14 @@ final class LayerAlignment {
       }
       after = rest.values().iterator().next().getFirst().name();
       rest.values().forEach(Deque::removeFirst);
+    }
+    // Only the network of a script can end with another layer than the output.
+    if (rest.values().stream().anyMatch(parts -> !parts.isEmpty())) {
+      Map<String, String> last = new LinkedHashMap<>();
+      rest.forEach(
+          (id, parts) ->
+              last.put(id, parts.stream().map(Part::text).collect(Collectors.joining(", "))));
+      places.computeIfAbsent(last, any -> new ArrayList<>()).add(after);
     }
     return places.entrySet().stream()
         .map(place -> new Difference(place.getValue(), place.getKey()))

@@ -9,11 +9,13 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.telemetry.Metric;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -180,6 +182,33 @@ public record Outcome(
             result == null ? null : result.withEstimate().estimate(),
             ReleasedForm.Label.of(run.labelKind()).boxes());
     return NewerJson.withWordOf(run, "state", outcome);
+  }
+
+  /** A script has only the losses that the master recognises. */
+  static Outcome ofScript(RunView run, ScriptSeries series) {
+    Outcome outcome =
+        new Outcome(
+            run.runId(),
+            run.name(),
+            run.state(),
+            loss(series, series.loss()),
+            loss(series, series.validationLoss()),
+            null,
+            null,
+            null,
+            null,
+            seconds(run));
+    return NewerJson.withWordOf(run, "state", outcome);
+  }
+
+  private static @Nullable Curve loss(ScriptSeries series, @Nullable String name) {
+    return series
+        .curve(name)
+        .map(
+            curve ->
+                Curve.ofLoss(
+                    Stream.concat(curve.values().stream(), Stream.of(curve.last())).toList()))
+        .orElse(null);
   }
 
   private static @Nullable Curve curve(ScoreMetric metric, List<Metric.Epoch> epochs) {

@@ -1,17 +1,23 @@
 package io.trainyard.client.compare;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.contract.internal.facts.ScriptFacts;
 import io.trainyard.contract.internal.layers.LayerSettings;
 import io.trainyard.contract.internal.text.ModelNames;
+import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.run.Steering;
+import io.trainyard.contract.script.ScriptView;
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -23,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * A setting in which the compared runs differ.
  *
  * @param hyperparameter the key of a hyperparameter in {@link HyperparameterCatalog#additional};
- *     null for the other settings
+ *     for scripts "command", "commit" or a name such as "config.lr"; null for the other settings
  * @param values the value of each run, in their order
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -44,7 +50,7 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
     return Optional.ofNullable(hyperparameter)
         .flatMap(HyperparameterCatalog::find)
         .map(known -> known.label(Locale.ROOT).toLowerCase(Locale.ROOT))
-        .orElse(key.word());
+        .orElse(hyperparameter == null ? key.word() : hyperparameter);
   }
 
   public enum Key {
@@ -93,7 +99,7 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
         .flatMap(
             key ->
                 switch (key) {
-                  case HYPERPARAMETER -> additional(runs);
+                  case HYPERPARAMETER -> Stream.concat(additional(runs), ofScripts(runs));
                   case MODEL -> Stream.of(new Setting(key, runs.stream().map(models).toList()));
                   case DATASET -> Stream.of(new Setting(key, datasets(runs)));
                   default -> Stream.of(new Setting(key, runs.stream().map(key::of).toList()));
@@ -117,6 +123,30 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
                     runs.stream().map(run -> value(known, run)).toList()));
   }
 
+  private static Stream<Setting> ofScripts(List<RunView> runs) {
+    List<Map<String, String>> all =
+        runs.stream().map(RunView::script).map(Setting::ofScript).toList();
+    return all.stream()
+        .flatMap(settings -> settings.keySet().stream())
+        .distinct()
+        .map(
+            name ->
+                new Setting(
+                    Key.HYPERPARAMETER,
+                    name,
+                    all.stream().map(settings -> settings.getOrDefault(name, NONE)).toList()));
+  }
+
+  private static Map<String, String> ofScript(@Nullable ScriptView script) {
+    Map<String, String> settings = new LinkedHashMap<>();
+    if (script != null) {
+      settings.put("command", new ScriptFacts(script, Sentences.PLAIN).command());
+      settings.put("commit", Objects.requireNonNullElse(script.spec().commit(), NONE));
+      script.config().forEach((name, value) -> settings.put("config." + name, value));
+    }
+    return settings;
+  }
+
   private static <T> String value(HyperparameterDefinition<T> known, RunView run) {
     return run.hasKnownKind() && LayerSettings.applies(known, run.model(), run.hyperparameters())
         ? known.type().toText(run.hyperparameters().get(known, run.model()))
@@ -133,7 +163,9 @@ public record Setting(Key key, @Nullable String hyperparameter, List<String> val
       return runs.stream().map(run -> runs.get(0).dataset()).toList();
     }
     boolean known = runs.stream().allMatch(run -> run.datasetId() != null);
-    return runs.stream().map(run -> known ? dataset(run) : run.dataset()).toList();
+    return runs.stream()
+        .map(run -> run.script() != null ? NONE : known ? dataset(run) : run.dataset())
+        .toList();
   }
 
   /** Includes the id, because a name can stand for different datasets at different times. */

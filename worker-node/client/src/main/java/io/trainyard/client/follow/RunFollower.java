@@ -231,7 +231,10 @@ public final class RunFollower implements AutoCloseable {
 
   private synchronized void deliverReason(RunView run) {
     boolean waits = run.state() == RunState.QUEUED && state == RunState.QUEUED;
-    if (waits && !reason.equals(run.reason())) {
+    // Neither does an event announce that a script has lost contact, or has returned.
+    boolean reports =
+        run.script() != null && run.state() == RunState.RUNNING && state == RunState.RUNNING;
+    if ((waits || reports) && !reason.equals(run.reason())) {
       deliver(new StreamEvent.Change(RunChange.ofWaiting(run)));
     }
   }

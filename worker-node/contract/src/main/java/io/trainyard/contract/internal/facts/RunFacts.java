@@ -17,6 +17,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.score.Estimate;
+import io.trainyard.contract.script.ScriptView;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -50,16 +51,31 @@ public record RunFacts(
     SETTINGS,
     TRAINING,
     SCORES,
+    FILES,
     WORKERS
   }
 
   public String title(Group group) {
-    return sentences.get("facts." + group);
+    return sentences.get(
+        run.script() != null && group == Group.SCORES ? "facts.latest" : "facts." + group);
   }
 
   /** Returns the facts that the run has in a group, which may be none. */
   public List<Fact> of(Group group) {
-    return Stream.concat(understood(group).stream(), SentFacts.of(run, group)).toList();
+    ScriptView script = run.script();
+    List<Fact> known = script == null ? understood(group) : ofScript(script, group);
+    return Stream.concat(known.stream(), SentFacts.of(run, group)).toList();
+  }
+
+  private List<Fact> ofScript(ScriptView script, Group group) {
+    List<Fact> common =
+        switch (group) {
+          case RUN -> ofRun();
+          case WORKERS -> present(fact("worker", run.worker()));
+          default -> List.of();
+        };
+    return Stream.concat(common.stream(), new ScriptFacts(script, sentences).of(group).stream())
+        .toList();
   }
 
   private List<Fact> understood(Group group) {
@@ -80,6 +96,7 @@ public record RunFacts(
               fact("test", training.testScore()),
               fact("validation", training.validationScore()),
               fact("checkpoint", training.checkpoint()));
+      case FILES -> List.of();
       case WORKERS -> ofWorkers();
     };
   }

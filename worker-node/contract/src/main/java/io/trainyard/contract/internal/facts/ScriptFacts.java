@@ -1,0 +1,76 @@
+package io.trainyard.contract.internal.facts;
+
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.text.Sentences;
+import io.trainyard.contract.script.ScriptJob;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.script.ScriptView;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Words what is known of a user's script. The names of its settings and metrics are labels. */
+public record ScriptFacts(ScriptView script, Sentences sentences) {
+  private static final Pattern PLAIN_WORD = Pattern.compile("[^\\s\"']+");
+
+  List<Fact> of(RunFacts.Group group) {
+    return switch (group) {
+      case RUN -> ofRun();
+      case SETTINGS -> facts(script.config(), value -> value);
+      case SCORES -> facts(script.summary().latest(), number -> value(number, sentences));
+      case FILES ->
+          script.files().stream()
+              .map(file -> new Fact(file.name(), sentences.numbers().bytes(file.bytes())))
+              .toList();
+      case TRAINING ->
+          script.summary().latest().isEmpty()
+              ? List.of()
+              : List.of(fact("step", sentences.numbers().integer(script.summary().step())));
+      case DATA, MODEL, WORKERS -> List.of();
+    };
+  }
+
+  private List<Fact> ofRun() {
+    ScriptSpec spec = script.spec();
+    ScriptJob job = spec.job();
+    return Stream.of(
+            fact("command", command()),
+            fact(job == null ? "computer" : "queuedOn", spec.computer()),
+            fact("commit", spec.commit()),
+            fact("gpus", job == null || job.gpus() == 0 ? null : job.gpus()),
+            fact("exitCode", script.exitCode()))
+        .filter(fact -> !fact.value().isEmpty())
+        .toList();
+  }
+
+  /** Quotes only show where an argument ends, because shells differ. */
+  public String command() {
+    return script.spec().command().stream()
+        .map(word -> PLAIN_WORD.matcher(word).matches() ? word : '"' + word + '"')
+        .map(Words::safe)
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Words a value of any size: "0.3125", "12,412" or "1.250e-07". */
+  public static String value(double value, Sentences sentences) {
+    double size = Math.abs(value);
+    return size == 0 || (size >= 1e-4 && size < 1e12)
+        ? sentences.numbers().amount(value)
+        : String.format(sentences.locale(), "%.3e", value);
+  }
+
+  private Fact fact(String key, @Nullable Object value) {
+    return new Fact(sentences.get("fact." + key), Objects.toString(value, ""));
+  }
+
+  private static <T> List<Fact> facts(Map<String, T> named, Function<T, String> words) {
+    return named.entrySet().stream()
+        .map(entry -> new Fact(entry.getKey(), words.apply(entry.getValue())))
+        .toList();
+  }
+}
