@@ -283,7 +283,7 @@ final class MasterStores {
     Stream<String> runs =
         registry
             .newestFirst()
-            .filter(run -> !run.hasEnded() && isTrainedOn(run, dataset))
+            .filter(run -> !run.hasEnded() && !run.isScript() && isTrainedOn(run, dataset))
             .map(Run::id);
     Stream<String> searches =
         registry.searches().active().stream()

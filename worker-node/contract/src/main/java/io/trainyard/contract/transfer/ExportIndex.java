@@ -12,8 +12,8 @@ import java.util.List;
  *   <li>{@code runs/ID/metrics.jsonl} and {@code runs/ID/logs.jsonl}, one metric or log line per
  *       line
  *   <li>{@code datasets/ID.json}, a dataset as in REST answers
- *   <li>{@code blobs/SHA-256}, the files: models, checkpoints, weights of encoders, dataset
- *       manifests and chunks
+ *   <li>{@code blobs/SHA-256}, the files: models, checkpoints, weights of encoders, files of
+ *       scripts, dataset manifests and chunks
  *   <li>{@value #NAME}, this record
  * </ul>
  *
@@ -33,7 +33,7 @@ public record ExportIndex(
     List<String> runs,
     List<String> datasets,
     List<Entry> entries) {
-  public static final int FORMAT = 7;
+  public static final int FORMAT = 8;
   public static final String NAME = "trainyard.json";
 
   /** The folder of all runs; their files are in {@code blobs/}. */

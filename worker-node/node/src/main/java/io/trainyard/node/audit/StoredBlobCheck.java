@@ -13,15 +13,16 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Verifies each run's current checkpoint and model in the store. A blob that runs have stopped
- * using during the audit may be deleted already, which is no violation. Blocking; for one thread
- * and one audit.
+ * Verifies each run's current checkpoint, model and files in the store. A blob that runs have
+ * stopped using during the audit may be deleted already, which is no violation. Blocking; for one
+ * thread and one audit.
  */
 final class StoredBlobCheck {
   private final Consumer<String> verifier;
   private final Supplier<RunRegistry> currentRegistry;
   private final Set<String> verifiedCheckpoints = new HashSet<>();
   private final Set<String> verifiedModels = new HashSet<>();
+  private final Set<String> verifiedFiles = new HashSet<>();
 
   StoredBlobCheck(Consumer<String> verifier, Supplier<RunRegistry> currentRegistry) {
     this.verifier = verifier;
@@ -34,6 +35,7 @@ final class StoredBlobCheck {
           run.resumeCheckpoint().or(run.checkpoints()::newest).map(Checkpoint::blobId);
       checkpoint.ifPresent(id -> verify("checkpoint", id, verifiedCheckpoints, run, findings));
       run.modelId().ifPresent(id -> verify("model", id, verifiedModels, run, findings));
+      RunBlobIds.ofScript(run).forEach(id -> verify("file", id, verifiedFiles, run, findings));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.trainyard.node.dataset;
 
+import io.trainyard.contract.codec.Complete;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.DatasetManifest;
 import io.trainyard.store.blob.BlobKind;
@@ -19,6 +20,9 @@ import org.slf4j.LoggerFactory;
 public record LostDatasets(DatasetCatalog catalog) {
   private static final Logger LOG = LoggerFactory.getLogger(LostDatasets.class);
 
+  /** A restored record does not say that it is a script's file, which can have gigabytes. */
+  private static final int MAX_MANIFEST_BYTES = 32 << 20;
+
   /** Returns the chunks of these manifests. Throws if the result could be incomplete. */
   public Set<String> chunks() {
     List<BlobRecord> blobs = catalog.blobs().allWithRestored();
@@ -35,14 +39,17 @@ public record LostDatasets(DatasetCatalog catalog) {
 
   /** Returns empty for other blobs, such as held-out predictions, which have the same kind. */
   public Optional<DatasetManifest> manifestIn(BlobRecord blob) {
-    if (blob.kind() != BlobKind.MANIFEST || blob.attributes().containsKey(BlobRecord.RUN)) {
+    if (blob.kind() != BlobKind.MANIFEST
+        || blob.rawBytes() > MAX_MANIFEST_BYTES
+        || blob.attributes().containsKey(BlobRecord.RUN)) {
       return Optional.empty();
     }
     try {
       Optional<ByteBuffer> json = catalog.blobs().readRaw(blob.id());
       return json.isEmpty()
           ? Optional.empty()
-          : Optional.of(Json.read(Checksums.toArray(json.get()), DatasetManifest.class));
+          : Optional.ofNullable(Json.read(Checksums.toArray(json.get()), DatasetManifest.class))
+              .filter(manifest -> Complete.lacks(manifest).isEmpty());
     } catch (IOException | CorruptBlobException e) {
       LOG.atDebug().addKeyValue("blob", blob.id()).setCause(e).log("A blob is no manifest");
       return Optional.empty();

@@ -19,6 +19,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.AllowedRequestFields;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.TaskRequest;
+import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.search.SearchRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -130,6 +131,9 @@ public final class RequestJsonReader {
     Class<?> object = type;
     for (String name : path.subList(0, path.size() - 1)) {
       object = typeOf(name, object);
+    }
+    if (type.getPackage().equals(ScriptReport.class.getPackage())) {
+      return "given in the form that /docs shows";
     }
     if (type == VersionRequest.class) {
       return switch (path.get(path.size() - 1)) {

@@ -2,6 +2,7 @@ package io.trainyard.node.live;
 
 import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.Started;
+import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.journal.StreamPosition;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.telemetry.Counting;
@@ -73,7 +74,8 @@ public record JournalRunStates(Journal journal) {
         || event instanceof JournalEvent.ModelLabelled
         || event instanceof JournalEvent.ModelUnlabelled
         || event instanceof JournalEvent.Annotated
-        || event instanceof JournalEvent.TrialReported;
+        || event instanceof JournalEvent.TrialReported
+        || event instanceof ScriptEvent.ScriptUpdated;
   }
 
   private static RunStateChange change(Run run, JournalEntry entry) {

@@ -46,6 +46,7 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
 
   /** Returns a run with the same settings and the same starting point as the parent. */
   NewRun retry(Run parent, RunRegistry registry) {
+    refuseScript(parent);
     requireEnded(parent, "clone it, or cancel it first");
     Checkpoint from = parent.submission().startFrom();
     if (from != null && !isStillStored(from.blobId(), registry)) {
@@ -61,6 +62,7 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
    * diverged. If the parent ended within an epoch, that epoch is completed first.
    */
   NewRun continueRun(Run parent, ContinueRequest request) {
+    refuseScript(parent);
     requireEnded(parent, "change its number of epochs instead");
     Checkpoint from = request.startsFromBest() ? bestNetwork(parent) : lastCheckpoint(parent);
     int epochs = from.epoch() + request.epochs();
@@ -81,6 +83,7 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
 
   /** Prepares a new training with changed settings. The parent may be in any state. */
   NewRun cloneRun(Run parent, CloneRequest changes) {
+    refuseScript(parent);
     ModelType model = changes.modelOr(parent.spec().model());
     CloneDefaults.Choice choice =
         new CloneDefaults(defaults, parent.spec(), parent.submission().given(), changes)
@@ -286,6 +289,15 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
                 Stream.concat(run.resumeCheckpoint().stream(), run.checkpoints().newest().stream())
                         .anyMatch(state -> state.blobId().equals(blobId))
                     || run.hasModel(blobId));
+  }
+
+  private static void refuseScript(Run parent) {
+    if (parent.isScript()) {
+      throw RunErrors.of(
+          ErrorCode.ILLEGAL_TRANSITION,
+          "The run is that of a script, which Trainyard can neither continue nor clone, and can retry only if it was queued in this cluster. Start the script again instead.",
+          parent.id());
+    }
   }
 
   private static void requireEnded(Run parent, String instead) {

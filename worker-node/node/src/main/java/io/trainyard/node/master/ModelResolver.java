@@ -29,6 +29,9 @@ public record ModelResolver(RunRegistry registry, Predicate<Run> scope) {
    */
   public Run runWithModel(String reference) {
     Run run = anyRun(reference);
+    if (run.isScript()) {
+      throw RunErrors.withoutModel(run.id());
+    }
     if (!run.hasModel()) {
       throw new TrainyardException(
           MODEL_NOT_FOUND,

@@ -20,6 +20,15 @@ public final class RunErrors {
         Problem.of(code, reason.sentence(runId), null, runId).withReason(reason), null);
   }
 
+  /** Refuses what only a model of Trainyard's own allows. */
+  public static TrainyardException withoutModel(String scriptRunId) {
+    return of(
+        ErrorCode.MODEL_NOT_FOUND,
+        "Run %s is that of a script, so it has neither a model nor a report. `trainyard files` downloads what it has saved."
+            .formatted(scriptRunId),
+        scriptRunId);
+  }
+
   public static TrainyardException notFound(String runId) {
     return TrainyardException.of(
         ErrorCode.RUN_NOT_FOUND, CodedReason.of(ReasonCode.UNKNOWN_RUN), Words.printable(runId));

@@ -35,7 +35,7 @@ final class RunSearch {
     RunAnnotations annotations = run.annotations();
     String text = query.text();
     return (query.state() == null || run.state() == query.state())
-        && (query.model() == null || run.spec().model() == query.model())
+        && (query.model() == null || (!run.isScript() && run.spec().model() == query.model()))
         && (query.submittedBy() == null || run.person().equals(query.submittedBy()))
         && (query.tag() == null || annotations.tags().contains(query.tag()))
         && (query.archived() == Archived.ALL

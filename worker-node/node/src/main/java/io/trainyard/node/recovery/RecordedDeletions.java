@@ -22,7 +22,10 @@ public record RecordedDeletions(Supplier<RunRegistry> registry, DatasetCatalog c
     return registry
         .get()
         .find(runId)
-        .filter(run -> kind == BlobKind.CHECKPOINT ? run.hasEnded() : run.modelRemoved())
+        .filter(
+            run ->
+                run.isScript()
+                    || (kind == BlobKind.CHECKPOINT ? run.hasEnded() : run.modelRemoved()))
         .isPresent();
   }
 

@@ -8,6 +8,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.node.master.RunErrors;
 import io.trainyard.node.service.Assessments;
 import io.trainyard.node.service.Datasets;
 import io.trainyard.node.service.Models;
@@ -28,6 +29,9 @@ public record Reports(
   /** Returns the report's HTML, without what was removed with the model or the dataset. */
   public String of(String reference) throws IOException {
     RunView run = runs.find(runs.idOf(reference));
+    if (run.script() != null) {
+      throw RunErrors.withoutModel(run.runId());
+    }
     RunResult result = run.result();
     if (result == null) {
       throw new TrainyardException(

@@ -7,6 +7,7 @@ import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.node.run.JournalReducer.Transition;
 import java.util.Arrays;
@@ -81,11 +82,26 @@ final class ImportRules {
         checkpoints(view.checkpoint(), blob),
         new SteeringList(TreePVector.from(view.steering())),
         end instanceof RunPhase.Succeeded succeeded && !succeeded.result().modelId().equals(blob),
-        view.script());
+        scriptOf(view));
+  }
+
+  /** Without its job, nobody can run it here, and it names no folder of this cluster. */
+  private static @Nullable ScriptView scriptOf(RunView view) {
+    ScriptView script = view.script();
+    if (script == null) {
+      return null;
+    }
+    ScriptSpec spec = script.spec();
+    return new ScriptView(
+        new ScriptSpec(spec.command(), spec.computer(), spec.commit(), null),
+        script.config(),
+        script.summary(),
+        script.files(),
+        script.exitCode());
   }
 
   private static RunSpec spec(RunView view) {
-    ScriptView script = view.script();
+    ScriptView script = scriptOf(view);
     if (script != null) {
       return RunSpec.of(script.spec(), view.name(), view.tags()).by(view.submittedBy());
     }

@@ -8,11 +8,13 @@ import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.telemetry.Counting;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +101,11 @@ public record Run(
 
   public boolean isScript() {
     return script != null;
+  }
+
+  /** The files that a script keeps; none for other runs. */
+  public List<ScriptFile> files() {
+    return script == null ? List.of() : script.files();
   }
 
   public boolean hasEnded() {

@@ -1,6 +1,9 @@
 package io.trainyard.node.run;
 
 import io.trainyard.contract.run.Checkpoint;
+import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptSpec;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,7 +16,9 @@ public final class RunBlobIds {
     return registry.runs().values().stream().flatMap(RunBlobIds::of).collect(Collectors.toSet());
   }
 
-  /** Returns the ids of the model, its answers and the checkpoints that one run needs. */
+  /**
+   * Returns the ids of the model, its answers, the checkpoints and the files that one run needs.
+   */
   public static Stream<String> of(Run run) {
     Stream<String> kept = run.checkpoints().kept().stream().map(Checkpoint::blobId);
     Checkpoint startFrom = run.submission().startFrom();
@@ -21,7 +26,15 @@ public final class RunBlobIds {
         run.hasEnded()
             ? run.resumeCheckpoint().map(Checkpoint::blobId).stream()
             : Stream.ofNullable(startFrom).map(Checkpoint::blobId);
-    return Stream.of(kept, begin, run.modelId().stream(), run.answersId().stream())
+    return Stream.of(kept, begin, run.modelId().stream(), run.answersId().stream(), ofScript(run))
         .flatMap(ids -> ids);
+  }
+
+  /** Returns the files of a script, and the folder and data that a retry needs. */
+  public static Stream<String> ofScript(Run run) {
+    return Stream.concat(
+        run.files().stream().map(ScriptFile::id),
+        Optional.ofNullable(run.spec().script()).map(ScriptSpec::job).stream()
+            .flatMap(job -> Stream.concat(Stream.of(job.folder()), Stream.ofNullable(job.data()))));
   }
 }

@@ -1,5 +1,6 @@
 package io.trainyard.node.script;
 
+import io.trainyard.contract.codec.Complete;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
@@ -55,6 +56,12 @@ public record ScriptService(
   @Override
   public ScriptReceipt report(String runId, ScriptReport report) {
     for (ScriptBatch batch : report.batches()) {
+      Complete.lacks(batch)
+          .ifPresent(
+              field -> {
+                throw new TrainyardException(
+                    ErrorCode.INVALID_REQUEST, "The report lacks " + field + ".");
+              });
       // Senders count in their own JSON, which may be a little shorter.
       if (Json.bytes(batch).length > 2 * ScriptLimits.MAX_BATCH_BYTES) {
         throw new TrainyardException(
@@ -92,7 +99,13 @@ public record ScriptService(
     }
     BlobRecord blob =
         blobs.putVerified(
-            BlobKind.MANIFEST, out -> Files.copy(content, out), Map.of(BlobRecord.RUN, run.id()));
+            BlobKind.MANIFEST,
+            out -> Files.copy(content, out),
+            Map.of(
+                BlobRecord.RUN,
+                run.id(),
+                BlobRecord.ATTEMPT,
+                Integer.toString(run.attemptNumber())));
     ScriptFile file = new ScriptFile(name, blob.id(), blob.rawBytes());
     tracker.append(new ScriptEvent.ScriptUpdated(runId, null, file, null));
     return file;

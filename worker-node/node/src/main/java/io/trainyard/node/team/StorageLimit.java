@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.VersionInfo;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.team.Denial;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Role;
@@ -96,6 +97,7 @@ public record StorageLimit(
   private static long bytesOf(Run run) {
     RunResult result = run.result();
     return (result != null && run.hasModel() ? result.modelBytes() : 0)
-        + run.checkpoints().newest().map(Checkpoint::bytes).orElse(0L);
+        + run.checkpoints().newest().map(Checkpoint::bytes).orElse(0L)
+        + run.files().stream().mapToLong(ScriptFile::bytes).sum();
   }
 }

@@ -20,6 +20,7 @@ import io.trainyard.contract.run.EndedRun;
 import io.trainyard.contract.run.Origin;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Sums;
+import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.transfer.ExportIndex;
@@ -131,6 +132,9 @@ public record Exporter(
   }
 
   private int formatOf(Run run) {
+    if (run.isScript()) {
+      return 8;
+    }
     Estimate estimate = run.result() == null ? null : run.result().estimate();
     ForecastSpan span = estimate == null ? null : estimate.span();
     if (span != null && span.details() != null) {
@@ -230,6 +234,9 @@ public record Exporter(
     if (blob != null) {
       writer.addUncompressed(ExportIndex.blob(blob), out -> source.copyBlob(blob, out));
       addWeights(writer, run);
+    }
+    for (ScriptFile file : run.files()) {
+      writer.addUncompressed(ExportIndex.blob(file.id()), out -> source.copyBlob(file.id(), out));
     }
     writer.add(ExportIndex.run(run.id()), out -> out.write(Json.bytes(ended)));
     writer.add(

@@ -16,6 +16,7 @@ import io.trainyard.contract.transfer.ImportAnswer.ImportedRun;
 import io.trainyard.data.item.ChunkSize;
 import io.trainyard.node.dataset.ImportableDataset;
 import io.trainyard.node.messaging.Journal;
+import io.trainyard.store.log.RecordLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Imports exports. Reads and checks the whole file before it stores anything; then each dataset and
@@ -131,13 +133,18 @@ public record Importer(Journal journal, ImportDestination destination) {
                 T value = values.nextValue();
                 long start = end;
                 end = values.getCurrentLocation().getByteOffset();
-                if (end - start > MAX_LINE_BYTES) {
+                if (end - start
+                    > (isOfScript(value) ? RecordLog.MAX_RECORD_BYTES : MAX_LINE_BYTES)) {
                   throw new InvalidExportException("has a line that is too long in " + entry);
                 }
                 action.accept(value);
               }
               return end;
             });
+  }
+
+  static boolean isOfScript(@Nullable Object value) {
+    return value instanceof Metric.Iteration point && point.script() != null;
   }
 
   private ImportedDataset importDataset(ImportableDataset dataset) {

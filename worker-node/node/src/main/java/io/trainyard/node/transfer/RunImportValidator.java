@@ -16,6 +16,9 @@ import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptLimits;
+import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.transfer.ExportIndex;
 import io.trainyard.engine.checkpoint.CheckpointFile;
 import io.trainyard.engine.model.ModelFile;
@@ -28,8 +31,10 @@ import io.trainyard.store.blob.BlobKind;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -72,7 +77,35 @@ final class RunImportValidator {
     if (blob != null) {
       checkBlob(run.view(), blob);
     }
+    ScriptView script = run.view().script();
+    if (script != null) {
+      checkScript(script);
+    }
     return run;
+  }
+
+  private void checkScript(ScriptView script) throws IOException {
+    require(
+        areNames(script.config().keySet(), ScriptLimits.MAX_SETTINGS)
+            && script.config().values().stream()
+                .allMatch(
+                    value -> value != null && value.length() <= ScriptLimits.MAX_SETTING_LENGTH)
+            && areNames(script.summary().latest().keySet(), ScriptLimits.MAX_NAMES)
+            && !script.summary().latest().containsValue(null)
+            && areNames(
+                script.files().stream().map(ScriptFile::name).toList(), ScriptLimits.MAX_FILES),
+        "has a script with invalid or too many settings, metrics or files");
+    for (ScriptFile file : script.files()) {
+      require(
+          file.bytes() == export.blobSize(file.id()) && file.bytes() <= ScriptLimits.MAX_FILE_BYTES,
+          "has a script's file of a wrong size");
+      export.copyBlob(file.id(), OutputStream.nullOutputStream());
+    }
+  }
+
+  private static boolean areNames(Collection<String> names, int most) {
+    return names.size() <= most
+        && names.stream().distinct().filter(ScriptLimits::isName).count() == names.size();
   }
 
   /** Checks that the journal would accept the event and that it would count. */
@@ -87,7 +120,7 @@ final class RunImportValidator {
         JournalReducer.apply(RunRegistry.EMPTY, first).decision().counted(),
         "has a run that ended in an unknown way");
     require(
-        (view.result() != null) == (view.state() == RunState.SUCCEEDED),
+        (view.result() != null) == (view.state() == RunState.SUCCEEDED && view.script() == null),
         "has a run whose result does not match its state");
   }
 
@@ -107,6 +140,10 @@ final class RunImportValidator {
     require(view.reason().length() <= MAX_REASON_LENGTH, "has a run whose reason is too long");
     require(view.attempts().size() <= MAX_LIST_SIZE, "has a run with too many attempts");
     require(view.steering().size() <= MAX_LIST_SIZE, "has a run with too many steering changes");
+    require(
+        view.script() == null
+            || (run.blobId() == null && view.checkpoint() == null && view.datasetId() == null),
+        "has a script with a model or a dataset");
     requireHash(view.datasetId());
     requireHash(run.blobId());
     Checkpoint checkpoint = view.checkpoint();

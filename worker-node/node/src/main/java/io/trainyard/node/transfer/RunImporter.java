@@ -6,6 +6,8 @@ import io.trainyard.contract.journal.JournalEvent.Imported;
 import io.trainyard.contract.run.EndedRun;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.transfer.ExportIndex;
@@ -15,6 +17,7 @@ import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.search.RunIds;
+import io.trainyard.store.blob.BlobKind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -35,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunImporter {
   private static final int BATCH_SIZE = 500;
+
+  /** A metric of a script can have thousands of points. */
+  private static final int SCRIPT_BATCH_SIZE = 20;
 
   private final Journal journal;
   private final ImportDestination destination;
@@ -109,7 +115,11 @@ final class RunImporter {
     String blob = run.blobId();
     try {
       if (blob != null) {
-        storeBlob(run, blob, id);
+        storeBlob(RunImportValidator.blobKind(run.view()), blob, id);
+      }
+      ScriptView script = run.view().script();
+      for (ScriptFile file : script == null ? List.<ScriptFile>of() : script.files()) {
+        storeBlob(BlobKind.MANIFEST, file.id(), id);
       }
       appendInBatches(
           ExportIndex.metrics(exported),
@@ -136,14 +146,14 @@ final class RunImporter {
     }
   }
 
-  private void storeBlob(EndedRun run, String blob, String id) throws IOException {
+  private void storeBlob(BlobKind kind, String blob, String id) throws IOException {
     Path copy = validator.unpackBlob(blob);
     // Windows deletes a mapped file in no other way.
     try (FileChannel channel =
         FileChannel.open(copy, StandardOpenOption.READ, StandardOpenOption.DELETE_ON_CLOSE)) {
       // Maps the file instead of reading it: a model may be larger than the memory of a master.
       ByteBuffer bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
-      destination.put(RunImportValidator.blobKind(run.view()), bytes, id);
+      destination.put(kind, bytes, id);
     }
   }
 
@@ -157,7 +167,7 @@ final class RunImporter {
         type,
         value -> {
           batch.add(withNewId.apply(value));
-          if (batch.size() == BATCH_SIZE) {
+          if (batch.size() >= (Importer.isOfScript(value) ? SCRIPT_BATCH_SIZE : BATCH_SIZE)) {
             sink.accept(List.copyOf(batch));
             batch.clear();
           }

@@ -3,7 +3,7 @@ package io.trainyard.store.blob;
 /** What a blob holds. The kind decides how the bytes are encoded. */
 public enum BlobKind {
   CHUNK(BlobCompression.ZSTD),
-  /** The manifest of a dataset, or the held-out predictions of a model. */
+  /** The manifest of a dataset, the held-out predictions of a model, or a file of a script. */
   MANIFEST(BlobCompression.NONE),
   /** The file of a trained model. Compression would not make it smaller. */
   MODEL(BlobCompression.NONE),

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 public final class BlobRecognition {
   private static final int ZIP_NAME_OFFSET = 30;
   private static final String FIRST_ENTRY_OF_MODEL = "configuration.json";
+  private static final String FIRST_ENTRY_OF_CHECKPOINT = "checkpoint.json";
 
   private BlobRecognition() {}
 
@@ -61,7 +62,13 @@ public final class BlobRecognition {
       if (!head.startsWith("PK")) {
         return BlobKind.MANIFEST;
       }
-      return head.endsWith(FIRST_ENTRY_OF_MODEL) ? BlobKind.MODEL : BlobKind.CHECKPOINT;
+      if (head.endsWith(FIRST_ENTRY_OF_MODEL)) {
+        return BlobKind.MODEL;
+      }
+      // The folder of a script is a zip file too, and so are the weights that PyTorch saves.
+      return head.startsWith(FIRST_ENTRY_OF_CHECKPOINT, ZIP_NAME_OFFSET)
+          ? BlobKind.CHECKPOINT
+          : BlobKind.MANIFEST;
     }
   }
 }

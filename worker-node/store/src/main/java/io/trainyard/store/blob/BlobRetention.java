@@ -51,7 +51,7 @@ public record BlobRetention(
 
   /** Returns false for an imported copy, which has no attempt and will get a reference. */
   boolean isDropped(BlobRecord blob) {
-    return blob.kind() == BlobKind.CHECKPOINT
+    return (blob.kind() == BlobKind.CHECKPOINT || blob.kind() == BlobKind.MANIFEST)
         && blob.attributes().containsKey(BlobRecord.ATTEMPT)
         && dropped.contains(blob.id());
   }

@@ -24,6 +24,9 @@ public record RunHistory(HistoryTable table) implements MetricStore {
   /** Metrics that one request reads. Two pages are in memory at once. */
   private static final int METRICS_PER_PAGE = 5_000;
 
+  private static final int FIRST_PAGE = 100;
+  private static final int CHARACTERS_PER_PAGE = 8 << 20;
+
   /**
    * Stores metrics. Blocks only while too many writes are in flight.
    *
@@ -43,12 +46,14 @@ public record RunHistory(HistoryTable table) implements MetricStore {
   @Override
   public void forEachMetric(
       String runId, MetricPosition after, Counting counting, Consumer<Metric> action) {
-    List<String> page = table.metrics(runId, after, METRICS_PER_PAGE).get();
+    int wanted = FIRST_PAGE;
+    List<String> page = table.metrics(runId, after, wanted).get();
     while (!page.isEmpty()) {
       MetricPosition end =
           nextPosition(StoredJson.read(page.get(page.size() - 1), Metric.class), counting);
-      Supplier<List<String>> next =
-          page.size() < METRICS_PER_PAGE ? List::of : table.metrics(runId, end, METRICS_PER_PAGE);
+      boolean last = page.size() < wanted;
+      wanted = nextPageSize(page);
+      Supplier<List<String>> next = last ? List::of : table.metrics(runId, end, wanted);
       for (String json : page) {
         Metric metric = StoredJson.read(json, Metric.class);
         if (counting.metric(metric.attempt(), metric.iteration())) {
@@ -57,6 +62,12 @@ public record RunHistory(HistoryTable table) implements MetricStore {
       }
       page = next.get();
     }
+  }
+
+  /** A metric of a script can be a thousand times as large as others. */
+  private static int nextPageSize(List<String> page) {
+    long mean = 1 + page.stream().mapToLong(String::length).sum() / page.size();
+    return (int) Math.min(METRICS_PER_PAGE, Math.max(1, CHARACTERS_PER_PAGE / mean));
   }
 
   /** If a metric does not count, the rest of its attempt does not count either. */

@@ -34,6 +34,12 @@ final class CsvColumns<T> {
         columns.values().stream().map(column -> text(column.apply(row))).toList());
   }
 
+  /** Takes the cells by the names of their columns. */
+  String lineWithOnly(Map<String, Object> cells) {
+    return Csv.lineWithoutFormulas(
+        columns.keySet().stream().map(name -> text(cells.get(name))).toList());
+  }
+
   private static String text(@Nullable Object value) {
     return value instanceof List<?> list
         ? list.stream().map(String::valueOf).collect(Collectors.joining(","))

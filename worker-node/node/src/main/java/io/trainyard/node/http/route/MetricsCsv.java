@@ -2,6 +2,7 @@ package io.trainyard.node.http.route;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.service.MetricSource;
 import java.io.IOException;
@@ -9,9 +10,15 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the metrics of a run as CSV while they are read: one line for each iteration or epoch. */
+/**
+ * Writes the metrics of a run as CSV while they are read: one line for each iteration or epoch, or
+ * for each value of a script.
+ */
 final class MetricsCsv {
   private static final CsvColumns<Metric> COLUMNS =
       new CsvColumns<Metric>()
@@ -29,7 +36,9 @@ final class MetricsCsv {
           .add("validationError", MetricsCsv::epoch, Metric.Epoch::validationError)
           .add("seconds", MetricsCsv::epoch, Metric.Epoch::seconds)
           .add("imagesPerSecond", MetricsCsv::speed)
-          .add("learningRate", MetricsCsv::iteration, Metric.Iteration::learningRate);
+          .add("learningRate", MetricsCsv::iteration, Metric.Iteration::learningRate)
+          .add("name", metric -> null)
+          .add("value", metric -> null);
 
   private MetricsCsv() {}
 
@@ -43,9 +52,37 @@ final class MetricsCsv {
 
   private static void write(Metric metric, Writer csv) {
     try {
-      csv.write(COLUMNS.line(metric));
+      if (metric instanceof Metric.Iteration batch && batch.script() != null) {
+        write(batch, batch.script().points(), csv);
+      } else {
+        csv.write(COLUMNS.line(metric));
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void write(Metric batch, List<ScriptPoint> points, Writer csv) throws IOException {
+    for (ScriptPoint point : points) {
+      for (Map.Entry<String, Double> value : point.values().entrySet()) {
+        csv.write(
+            COLUMNS.lineWithOnly(
+                Map.of(
+                    "type",
+                    "value",
+                    "attempt",
+                    batch.attempt(),
+                    "workerId",
+                    batch.workerId(),
+                    "iteration",
+                    point.step(),
+                    "at",
+                    Instant.ofEpochMilli(point.at()),
+                    "name",
+                    value.getKey(),
+                    "value",
+                    value.getValue())));
+      }
     }
   }
 

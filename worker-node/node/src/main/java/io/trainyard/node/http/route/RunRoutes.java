@@ -19,6 +19,7 @@ import io.trainyard.node.http.ResponseOptions;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteRequest;
 import io.trainyard.node.http.RouteResponse;
+import io.trainyard.node.service.NotFound;
 import io.trainyard.node.service.Runs;
 import java.util.List;
 import java.util.Map;
@@ -84,8 +85,17 @@ public record RunRoutes(Runs runs) {
       return RouteResponse.ok(found);
     }
     RouteResponse.Text csv =
-        new RouteResponse.Text(ResponseOptions.CSV_TYPE, RunsCsv.of(found.runs()));
+        new RouteResponse.Text(
+            ResponseOptions.CSV_TYPE,
+            RunsCsv.of(found.runs().stream().map(this::complete).toList()));
     return new RouteResponse(OK, csv, Map.of("X-Total-Count", String.valueOf(found.total())));
+  }
+
+  /** In a list, a script lacks its settings and most of its values. */
+  private RunView complete(RunView listed) {
+    return listed.script() == null
+        ? listed
+        : NotFound.asEmpty(ErrorCode.RUN_NOT_FOUND, () -> runs.find(listed.runId())).orElse(listed);
   }
 
   private RunList list(RouteRequest request) {

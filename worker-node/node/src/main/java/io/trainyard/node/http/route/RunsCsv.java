@@ -1,15 +1,20 @@
 package io.trainyard.node.http.route;
 
+import io.trainyard.contract.internal.facts.ScriptFacts;
 import io.trainyard.contract.internal.layers.LayerSettings;
+import io.trainyard.contract.internal.text.Sentences;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.HyperparameterDefinition;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Estimate;
 import io.trainyard.contract.score.Score;
+import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.search.Trial;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -23,15 +28,49 @@ final class RunsCsv {
   private static final int FIRST_LAYOUT = 4;
 
   private static final int SUBMITTED_BY_SINCE = 6;
-  private static final CsvColumns<RunView> COLUMNS =
-      columns(HyperparameterCatalog.all(), HyperparameterDefinition::since);
+  private static final int MAX_NAMED_COLUMNS = 1_000;
 
   private record Column(int since, String name, Function<RunView, @Nullable Object> value) {}
 
   private RunsCsv() {}
 
   static String of(List<RunView> runs) {
-    return runs.stream().map(COLUMNS::line).collect(Collectors.joining("", COLUMNS.header(), ""));
+    CsvColumns<RunView> columns =
+        columns(HyperparameterCatalog.all(), HyperparameterDefinition::since);
+    List<ScriptView> scripts = runs.stream().map(RunView::script).filter(Objects::nonNull).toList();
+    if (!scripts.isEmpty()) {
+      addScripts(columns, scripts);
+    }
+    return runs.stream().map(columns::line).collect(Collectors.joining("", columns.header(), ""));
+  }
+
+  /** The prefixes keep users' names apart from other columns, and from becoming formulas. */
+  private static void addScripts(CsvColumns<RunView> columns, List<ScriptView> scripts) {
+    columns
+        .add(
+            "command",
+            RunView::script,
+            script -> new ScriptFacts(script, Sentences.PLAIN).command())
+        .add("commit", RunView::script, script -> script.spec().commit())
+        .add("exitCode", RunView::script, ScriptView::exitCode)
+        .add("step", RunView::script, script -> script.summary().step());
+    addNamed(columns, scripts, "config.", ScriptView::config);
+    addNamed(columns, scripts, "latest.", script -> script.summary().latest());
+  }
+
+  private static void addNamed(
+      CsvColumns<RunView> columns,
+      List<ScriptView> scripts,
+      String prefix,
+      Function<ScriptView, Map<String, ?>> values) {
+    scripts.stream()
+        .flatMap(script -> values.apply(script).keySet().stream())
+        .distinct()
+        .limit(MAX_NAMED_COLUMNS)
+        .forEach(
+            name ->
+                columns.add(
+                    prefix + name, RunView::script, script -> values.apply(script).get(name)));
   }
 
   /**
@@ -45,8 +84,8 @@ final class RunsCsv {
             .add("runId", RunView::runId)
             .add("name", RunView::name)
             .add("state", RunView::state)
-            .add("model", RunView::model)
-            .add("dataset", RunView::dataset)
+            .add("model", RunView::modelName)
+            .add("dataset", run -> run.script() == null ? run.dataset() : null)
             .add("datasetId", RunView::datasetId)
             .add("tags", RunView::tags)
             .add("notes", RunView::notes)
@@ -71,7 +110,7 @@ final class RunsCsv {
 
   private static void addResult(CsvColumns<RunView> columns) {
     columns
-        .add("metric", run -> run.scoreMetric().word())
+        .add("metric", run -> run.script() == null ? run.scoreMetric().word() : null)
         .add("validationScore", RunsCsv::validationScore, Score::value)
         .add("testScore", RunView::testScore, Score::value)
         .add("estimate", RunsCsv::estimate, Estimate::value)
@@ -91,7 +130,8 @@ final class RunsCsv {
   }
 
   private static @Nullable Object value(HyperparameterDefinition<?> setting, RunView run) {
-    return LayerSettings.applies(setting, run.model(), run.hyperparameters())
+    return run.script() == null
+            && LayerSettings.applies(setting, run.model(), run.hyperparameters())
         ? run.hyperparameters().get(setting, run.model())
         : null;
   }

@@ -13,6 +13,7 @@ import io.trainyard.contract.journal.JournalEvent.Failed;
 import io.trainyard.contract.journal.JournalEvent.HandedOver;
 import io.trainyard.contract.journal.JournalEvent.RunEvent;
 import io.trainyard.contract.journal.JournalEvent.Succeeded;
+import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.node.messaging.Journal;
 import io.trainyard.node.metrics.MetricNames;
 import io.trainyard.node.run.Attempt;
@@ -94,6 +95,7 @@ public final class MasterMeters implements Journal.Listener {
     }
     registry
         .find(event.runId())
+        .filter(run -> !run.isTracked())
         .flatMap(Run::lastAttempt)
         .map(Attempt::outcome)
         .ifPresent(outcome -> attemptCounter(outcome).increment());
@@ -105,6 +107,7 @@ public final class MasterMeters implements Journal.Listener {
         || event instanceof ClaimExpired
         || event instanceof Succeeded
         || event instanceof Failed
+        || event instanceof ScriptEvent.ScriptEnded
         || lossReason(event).isPresent();
   }
 

@@ -7,6 +7,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.model.Prediction.Stage;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.RunResult;
+import io.trainyard.node.master.RunErrors;
 import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
 
@@ -25,6 +26,9 @@ public record ModelFileReference(
    * @throws TrainyardException MODEL_NOT_FOUND if the run has none
    */
   static ModelFileReference of(Run run) {
+    if (run.isScript()) {
+      throw RunErrors.withoutModel(run.id());
+    }
     if (run.phase() instanceof RunPhase.Succeeded succeeded) {
       return finished(run, succeeded.result());
     }
