@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.run.RunState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,7 @@ class ReleasedClientIT {
   private static final String KINDS = "io.trainyard.acceptance.KindOfRun#ALL";
   private static final String PICTURE_RUN = "CNN on pictures";
   private static final Map<String, String> RUN_IDS = new LinkedHashMap<>();
+  private static final Map<RunState, String> SCRIPT_IDS = new EnumMap<>(RunState.class);
   private static final Map<Release, ReleasedClient> CLIENTS = new EnumMap<>(Release.class);
 
   @TempDir static Path folder;
@@ -64,6 +67,15 @@ class ReleasedClientIT {
       String dataset = kind.dataset().storeIn(cluster, folder);
       RUN_IDS.put(kind.name(), kind.creation().create(cluster, dataset));
     }
+    for (RunState state : List.of(RunState.SUCCEEDED, RunState.FAILED, RunState.RUNNING)) {
+      ReportedScript script = ReportedScript.begin(TeamMember.host(cluster).client(), "0.1");
+      SCRIPT_IDS.put(state, state.isTerminal() ? script.end(state) : script.id());
+    }
+  }
+
+  @AfterAll
+  static void cancelScripts() {
+    SCRIPT_IDS.values().forEach(id -> cluster.cancel(id));
   }
 
   @BeforeAll
@@ -96,6 +108,18 @@ class ReleasedClientIT {
     assertThat(run.at("/view/endedAt").asText()).isNotBlank();
     assertThat(run.path("logLines").asInt()).isPositive();
     assertStreamedToTheEnd(run);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SUCCEEDED", "FAILED", "RUNNING"})
+  void readsTheRunOfAScript(RunState state) {
+    JsonNode run = seen.path("runs").required(String.valueOf(SCRIPT_IDS.get(state)));
+
+    assertThat(run.at("/view/state").asText()).isEqualTo(state.name());
+    assertThat(run.at("/view/dataset").asText()).isEqualTo("train.py");
+    if (state.isTerminal()) {
+      assertStreamedToTheEnd(run);
+    }
   }
 
   private static void assertStreamedToTheEnd(JsonNode run) {

@@ -7,9 +7,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.trainyard.client.ClientConfig;
 import io.trainyard.client.TrainyardClient;
+import io.trainyard.client.TransferProgress;
 import io.trainyard.client.stream.EventStream;
 import io.trainyard.client.stream.StreamEvent;
 import io.trainyard.contract.api.Route;
+import io.trainyard.contract.error.ErrorCode;
+import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.CloneRequest;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunQuery;
@@ -50,10 +53,10 @@ class TeamIT {
    * unless it only reads.
    */
   private static final String FOR_MEMBERS =
-      "SEND_TASK|STORE_MNIST|WARM_CACHE|TEST_PRODUCER|SEND_TEST_RECORD|RUN_(RETRY|CONTINUE|CLONE)|SEARCH_SUBMIT|DATASET_(ADD|STORE_MNIST|WARM)|UPLOAD_STAGE|ENCODER_(FETCH|FILE_STORE)";
+      "SCRIPT_BEGIN|SEND_TASK|STORE_MNIST|WARM_CACHE|TEST_PRODUCER|SEND_TEST_RECORD|RUN_(RETRY|CONTINUE|CLONE)|SEARCH_SUBMIT|DATASET_(ADD|STORE_MNIST|WARM)|UPLOAD_STAGE|ENCODER_(FETCH|FILE_STORE)";
 
   private static final String FOR_OWNERS =
-      "RUN_(REMOVE|ANNOTATE|PAUSE|RESUME|CANCEL|STEER|PRIORITY)|SEARCH_(REMOVE|PAUSE|RESUME|CANCEL)|DATASET_(REMOVE|VERSION_ADD)|UPLOAD_(CHANGE|PUBLISH|DISCARD)|MODEL_(REMOVE|LABEL|UNLABEL|THRESHOLD)";
+      "SCRIPT_(BATCHES|END|FILE_STORE)|RUN_(REMOVE|ANNOTATE|PAUSE|RESUME|CANCEL|STEER|PRIORITY)|SEARCH_(REMOVE|PAUSE|RESUME|CANCEL)|DATASET_(REMOVE|VERSION_ADD)|UPLOAD_(CHANGE|PUBLISH|DISCARD)|MODEL_(REMOVE|LABEL|UNLABEL|THRESHOLD)";
   private static final String FOR_ADMINS =
       "CLUSTER_AUDIT|LEFTOVERS_(RECOVER|PRUNE)|STORAGE_FREE|ENCODER_CANCEL|IMPORT|TOKEN.*|PERSON_.*";
   private static final String FOR_THE_HOST = "KAFKA_CLIENT|WORKER_EXITED";
@@ -360,5 +363,25 @@ class TeamIT {
                 .map(event -> ((StreamEvent.Point) event).metric()))
         .isNotEmpty()
         .isEqualTo(host.client().runs().metrics(run).metrics());
+  }
+
+  @Test
+  void aScriptBelongsToItsMemberAndItsFilesCountForThem() {
+    TeamMember carol = host.invite("scripter", Role.MEMBER);
+    TeamMember other = host.invite("bystander", Role.MEMBER);
+    ReportedScript script = ReportedScript.begin(carol.client(), "0.1");
+
+    carol.client().scripts().storeFile(script.id(), "fruits.csv", fruits, TransferProgress.NONE);
+
+    assertThat(other.client().scripts().series(script.id(), 10).curves()).hasSize(2);
+    assertThatThrownBy(
+            () -> new ReportedScript(other.client().scripts(), script.id()).end(RunState.FAILED))
+        .isInstanceOfSatisfying(
+            TrainyardException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.FORBIDDEN));
+    assertThat(host.client().people().list().people())
+        .filteredOn(person -> person.name().equals("scripter"))
+        .extracting(Person::usedBytes)
+        .containsExactly(fruits.toFile().length());
+    script.end(RunState.SUCCEEDED);
   }
 }

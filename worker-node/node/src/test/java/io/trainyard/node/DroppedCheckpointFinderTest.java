@@ -110,4 +110,17 @@ class DroppedCheckpointFinderTest {
 
     assertThat(dropped.ids()).containsExactly("c20", "c30");
   }
+
+  @Test
+  void findsTheFilesThatAScriptHasReplaced() {
+    scenario.tracked("s");
+    apply(RunScenario.file("s", "best.pt", "1".repeat(64), 1));
+    apply(RunScenario.file("s", "last.pt", "2".repeat(64), 1));
+    apply(RunScenario.file("s", "last.pt", "2".repeat(64), 1));
+    assertThat(dropped.ids()).isEmpty();
+
+    apply(RunScenario.file("s", "last.pt", "3".repeat(64), 1));
+
+    assertThat(dropped.ids()).containsExactly("2".repeat(64));
+  }
 }

@@ -112,9 +112,9 @@ class RunMetricsRouteTest {
     assertThat(csv.headers().firstValue("Content-Type")).contains("text/csv; charset=utf-8");
     assertThat(csv.body().lines())
         .containsExactly(
-            "type,attempt,workerId,epoch,iteration,at,loss,accuracy,trainLoss,validationLoss,validationAccuracy,validationError,seconds,imagesPerSecond,learningRate",
-            "iteration,1,worker-1,1,1,1970-01-01T00:00:00Z,0.5,,,,,,,900.0,",
-            "epoch,1,'=w,1,1,1970-01-01T00:00:00Z,,,0.4,0.6,,12.5,2.0,800.0,");
+            "type,attempt,workerId,epoch,iteration,at,loss,accuracy,trainLoss,validationLoss,validationAccuracy,validationError,seconds,imagesPerSecond,learningRate,name,value",
+            "iteration,1,worker-1,1,1,1970-01-01T00:00:00Z,0.5,,,,,,,900.0,,,",
+            "epoch,1,'=w,1,1,1970-01-01T00:00:00Z,,,0.4,0.6,,12.5,2.0,800.0,,,");
   }
 
   @Test

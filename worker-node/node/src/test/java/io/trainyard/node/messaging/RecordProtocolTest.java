@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.dataset.LabelKind;
+import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
+import io.trainyard.contract.journal.JournalEvent.Imported;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
+import io.trainyard.contract.journal.ScriptEvent;
+import io.trainyard.contract.run.EndedRun;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.search.Trial;
 import io.trainyard.contract.telemetry.Task;
 import io.trainyard.node.run.RunScenario;
+import io.trainyard.node.transfer.AllEventsJournal;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -66,5 +72,33 @@ class RecordProtocolTest {
 
     assertThat(Json.text(Submitted.of("a", tags, "hash"))).doesNotContain("TAGS");
     assertThat(RecordProtocol.of(new Task("a", 1, tags, "d", 7))).isEqualTo(3);
+  }
+
+  @Test
+  void olderNodesStopAtEveryRecordOfAScript() {
+    Submitted submitted = RunScenario.script("a", null);
+    ScriptEvent end = RunScenario.end("a", RunState.SUCCEEDED, 0);
+    EndedRun ended = new RunScenario().tracked("a").then(end).ended("a", null);
+
+    assertThat(
+            List.<Object>of(
+                submitted,
+                end,
+                new Imported("a", null, ended),
+                new Task("a", 1, submitted.spec(), "d", 7)))
+        .allMatch(value -> RecordProtocol.of(value) == 4);
+  }
+
+  @Test
+  void olderNodesReadEveryEventBeforeTheFirstScript() {
+    List<JournalEvent> before =
+        AllEventsJournal.events().stream()
+            .takeWhile(event -> !event.equals(RunScenario.script("script", null)))
+            .toList();
+
+    assertThat(before)
+        .hasSizeGreaterThan(50)
+        .allMatch(event -> RecordProtocol.of(event) < 4)
+        .noneMatch(event -> Json.text(event).contains("\"script\""));
   }
 }

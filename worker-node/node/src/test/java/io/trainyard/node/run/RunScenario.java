@@ -9,6 +9,7 @@ import io.trainyard.contract.journal.JournalEvent.Started;
 import io.trainyard.contract.journal.JournalEvent.Submitted;
 import io.trainyard.contract.journal.JournalEvent.WorkerStarted;
 import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.journal.StreamPosition;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.EndedRun;
@@ -19,6 +20,11 @@ import io.trainyard.contract.run.PhaseTimes;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptJob;
+import io.trainyard.contract.script.ScriptSpec;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +66,24 @@ public final class RunScenario {
 
   public RunScenario submitted(String runId) {
     return then(Submitted.of(runId, spec(), "hash"));
+  }
+
+  /** A script that its user has started. */
+  public RunScenario tracked(String runId) {
+    return then(script(runId, null)).then(new ScriptEvent.ScriptStarted(runId, START, START));
+  }
+
+  public static Submitted script(String runId, @Nullable ScriptJob job) {
+    ScriptSpec script = new ScriptSpec(List.of("python", "train.py"), "laptop", null, job);
+    return Submitted.of(runId, RunSpec.of(script, null, List.of()), "hash");
+  }
+
+  public static ScriptEvent file(String runId, String name, String id, long bytes) {
+    return new ScriptEvent.ScriptUpdated(runId, null, new ScriptFile(name, id, bytes), null);
+  }
+
+  public static ScriptEvent end(String runId, RunState state, int exitCode) {
+    return new ScriptEvent.ScriptEnded(runId, new ScriptEnd(state, null, exitCode), null);
   }
 
   public RunScenario opened(String runId, int attempt) {

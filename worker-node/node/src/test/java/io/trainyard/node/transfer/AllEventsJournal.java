@@ -32,10 +32,13 @@ import io.trainyard.contract.journal.JournalEvent.Succeeded;
 import io.trainyard.contract.journal.JournalEvent.TrialReported;
 import io.trainyard.contract.journal.JournalEvent.WorkerStarted;
 import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.Lineage;
 import io.trainyard.contract.run.RunError;
+import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.SteerKey;
+import io.trainyard.contract.script.ScriptSummary;
 import io.trainyard.contract.search.SearchAction;
 import io.trainyard.contract.search.SearchMethod;
 import io.trainyard.contract.search.SearchSpec;
@@ -47,7 +50,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A journal in which each kind of event counts at least once. */
-final class AllEventsJournal {
+public final class AllEventsJournal {
   private final List<JournalEvent> events = new ArrayList<>();
   private final Owner owner;
 
@@ -56,12 +59,13 @@ final class AllEventsJournal {
     owner = new Owner("worker-1", 0);
   }
 
-  static List<JournalEvent> events() {
+  public static List<JournalEvent> events() {
     AllEventsJournal journal = new AllEventsJournal();
     journal.aRunWithManyAttempts();
     journal.requests();
     journal.endings();
     journal.aSearch();
+    journal.aScript();
     return journal.events;
   }
 
@@ -140,6 +144,19 @@ final class AllEventsJournal {
         new SearchControlled("gone search", SearchAction.CANCEL),
         new SearchEnded("gone search", null, null),
         new SearchRemoved("gone search"));
+  }
+
+  private void aScript() {
+    then(
+        RunScenario.script("script", null),
+        new ScriptEvent.ScriptStarted("script", RunScenario.START, RunScenario.START),
+        new ScriptEvent.ScriptUpdated(
+            "script",
+            Map.of("lr", "0.1"),
+            null,
+            new ScriptSummary(7, Map.of("loss", 0.5), "loss", List.of())),
+        RunScenario.file("script", "weights.pt", "f".repeat(64), 100),
+        RunScenario.end("script", RunState.SUCCEEDED, 0));
   }
 
   private void endings() {

@@ -1,0 +1,107 @@
+package io.trainyard.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.ScriptView;
+import io.trainyard.contract.telemetry.LogLine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The run of a script is an ordinary run. */
+@InBothModes
+@OwnCluster(OwnCluster.SHARED)
+@Tag("long")
+class ScriptRunsIT {
+  @TempDir Path folder;
+  private final TestCluster cluster;
+  private final TrainyardClient client;
+
+  ScriptRunsIT(Mode mode) throws IOException {
+    cluster = mode.shared();
+    client = TeamMember.host(cluster).client();
+  }
+
+  @Test
+  void itIsExportedDeletedAndImportedWithAllThatItHas() throws IOException {
+    ReportedScript script = ReportedScript.begin(client, "0.1");
+    script.report("0.1");
+    for (String content : List.of("weights", "")) {
+      Path file = Files.writeString(folder.resolve("file"), content);
+      client
+          .scripts()
+          .storeFile(script.id(), "out/" + content + ".pt", file, TransferProgress.NONE);
+    }
+    String id = script.end(RunState.SUCCEEDED);
+    assertThat(cluster.get("/logs/stream?run=" + id).body())
+        .containsOnlyOnce("event: metric")
+        .containsOnlyOnce("SUCCEEDED")
+        .contains("event: end");
+    ScriptView before = client.runs().find(id).script();
+    Path export = folder.resolve("script.zip");
+
+    cluster.succeed("export", id, "-o", export.toString());
+    client.runs().remove(id);
+    String copy = client.transfers().take(export, TransferProgress.NONE).runs().get(0).runId();
+
+    assertThat(client.runs().find(copy).script()).isEqualTo(before);
+    assertThat(client.scripts().series(copy, 10).curve("loss").orElseThrow().values())
+        .containsExactly(2.5, 0.5);
+    assertThat(client.runs().logs(copy, 10).lines())
+        .extracting(LogLine::message)
+        .containsExactly("epoch 1");
+    cluster.succeed("files", copy, "-o", folder.toString());
+    assertThat(folder.resolve("out/weights.pt")).hasContent("weights");
+    assertThat(folder.resolve("out/.pt")).isEmptyFile();
+    assertThatThrownBy(() -> new ReportedScript(client.scripts(), copy).report("1"))
+        .hasMessageContaining("has not started");
+    client.runs().remove(copy);
+  }
+
+  @Test
+  void itIsShownWithoutStandInsAndRefusesWhatNeedsAModel() {
+    String first = ReportedScript.begin(client, "0.1").end(RunState.SUCCEEDED);
+    String second = ReportedScript.begin(client, "0.2").end(RunState.FAILED);
+    String path = "/api/v1/runs/" + first;
+
+    assertThat(cluster.succeed("show", second).out())
+        .contains("python train.py", "lr: 0.2", "=val/Top1: NaN", "exit code 3")
+        .doesNotContain("MLP", "batch size");
+    assertThat(cluster.succeed("compare", first, second).out())
+        .containsPattern("config.lr +0.1 +0.2")
+        .containsPattern("train loss, max +2.5000")
+        .doesNotContain("items/s");
+    assertThat(cluster.get("/api/v1/runs?model=mlp").body())
+        .contains("total")
+        .doesNotContain(first);
+    assertThat(csv("/api/v1/runs?q=" + first))
+        .contains("config.lr", "latest.loss", ",script,,")
+        .doesNotContain(",128,");
+    assertThat(csv(path + "/metrics").lines())
+        .hasSize(4)
+        .anyMatch(line -> line.endsWith(",'=val/Top1,NaN"));
+    assertThat(
+            List.of(
+                cluster.post(path + "/retry", Map.of()),
+                cluster.post(path + "/clone", Map.of()),
+                cluster.post(path + "/continue", Map.of("epochs", 1)),
+                cluster.get(path + "/report"),
+                cluster.get("/api/v1/models/" + first + "/inputs"),
+                cluster.get("/api/v1/models/" + first + "/assessment")))
+        .allSatisfy(answer -> assertThat(answer.body()).contains("\"detail\"", "script"));
+    List.of(first, second).forEach(client.runs()::remove);
+  }
+
+  private String csv(String path) {
+    return cluster.send(cluster.request(path).header("Accept", "text/csv")).body();
+  }
+}

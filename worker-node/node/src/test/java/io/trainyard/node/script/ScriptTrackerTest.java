@@ -1,0 +1,175 @@
+package io.trainyard.node.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.journal.JournalEvent.CancelRequested;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.ScriptBatch;
+import io.trainyard.contract.script.ScriptLimits;
+import io.trainyard.contract.script.ScriptPoint;
+import io.trainyard.contract.script.ScriptReceipt;
+import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.node.master.InMemoryJournal;
+import io.trainyard.node.run.Run;
+import io.trainyard.node.simulation.VirtualTime;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ScriptTrackerTest {
+  private final InMemoryJournal journal = new InMemoryJournal();
+  private final InMemoryTelemetry telemetry = new InMemoryTelemetry();
+  private final VirtualTime time = new VirtualTime();
+  private final ScriptTracker master = newMaster();
+
+  @BeforeEach
+  void startAScript() {
+    journal.scenario.tracked("a");
+  }
+
+  private ScriptTracker newMaster() {
+    return new ScriptTracker(journal, telemetry, time.clock());
+  }
+
+  private Run run() {
+    return journal.scenario.run("a");
+  }
+
+  private ScriptReceipt send(ScriptTracker to, ScriptBatch... batches) {
+    return to.inbox(run()).receive(run(), List.of(batches));
+  }
+
+  private static ScriptBatch batch(long sequence) {
+    return batch(sequence, 1, Map.of("loss", 1.0 / sequence));
+  }
+
+  private static ScriptBatch batch(long sequence, int points, Map<String, Double> values) {
+    return new ScriptBatch(
+        sequence,
+        Collections.nCopies(points, new ScriptPoint(sequence, 0, values)),
+        null,
+        null,
+        null,
+        null,
+        null);
+  }
+
+  private void assertStored(Long... sequences) {
+    assertThat(telemetry.metrics).extracting(Metric::sequence).containsExactly(sequences);
+  }
+
+  @Test
+  void aRepeatedBatchCountsOnce() {
+    send(master, batch(1), batch(2));
+
+    assertThat(send(master, batch(2), batch(3)).sequence()).isEqualTo(3);
+    assertStored(1L, 2L, 3L);
+  }
+
+  @Test
+  void afterALostAcknowledgementTheLogSaysWhatCounts() {
+    telemetry.failAfterMetrics = 2;
+    assertThatThrownBy(() -> send(master, batch(1), batch(2), batch(3)))
+        .isInstanceOf(TrainyardException.class);
+
+    send(master, batch(1), batch(2), batch(3));
+
+    assertStored(1L, 2L, 3L);
+  }
+
+  @Test
+  void mastersContinueWhereAnotherHasStopped() {
+    send(master, batch(1));
+    send(newMaster(), batch(1), batch(2));
+    send(master, batch(3));
+
+    assertStored(1L, 2L, 3L);
+  }
+
+  @Test
+  void aSilentScriptHasNoContactUntilItReturns() {
+    send(master);
+    time.advance(ScriptLimits.NO_CONTACT.minusSeconds(1));
+    assertThat(master.lostContact(run())).isEmpty();
+    time.advance(Duration.ofSeconds(1));
+    assertThat(master.lostContact(run()).orElseThrow().sentence()).contains("no contact");
+
+    send(master);
+
+    assertThat(master.lostContact(run())).isEmpty();
+  }
+
+  @Test
+  void aScriptThatStaysSilentFailsAndKeepsItsLastValues() {
+    send(master, batch(1), batch(2));
+    time.advance(ScriptLimits.FAILURE_WITHOUT_CONTACT.minusSeconds(1));
+    master.check();
+    assertThat(run().state()).isEqualTo(RunState.RUNNING);
+
+    time.advance(Duration.ofSeconds(1));
+    master.check();
+    master.check();
+
+    assertThat(run().state()).isEqualTo(RunState.FAILED);
+    assertThat(Objects.requireNonNull(run().script()).summary().latest())
+        .containsEntry("loss", 0.5);
+  }
+
+  @Test
+  void neitherAnOutageNorAnotherMasterFailsAScript() {
+    send(master, batch(1));
+    time.advance(ScriptLimits.FAILURE_WITHOUT_CONTACT);
+    ScriptTracker restarted = newMaster();
+
+    restarted.check();
+    send(restarted, batch(2));
+    master.check();
+
+    assertThat(run().state()).isEqualTo(RunState.RUNNING);
+  }
+
+  @Test
+  void badAndSurplusNamesAreLeftOutWithANotice() {
+    Map<String, Double> values = new LinkedHashMap<>(Map.of("two\nlines", 1.0));
+    IntStream.rangeClosed(0, ScriptLimits.MAX_NAMES).forEach(i -> values.put("m" + i, 1.0));
+
+    ScriptReceipt receipt = send(master, batch(1, 1, values));
+
+    assertThat(receipt.notices()).hasSize(2);
+    assertThat(telemetry.series("a").names())
+        .hasSize(ScriptLimits.MAX_NAMES)
+        .doesNotContain("two\nlines");
+  }
+
+  @Test
+  void batchesBeyondTheRateWaitAtTheirSender() {
+    ScriptBatch[] flood =
+        LongStream.rangeClosed(1, 13)
+            .mapToObj(i -> batch(i, ScriptLimits.MAX_VALUES_PER_SECOND, Map.of("x", 1.0)))
+            .toArray(ScriptBatch[]::new);
+
+    ScriptReceipt receipt = send(master, flood);
+    assertThat(receipt.sequence()).isEqualTo(11);
+    assertThat(receipt.notices()).singleElement().asString().contains("fall behind");
+
+    time.advance(Duration.ofSeconds(2));
+    assertThat(send(master, flood).sequence()).isEqualTo(13);
+  }
+
+  @Test
+  void aCancelledScriptLearnsOfItAndItsLateBatchesCount() {
+    journal.scenario.then(new CancelRequested("a"));
+
+    assertThat(send(master, batch(1)).state()).isEqualTo(RunState.CANCELLED);
+    assertStored(1L);
+  }
+}

@@ -1,0 +1,103 @@
+package io.trainyard.node.transfer;
+
+import static io.trainyard.node.transfer.TwoClusters.RUN;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trainyard.contract.journal.ScriptEvent;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.ScriptData;
+import io.trainyard.contract.script.ScriptPoint;
+import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.node.run.RunScenario;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ScriptTransferTest {
+  @TempDir Path folder;
+  private final TwoClusters clusters = new TwoClusters();
+
+  @Test
+  void anImportedScriptHasItsSettingsPointsAndFiles() throws IOException {
+    String file = clusters.storeThere.put(new byte[] {1, 2, 3});
+    ScriptPoint point = new ScriptPoint(0, 5, Map.of("loss", Double.NaN));
+    ScriptData large = new ScriptData(Collections.nCopies(8_000, point), null);
+    clusters.storeThere.metrics.add(
+        new Metric.Iteration(
+            RUN,
+            1,
+            1,
+            "laptop",
+            1,
+            1,
+            0,
+            0,
+            0,
+            0,
+            Instant.EPOCH,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            large));
+
+    clusters.importFile(export(RunScenario.file(RUN, "out/w.pt", file, 3), settings("lr")));
+
+    assertThat(clusters.here.scenario.run(RUN).script())
+        .isEqualTo(clusters.there.scenario.run(RUN).script());
+    assertThat(clusters.storeHere.metrics).isEqualTo(clusters.storeThere.metrics);
+    assertThat(clusters.storeHere.blobs).containsOnlyKeys(file);
+  }
+
+  @Test
+  void olderVersionsRefuseIt() throws IOException {
+    try (ExportReader export = ExportReader.open(export())) {
+      assertThat(export.index().format()).isEqualTo(8);
+    }
+  }
+
+  @Test
+  void refusesAFileThatUnderstatesItsSize() throws IOException {
+    assertRefused(
+        export(RunScenario.file(RUN, "w.pt", clusters.storeThere.put(new byte[9]), 1)),
+        "wrong size");
+  }
+
+  @Test
+  void refusesAFileWithAnotherContent() throws IOException {
+    clusters.storeThere.blobs.put("0".repeat(64), new byte[1]);
+
+    assertRefused(export(RunScenario.file(RUN, "w.pt", "0".repeat(64), 1)), "not its hash");
+  }
+
+  @Test
+  void refusesANameThatWouldControlATerminal() throws IOException {
+    assertRefused(export(settings("\u001b[2J")), "invalid or too many settings");
+  }
+
+  private static ScriptEvent settings(String name) {
+    return new ScriptEvent.ScriptUpdated(RUN, Map.of(name, "0.1"), null, null);
+  }
+
+  private Path export(ScriptEvent... events) throws IOException {
+    RunScenario there =
+        clusters.there.scenario.tracked(RUN).then(RunScenario.end(RUN, RunState.SUCCEEDED, 0));
+    List.of(events).forEach(there::then);
+    return clusters.export(folder.resolve("script.zip"), RUN);
+  }
+
+  private void assertRefused(Path file, String why) {
+    assertThatThrownBy(() -> clusters.importFile(file)).hasMessageContaining(why);
+    assertThat(clusters.storeHere.isEmpty()).isTrue();
+    assertThat(clusters.here.appended).isEmpty();
+  }
+}
