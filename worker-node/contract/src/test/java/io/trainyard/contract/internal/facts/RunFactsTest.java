@@ -21,6 +21,7 @@ import io.trainyard.contract.run.WorkerCountChange;
 import io.trainyard.contract.run.WorkerSpeed;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -84,7 +85,7 @@ class RunFactsTest {
 
   @Test
   void bothLanguagesHaveTheSameFacts() throws IOException {
-    for (Group group : Group.values()) {
+    for (Group group : EnumSet.complementOf(EnumSet.of(Group.FILES))) {
       assertThat(lines(group, GERMAN)).isNotEmpty().hasSameSizeAs(lines(group, Sentences.PLAIN));
     }
   }
@@ -232,5 +233,19 @@ class RunFactsTest {
     RunView view = Json.read(Json.bytes(run), RunView.class);
     return new RunFacts(view, sentences, Instant::toString, "mnist", null, List.of(lost))
         .of(group).stream().map(fact -> fact.label() + ": " + fact.value()).toList();
+  }
+
+  @Test
+  void aScriptHasItsOwnFactsAndNoStandIns() throws IOException {
+    RunView script = Json.read(Golden.answer(Route.SCRIPT_END).orElseThrow(), RunView.class);
+    RunFacts facts = new RunFacts(script, GERMAN, Object::toString, "train.py", null, List.of());
+
+    assertThat(facts.of(Group.RUN))
+        .contains(new Fact("Befehl", "python train.py"), new Fact("Exit-Code", "0"));
+    assertThat(facts.of(Group.SETTINGS)).containsExactly(new Fact("lr", "0.1"));
+    assertThat(facts.of(Group.SCORES)).startsWith(new Fact("loss", "1,25"));
+    assertThat(facts.of(Group.FILES)).containsExactly(new Fact("weights.pt", "44,8 MB"));
+    assertThat(facts.of(Group.DATA)).isEmpty();
+    assertThat(facts.of(Group.MODEL)).isEmpty();
   }
 }
