@@ -62,7 +62,11 @@ public record Finding(String code, List<Object> values, String text, Remedy reme
 
   /** Returns whether it is about how the network learns, and not about the data or the model. */
   public boolean concernsLearning() {
-    return LEARNING.contains(code);
+    return LEARNING.contains(code) || isOfScript();
+  }
+
+  private boolean isOfScript() {
+    return code.startsWith("SCRIPT_");
   }
 
   /** Returns this finding for a run that has ended, and so can no longer be steered. */
@@ -89,7 +93,8 @@ public record Finding(String code, List<Object> values, String text, Remedy reme
           case "DEAD_UNITS" -> 3;
           case "VANISHING_GRADIENTS" -> 4;
           case "LEARNING_RATE_TOO_HIGH", "LEARNING_RATE_TOO_LOW" -> 5;
-          default -> values.size();
+          case "SCRIPT_RATE_DECAYED", "SCRIPT_OVERFITTING", "SCRIPT_NOT_LEARNING" -> values.size();
+          default -> isOfScript() ? 0 : values.size();
         };
     return place < values.size() && values.get(place) instanceof Number at ? at.longValue() : 0;
   }

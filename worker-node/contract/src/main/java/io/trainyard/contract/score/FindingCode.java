@@ -140,7 +140,67 @@ public enum FindingCode {
    */
   EXTREME_SETTING,
   /** Mirroring changes labels (1 if it turns one class into another or else 0, these classes). */
-  MIRRORING_HARMS;
+  MIRRORING_HARMS,
+  /** No gradient reaches the model of a script (iteration). */
+  SCRIPT_NO_BACKWARD,
+  /** A script takes no step (iteration, backward passes without one). */
+  SCRIPT_NO_STEP,
+  /** A script never clears its gradients (iteration). */
+  SCRIPT_NO_ZERO_GRAD,
+  /** A script clears its gradients before the step (iteration). */
+  SCRIPT_GRADIENTS_LOST,
+  /**
+   * Layers of a script are frozen (iteration, the first of them, how many more, 1 if it has its
+   * initial weights or else 0).
+   */
+  SCRIPT_LAYER_FROZEN,
+  /** No optimizer has their parameters (the same values). */
+  SCRIPT_LAYER_NOT_IN_OPTIMIZER,
+  /** No gradient reaches them (the same values). */
+  SCRIPT_LAYER_DETACHED,
+  /**
+   * The output of a script does not fit its loss (iteration, 0 for softmax or 1 for sigmoid before
+   * cross-entropy, 2 for sigmoid before the binary one with logits, or 3 for NLL without
+   * log-probabilities).
+   */
+  SCRIPT_OUTPUT_MISFITS_LOSS,
+  /** A script trains in evaluation mode (iteration, a layer that this changes). */
+  SCRIPT_EVAL_MODE,
+  /** The inputs of a script are large (iteration, layer, their mean, their deviation). */
+  SCRIPT_INPUTS_UNSCALED,
+  /** They contain NaN or infinity (iteration, layer). */
+  SCRIPT_INPUTS_NOT_FINITE,
+  /**
+   * The rate of a script is too high (iteration, layer, its update ratio, that rate, a better one).
+   */
+  SCRIPT_RATE_TOO_HIGH,
+  /** It is too low (the same values). */
+  SCRIPT_RATE_TOO_LOW,
+  /** A scheduler has ended the learning early (step, the rate there, the highest rate). */
+  SCRIPT_RATE_DECAYED,
+  /**
+   * Most units of a layer of a script pass on no gradient (iteration, layer, percent of its units).
+   */
+  SCRIPT_DEAD_UNITS,
+  /**
+   * The gradient of a script shrinks on its way back (iteration, first layer, last layer, by which
+   * factor).
+   */
+  SCRIPT_VANISHING_GRADIENTS,
+  /** The loss of a script is NaN or infinite (its name in quotes, since which step). */
+  SCRIPT_LOSS_NOT_FINITE,
+  /** It has grown a lot (its name in quotes, its first value, its recent one). */
+  SCRIPT_LOSS_EXPLODES,
+  /**
+   * A script overfits (the step of its lowest validation loss, that loss, the last one, the recent
+   * training loss).
+   */
+  SCRIPT_OVERFITTING,
+  /**
+   * A script does not learn, and no rule knows why (its loss in percent, 0 if that is of its first
+   * loss or 1 of that of guessing, 1 if it is watched or else 0).
+   */
+  SCRIPT_NOT_LEARNING;
 
   public Finding with(Remedy remedy, Object... values) {
     return new Finding(

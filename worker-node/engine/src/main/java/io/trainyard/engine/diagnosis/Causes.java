@@ -1,5 +1,13 @@
 package io.trainyard.engine.diagnosis;
 
+import static io.trainyard.engine.diagnosis.Thresholds.LARGE_STEP;
+import static io.trainyard.engine.diagnosis.Thresholds.LEARNED;
+import static io.trainyard.engine.diagnosis.Thresholds.MOSTLY_DEAD;
+import static io.trainyard.engine.diagnosis.Thresholds.PARTLY_LEARNED;
+import static io.trainyard.engine.diagnosis.Thresholds.UNUSUAL_RATE;
+import static io.trainyard.engine.diagnosis.Thresholds.VANISHING;
+import static io.trainyard.engine.diagnosis.Thresholds.rounded;
+
 import io.trainyard.contract.internal.layers.LayerSpec;
 import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.network.LayerStatistics;
@@ -10,8 +18,6 @@ import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.engine.diagnosis.LayerEvidence.Figure;
 import io.trainyard.engine.train.TrainingJob;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,8 +44,6 @@ record Causes(
     double loss,
     LossScale scale,
     LayerEvidence layers) {
-  /** A rate is unusual from this factor above or below the usual one. */
-  private static final double UNUSUAL_RATE = 8;
 
   /** Dead units are evidence of their own, so this factor is enough to blame the rate. */
   private static final double DEADLY_RATE = 2;
@@ -52,19 +56,6 @@ record Causes(
 
   /** In a shorter run a higher rate is as bad, down to this share of the usual length. */
   private static final double SHORT_RUN = 0.5;
-
-  // These are levels of LossScale.unlearned.
-  private static final double LEARNED = 0.15;
-  private static final double PARTLY_LEARNED = 0.25;
-
-  /** A step that changes the median layer by this share overwrites what it has learned. */
-  private static final double LARGE_STEP = 0.05;
-
-  /** Healthy ReLU layers have idle units, too, so nearly all of a layer must be dead. */
-  private static final double MOSTLY_DEAD = 0.9;
-
-  /** Gradients always differ between layers; from this factor on, the first hardly learns. */
-  private static final double VANISHING = 30;
 
   /** Returns the findings, a cause before its consequences. */
   List<Finding> list() {
@@ -191,9 +182,5 @@ record Causes(
             || job.hyperparameters().fineTunes()
         ? Remedy.none()
         : Remedy.cloneWith(Map.of(LayerText.KEY, LayerText.of(repaired)));
-  }
-
-  static double rounded(double value) {
-    return new BigDecimal(value, new MathContext(2)).doubleValue();
   }
 }

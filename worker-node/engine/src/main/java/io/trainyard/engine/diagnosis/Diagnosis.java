@@ -1,5 +1,10 @@
 package io.trainyard.engine.diagnosis;
 
+import static io.trainyard.engine.diagnosis.Thresholds.HARMFUL_GAP;
+import static io.trainyard.engine.diagnosis.Thresholds.LASTING_EPOCHS;
+import static io.trainyard.engine.diagnosis.Thresholds.MEMORISED;
+import static io.trainyard.engine.diagnosis.Thresholds.SETTLING_ITERATIONS;
+
 import io.trainyard.contract.internal.layers.LayerSpec.BatchNorm;
 import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
@@ -37,21 +42,14 @@ public final class Diagnosis implements TrainingListener {
   /** Every run starts with a high loss, so a warning waits for one of so many parts of the run. */
   private static final int SETTLING_PARTS = 10;
 
-  /** In a long run it waits only so many iterations, while steering still saves time. */
-  private static final int SETTLING_ITERATIONS = 300;
-
-  /** These are levels of the validation loss minus the training loss, by {@link LossScale}. */
-  private static final double HARMFUL_GAP = 0.5;
-
+  /** This is a level of the validation loss minus the training loss, by {@link LossScale}. */
   private static final double HUGE_GAP = 1;
 
-  /** The validation loss swings, most with batch norm, so a gap must last for so many epochs. */
-  private static final int LASTING_EPOCHS = 3;
-
+  /** The validation loss swings most with batch norm. */
   private static final int LASTING_EPOCHS_WITH_BATCH_NORM = 6;
 
   // These are levels of the training loss, by LossScale.unlearned.
-  private static final double MEMORISED = 0.5;
+
   private static final double MUCH_TO_LEARN = 0.3;
   private static final double EXPLODING = 2;
 

@@ -32,7 +32,7 @@ public record FailedSettings(List<Failure> failures) {
     double high = rates(FindingCode.LEARNING_RATE_TOO_HIGH).reduce(tooHigh, Math::min);
     double low = rates(FindingCode.LEARNING_RATE_TOO_LOW).filter(it -> it < high).max().orElse(0);
     double tenth = BigDecimal.valueOf(high).movePointLeft(1).doubleValue();
-    return tenth > low ? Math.min(wanted, tenth) : Causes.rounded(Math.sqrt(low * high));
+    return tenth > low ? Math.min(wanted, tenth) : Thresholds.rounded(Math.sqrt(low * high));
   }
 
   /** A run may have other layers than its ancestors, so the default never counts as too high. */

@@ -12,23 +12,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the samples of a training say about its layers. Not thread-safe. */
-final class LayerEvidence {
+public final class LayerEvidence {
   /** A gradient shrinks from layer to layer, so it cannot vanish in fewer. */
   private static final int MIN_HIDDEN_LAYERS = 3;
 
   /** The figure of one layer. */
-  record Figure(String layer, double value, int iteration) {}
+  public record Figure(String layer, double value, int iteration) {}
 
   /**
    * By which factor the gradient of the first layer is smaller than that of the last hidden one.
    */
-  record Shrinkage(String first, String last, double factor, long iteration) {}
+  public record Shrinkage(String first, String last, double factor, long iteration) {}
 
   private final List<Shrinkage> shrinkages = new ArrayList<>();
+  private final List<Figure> steps = new ArrayList<>();
   private NetworkSample latest = new NetworkSample(0, List.of());
-  private Optional<Figure> largestStep = Optional.empty();
 
-  void add(NetworkSample sample) {
+  public void add(NetworkSample sample) {
     latest = sample;
     List<Figure> gradients = figures(LayerStatistics::gradient);
     // The output layer of a regression starts at 0, which makes all gradients but its own small.
@@ -42,32 +42,33 @@ final class LayerEvidence {
               last.value() / gradients.get(0).value(),
               sample.iteration()));
     }
-    largestStep =
-        Stream.concat(
-                largestStep.stream(),
-                median(figures(LayerStatistics::updateRatio), Figure::value).stream())
-            .max(Comparator.comparingDouble(Figure::value));
+    median(figures(LayerStatistics::updateRatio), Figure::value).ifPresent(steps::add);
   }
 
   /** The steps so far say nothing about another learning rate. */
   void forgetSteps() {
-    largestStep = Optional.empty();
+    steps.clear();
   }
 
   /**
    * Returns the largest update ratio of a sample's median layer. Later steps shrink with the
    * schedule, or as the weights grow.
    */
-  Optional<Figure> largestStep() {
-    return largestStep;
+  public Optional<Figure> largestStep() {
+    return steps.stream().max(Comparator.comparingDouble(Figure::value));
   }
 
-  Optional<Shrinkage> typicalShrinkage() {
+  /** Returns the update ratio of the median layer in the median sample. */
+  public Optional<Figure> typicalStep() {
+    return median(steps, Figure::value);
+  }
+
+  public Optional<Shrinkage> typicalShrinkage() {
     return median(shrinkages, Shrinkage::factor);
   }
 
   /** Returns the first of the layers that now have the largest share of dead units. */
-  Optional<Figure> mostDead() {
+  public Optional<Figure> mostDead() {
     return figures(LayerStatistics::deadShare).stream()
         .reduce((first, later) -> later.value() > first.value() ? later : first);
   }
@@ -82,7 +83,7 @@ final class LayerEvidence {
         .toList();
   }
 
-  private static <T> Optional<T> median(List<T> all, ToDoubleFunction<T> value) {
+  public static <T> Optional<T> median(List<T> all, ToDoubleFunction<T> value) {
     return all.stream().sorted(Comparator.comparingDouble(value)).skip(all.size() / 2).findFirst();
   }
 }

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** The validation loss after each epoch that one attempt knows. Not thread-safe. */
-final class ValidationLossCurve {
+public final class ValidationLossCurve {
 
   /** These are fractions of the loss that the recent epochs have removed. */
   private static final double MIN_GAIN = 0.005;
@@ -23,12 +23,12 @@ final class ValidationLossCurve {
 
   private final NavigableMap<Integer, Double> losses = new TreeMap<>();
 
-  void add(int epoch, double loss) {
+  public void add(int epoch, double loss) {
     losses.put(epoch, loss);
   }
 
   /** Returns the number of epochs in the last quarter of the training. */
-  int recentEpochs() {
+  public int recentEpochs() {
     return losses.isEmpty() ? 0 : quarterOf(losses.lastKey());
   }
 
@@ -72,19 +72,19 @@ final class ValidationLossCurve {
   }
 
   /** Returns the last loss, or 0 if there is none. */
-  double last() {
+  public double last() {
     return losses.isEmpty() ? 0 : losses.lastEntry().getValue();
   }
 
   /** Returns the lowest loss of the last epochs, or 0 if fewer than these follow the best one. */
-  double lowestOfLast(int epochs) {
+  public double lowestOfLast(int epochs) {
     return losses.isEmpty() || losses.lastKey() - bestEpoch() < epochs
         ? 0
         : Collections.min(losses.tailMap(losses.lastKey() - epochs, false).values());
   }
 
   /** Returns the epoch with the lowest loss, or 0 if there is none. */
-  int bestEpoch() {
+  public int bestEpoch() {
     return losses.entrySet().stream()
         .min(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey)
@@ -92,8 +92,13 @@ final class ValidationLossCurve {
   }
 
   /** Returns the lowest loss, or infinity if there is none. */
-  double lowest() {
+  public double lowest() {
     return losses.values().stream().reduce(Double.POSITIVE_INFINITY, Math::min);
+  }
+
+  /** Returns whether even the best of the last epochs is far above the lowest loss. */
+  public boolean staysRisen(int epochs) {
+    return lowestOfLast(epochs) > OVERFITTING_RATIO * lowest();
   }
 
   boolean hasRisen() {

@@ -161,6 +161,7 @@ final class ScriptInbox {
       telemetry.awaitHistory(run.id());
       progress = new ScriptProgress(telemetry.series(run.id()), telemetry.reports(run.id()));
     }
+    progress.configure(run);
     return progress;
   }
 }

@@ -1,6 +1,8 @@
 package io.trainyard.node.script;
 
 import io.trainyard.contract.internal.series.SeriesSample;
+import io.trainyard.contract.model.LayerView;
+import io.trainyard.contract.network.LayerStatistics;
 import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.script.ScriptBatch;
@@ -23,12 +25,17 @@ import org.jspecify.annotations.Nullable;
 
 /** What the master knows of one script from its batches, in bounded memory. Not thread-safe. */
 final class ScriptProgress {
-  /** The older half is thinned beyond this, but the first measurement stays. */
-  private static final int MAX_MEASUREMENTS = 64;
+  /**
+   * {@code watch} sends fewer in a billion steps. Beyond this, the middle is left out, because the
+   * largest steps come early, and the other rules read the latest.
+   */
+  private static final int MAX_MEASUREMENTS = 256;
 
   private final SeriesSample series;
   private final List<ScriptEvidence.Measurement> measurements = new ArrayList<>();
   private List<Finding> findings = List.of();
+  private List<LayerView> layers = List.of();
+  private Map<String, String> config = Map.of();
   private LossNames losses;
   private double loss;
 
@@ -37,13 +44,20 @@ final class ScriptProgress {
    */
   ScriptProgress(SeriesSample series, List<Metric.Iteration> reports) {
     this.series = series;
-    this.losses = LossNames.of(series.names());
+    this.losses = LossNames.of(series.names(), config);
     for (Metric.Iteration report : reports) {
       ScriptData data = report.script();
       measure(report.network(), data == null ? null : data.probe());
       findings = Objects.requireNonNullElse(report.findings(), findings);
       loss = report.loss();
     }
+  }
+
+  /** The settings of a run can name its losses at any time. */
+  void configure(Run run) {
+    Map<String, String> now = Objects.requireNonNull(run.script()).config();
+    losses = now.equals(config) ? losses : LossNames.of(series.names(), now);
+    config = now;
   }
 
   SeriesSample series() {
@@ -63,7 +77,7 @@ final class ScriptProgress {
       Run run, ScriptBatch batch, List<ScriptPoint> points, boolean diagnose, Instant now) {
     int names = series.names().size();
     series.add(batch.sequence(), points);
-    losses = names == series.names().size() ? losses : LossNames.of(series.names());
+    losses = names == series.names().size() ? losses : LossNames.of(series.names(), config);
     loss =
         points.stream()
             .map(point -> point.values().get(losses.training()))
@@ -98,15 +112,34 @@ final class ScriptProgress {
   }
 
   private void measure(@Nullable NetworkSample sample, @Nullable ScriptProbe probe) {
-    if (sample == null || probe == null) {
+    layers = probe == null ? layers : Objects.requireNonNullElse(probe.layers(), layers);
+    if (sample == null || probe == null || probe.step() == null) {
       return;
     }
-    measurements.add(new ScriptEvidence.Measurement(sample, probe));
+    measurements.add(
+        new ScriptEvidence.Measurement(
+            withoutHistograms(sample), probe.learningRate(), probe.step()));
     if (measurements.size() > MAX_MEASUREMENTS) {
-      for (int older = MAX_MEASUREMENTS / 2; older > 0; older -= 2) {
-        measurements.remove(older);
-      }
+      measurements.remove(MAX_MEASUREMENTS / 2);
     }
+  }
+
+  /** They take most of the memory, and no rule reads them. */
+  private static NetworkSample withoutHistograms(NetworkSample sample) {
+    return new NetworkSample(
+        sample.iteration(),
+        sample.layers().stream()
+            .map(
+                it ->
+                    new LayerStatistics(
+                        it.layer(),
+                        it.gradient(),
+                        it.updateRatio(),
+                        it.activationMean(),
+                        it.activationDeviation(),
+                        it.deadShare(),
+                        null))
+            .toList());
   }
 
   /** Returns whether the kinds of finding have changed. */
@@ -115,7 +148,8 @@ final class ScriptProgress {
     findings =
         ScriptDiagnosis.of(
             new ScriptEvidence(
-                LossNames.series(series, SeriesSample.MAX_POINTS),
+                losses.series(series, SeriesSample.MAX_POINTS),
+                layers,
                 List.copyOf(measurements),
                 ended));
     return !before.equals(findings.stream().map(Finding::code).toList());

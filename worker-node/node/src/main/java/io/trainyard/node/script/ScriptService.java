@@ -5,6 +5,7 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptBatch;
@@ -85,8 +86,10 @@ public record ScriptService(
 
   @Override
   public ScriptSeries series(String runId, int max) {
-    telemetry.awaitHistory(script(runId).id());
-    return LossNames.series(telemetry.series(runId), max);
+    Map<String, String> config = Objects.requireNonNull(script(runId).script()).config();
+    telemetry.awaitHistory(runId);
+    SeriesSample sample = telemetry.series(runId);
+    return LossNames.of(sample.names(), config).series(sample, max);
   }
 
   @Override

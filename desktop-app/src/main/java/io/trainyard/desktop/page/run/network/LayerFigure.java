@@ -51,11 +51,20 @@ enum LayerFigure {
   boolean isEvidenceOf(Finding finding) {
     List<FindingCode> codes =
         switch (this) {
-          case GRADIENT -> List.of(FindingCode.VANISHING_GRADIENTS);
+          case GRADIENT ->
+              List.of(
+                  FindingCode.VANISHING_GRADIENTS,
+                  FindingCode.SCRIPT_VANISHING_GRADIENTS,
+                  FindingCode.SCRIPT_LAYER_DETACHED);
           case UPDATE ->
-              List.of(FindingCode.LEARNING_RATE_TOO_LOW, FindingCode.LEARNING_RATE_TOO_HIGH);
-          case SPREAD -> List.of();
-          case DEAD -> List.of(FindingCode.DEAD_UNITS);
+              List.of(
+                  FindingCode.LEARNING_RATE_TOO_LOW,
+                  FindingCode.LEARNING_RATE_TOO_HIGH,
+                  FindingCode.SCRIPT_RATE_TOO_LOW,
+                  FindingCode.SCRIPT_RATE_TOO_HIGH,
+                  FindingCode.SCRIPT_LAYER_NOT_IN_OPTIMIZER);
+          case SPREAD -> List.of(FindingCode.SCRIPT_INPUTS_UNSCALED);
+          case DEAD -> List.of(FindingCode.DEAD_UNITS, FindingCode.SCRIPT_DEAD_UNITS);
         };
     // A finding about the rate names no layer if its steps are usual.
     return codes.stream().anyMatch(code -> code.name().equals(finding.code()))

@@ -1,14 +1,92 @@
 package io.trainyard.node.script.diagnosis;
 
 import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.score.FindingCode;
+import io.trainyard.contract.score.Remedy;
+import io.trainyard.engine.diagnosis.LayerEvidence;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Names what keeps the network of a script from learning. */
+/**
+ * Names what keeps the network of a script from learning. docs/reference/scripts.md has the rules.
+ */
 public final class ScriptDiagnosis {
-  private ScriptDiagnosis() {}
+  private final ScriptEvidence evidence;
+  private final Optional<LossCurve> curve;
+  private final LossLevel level;
+  private final LoopRules loop;
+  private final LayerRules layers;
+  private final RateRules rate;
+
+  private ScriptDiagnosis(ScriptEvidence evidence) {
+    LayerEvidence figures = LayerRules.figures(evidence);
+    this.evidence = evidence;
+    this.curve = LossCurve.of(evidence.series());
+    this.level = LossLevel.of(evidence, curve);
+    this.loop = new LoopRules(evidence);
+    this.layers = new LayerRules(evidence, level, figures);
+    this.rate = new RateRules(evidence, level, figures);
+  }
 
   /** Returns the cause first. */
   public static List<Finding> of(ScriptEvidence evidence) {
-    return List.of();
+    return new ScriptDiagnosis(evidence).findings();
+  }
+
+  private List<Finding> findings() {
+    Optional<Finding> standstill = loop.standstill();
+    if (standstill.isPresent()) {
+      return List.of(standstill.get());
+    }
+    Optional<Finding> diverged =
+        curve.flatMap(it -> it.notFinite(evidence.ended()).or(it::exploded));
+    Optional<Finding> dead = layers.deadUnits();
+    // A mistake that is seen directly also distorts the steps, so no rate is blamed beside it.
+    Optional<Finding> seen =
+        loop.noZeroGrad()
+            .or(layers::inputsNotFinite)
+            .or(loop::outputMisfitsLoss)
+            .or(layers::unscaledInputs);
+    Optional<Finding> untrained = layers.untrainedLayer();
+    Optional<Finding> cause = seen.or(() -> rate.tooHigh(diverged.isPresent() || dead.isPresent()));
+    List<Finding> found = new ArrayList<>();
+    Stream.of(cause, untrained, diverged, dead).flatMap(Optional::stream).forEach(found::add);
+    Optional<Finding> evalMode = loop.evalMode();
+    if (found.isEmpty()) {
+      slowLearning()
+          .or(this::overfitting)
+          .or(() -> notLearning().filter(any -> evalMode.isEmpty()))
+          .ifPresent(found::add);
+    }
+    evalMode.ifPresent(found::add);
+    return found.stream().limit(Finding.MAX_PER_RUN).toList();
+  }
+
+  private Optional<Finding> slowLearning() {
+    return rate.decayed()
+        .or(layers::vanishingGradients)
+        .or(rate::tooLow)
+        .or(layers::idleLayerOfStuckNetwork);
+  }
+
+  private Optional<Finding> overfitting() {
+    return evidence
+        .series()
+        .curve(evidence.series().validationLoss())
+        .filter(it -> !it.values().isEmpty())
+        .flatMap(validation -> curve.flatMap(it -> it.overfitting(validation)));
+  }
+
+  private Optional<Finding> notLearning() {
+    return level.staysAbove(LossLevel.STUCK) && !rate.isWarmingUp()
+        ? Optional.of(
+            FindingCode.SCRIPT_NOT_LEARNING.with(
+                Remedy.none(),
+                Math.round(100 * level.share()),
+                level.ofGuessing() ? 1 : 0,
+                evidence.measurements().isEmpty() ? 0 : 1))
+        : Optional.empty();
   }
 }

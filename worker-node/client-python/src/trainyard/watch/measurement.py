@@ -7,10 +7,10 @@ from typing import Any
 
 from torch import Tensor, nn
 
-from . import watch_figures as figures
-from .watch_figures import present, rounded
-from .watch_forward import ForwardPass, Guard, Json
-from .watch_rows import Row, Rows
+from . import figures
+from .figures import present, rounded
+from .forward import ForwardPass, Guard, Json
+from .rows import Row, Rows
 
 # Passes that add to the same gradients may be those of one step, so they get more patience.
 _ACCUMULATED = 32

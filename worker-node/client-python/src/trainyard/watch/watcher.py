@@ -17,9 +17,9 @@ from torch.optim.optimizer import (
     register_optimizer_step_pre_hook,
 )
 
-from .watch_forward import Json
-from .watch_rows import Rows
-from .watch_step import Measurement, parameters_of
+from .forward import Json
+from .rows import Rows
+from .measurement import Measurement, parameters_of
 
 # The master keeps 8 MB of a run's samples. From the first limit on, each gap doubles the steps.
 _SPARING_BYTES = 3_000_000

@@ -7,9 +7,9 @@ from typing import Any
 import torch
 from torch import Tensor, nn
 
-from . import watch_figures as figures
-from .watch_figures import present, rounded
-from .watch_rows import Row, Rows
+from . import figures
+from .figures import present, rounded
+from .rows import Row, Rows
 
 Json = dict[str, Any]
 Guard = Callable[[Callable[..., None]], Callable[..., None]]

@@ -1,0 +1,56 @@
+package io.trainyard.node.script.diagnosis;
+
+import static io.trainyard.engine.diagnosis.Thresholds.SETTLING_ITERATIONS;
+
+import io.trainyard.node.script.diagnosis.ScriptEvidence.Measurement;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
+
+/**
+ * How much a script has still to learn.
+ *
+ * @param share its recent training loss, divided by that of guessing if {@code watch} knows it, and
+ *     else by its first one; NaN if neither tells
+ * @param settled whether it has trained for long enough that a high loss means something
+ */
+record LossLevel(double share, boolean ofGuessing, boolean settled) {
+  /** Above this share the network is poor, though a hard task can be the reason. */
+  static final double POOR = 0.6;
+
+  /** Above this share, noise between batches can explain what it seems to have learned. */
+  static final double STUCK = 0.9;
+
+  /** A script that has ended after fewer steps was a trial. */
+  private static final int MIN_STEPS = 50;
+
+  /** Without {@code watch}, a step may be an epoch, so the values count. */
+  private static final int MIN_VALUES = 10;
+
+  static LossLevel of(ScriptEvidence evidence, Optional<LossCurve> curve) {
+    // The lower one counts, because the earlier measurement may lie far back.
+    OptionalDouble measured =
+        evidence.recent().stream()
+            .flatMap(it -> Stream.ofNullable(it.step().output()))
+            .flatMap(it -> Stream.ofNullable(it.shareOfGuessing()))
+            .mapToDouble(Double::doubleValue)
+            .filter(Double::isFinite)
+            .min();
+    long values = curve.map(it -> it.curve().count()).orElse(0L);
+    long steps =
+        evidence
+            .latest()
+            .map(Measurement::iteration)
+            .orElseGet(() -> curve.map(LossCurve::steps).orElse(0L));
+    boolean watched = !evidence.measurements().isEmpty();
+    boolean enough = watched ? steps >= MIN_STEPS : values >= MIN_VALUES;
+    return new LossLevel(
+        measured.orElseGet(() -> curve.map(LossCurve::share).orElse(Double.NaN)),
+        measured.isPresent(),
+        enough && (evidence.ended() || steps >= SETTLING_ITERATIONS));
+  }
+
+  boolean staysAbove(double level) {
+    return settled && share >= level;
+  }
+}
