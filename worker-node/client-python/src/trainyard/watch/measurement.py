@@ -1,6 +1,7 @@
 """One measurement of a PyTorch model: from the end of an optimizer step to the end of the next."""
 
 import functools
+import itertools
 import sys
 from collections.abc import Callable
 from typing import Any
@@ -142,7 +143,9 @@ class Measurement:
             "input": self._forward.input_figures(),
             "output": self._forward.output or None,
         }
-        rates = [float(it["lr"]) for it in getattr(clock, "param_groups", ()) if it.get("lr") is not None]
+        rates = [
+            float(it["lr"]) for it in getattr(clock, "param_groups", ()) if it.get("lr") is not None
+        ]
         rate = rounded(max(rates, default=None))
         return layers, present({"learningRate": rate, "step": present(step)})
 
@@ -151,7 +154,7 @@ class Measurement:
         rows, last = self._rows.all, self._rows.last_with_weights()
         hidden = {
             row: self._silent[row]
-            for row, following in zip(rows, rows[1:], strict=False)
+            for row, following in itertools.pairwise(rows)
             if row in self._silent and row is not last
             if following.kind not in (*figures.IS_FLAT, "batchnorm")
         }

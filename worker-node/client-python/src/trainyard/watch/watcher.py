@@ -18,8 +18,8 @@ from torch.optim.optimizer import (
 )
 
 from .forward import Json
-from .rows import Rows
 from .measurement import Measurement, parameters_of
+from .rows import Rows
 
 # The master keeps 8 MB of a run's samples. From the first limit on, each gap doubles the steps.
 _SPARING_BYTES = 3_000_000

@@ -1,0 +1,1 @@
+"""Broken and healthy PyTorch scripts, in rounds."""
