@@ -33,6 +33,8 @@ def cluster(request, command, tmp_path_factory):
             patch.setenv("TRAINYARD_HOME", str(tmp_path_factory.mktemp("home")))
             patch.setenv("TRAINYARD_PORTS", "any")
             patch.delenv("TRAINYARD_CLUSTER", raising=False)
+        # A node refuses variables that it does not know.
+        patch.delenv("TRAINYARD_TEST_PYTHON", raising=False)
         try:
             if own:
                 command("start")

@@ -1,6 +1,7 @@
 """What the script's user is told."""
 
 import logging
+import os
 import sys
 import threading
 from collections.abc import Callable
@@ -14,6 +15,7 @@ class Messages:
     """Prints each message once, to standard error. For any thread."""
 
     def __init__(self) -> None:
+        self._relay = os.environ.get("TRAINYARD_RUN_URL", "").rstrip("/")
         self._said: set[str] = set()
 
     def say(self, text: str, topic: str | None = None) -> None:
@@ -21,6 +23,8 @@ class Messages:
         if (topic or text) in self._said or (len(self._said) >= _MOST and not topic):
             return
         self._said.add(topic or text)
+        # Its address is a secret.
+        text = text.replace(self._relay, "TRAINYARD_RUN_URL") if self._relay else text
         # A closed pipe must not end the training, and there is nowhere else to say so.
         with suppress(OSError, ValueError, AttributeError):
             sys.stderr.write(f"Trainyard: {''.join(filter(str.isprintable, text))}\n")

@@ -112,8 +112,9 @@ class Sender:
     ) -> Json | None:
         """None if the master refuses it for good."""
         target = path("runs", self.run["runId"], route)
+        request.setdefault("timeout", _TIMEOUT)
         try:
-            answer: Json = rest.send(method, target, **{"timeout": _TIMEOUT} | request).json()
+            answer: Json = rest.send(method, target, **request).json()
         except TrainyardError as error:
             no_room = route == "file" and error.code == "INSUFFICIENT_STORAGE"
             if isinstance(error, AccessError) or (is_passing(error) and not no_room):

@@ -122,8 +122,15 @@ class InvitationIT {
             trainyard.connect("%s")
         except trainyard.AccessError as error:
             print(error)
+        with trainyard.init("invited-script", address="%s") as run:
+            run.log({"loss": 0.25}, step=7)
+            run.save(trainyard.__file__)
+        stored = trainyard.connect().run("invited-script")
+        print(stored.wait(), stored.details()["submittedBy"], stored.metrics().values.tolist())
+        print(*stored.download(folder="kept"))
         """
-            .formatted(alice.line("python"), withOtherFingerprint(alice.line("join")));
+            .formatted(
+                alice.line("python"), withOtherFingerprint(alice.line("join")), alice.line("join"));
     String python = RealWeights.python("client-python", "worker-node/client-python");
     String sources = Path.of("../../worker-node/client-python/src").toAbsolutePath().toString();
 
@@ -133,7 +140,10 @@ class InvitationIT {
             Map.of("TRAINYARD_HOME", bob.home().toString(), "PYTHONPATH", sources),
             List.of(python, "-c", program));
 
-    assertThat(result.out()).as(result.err()).contains("alice bob", "another certificate");
+    assertThat(result.out())
+        .as(result.err())
+        .contains("alice bob", "another certificate")
+        .contains("None alice [['loss', 7, 0.25]]", "kept/__init__.py");
   }
 
   @Test

@@ -1,0 +1,170 @@
+"""Scripts that report to the real master."""
+
+import argparse
+import logging
+import math
+import pickle
+import signal
+import subprocess
+
+import numpy as np
+import pytest
+import scripts
+from scripts import logged, until
+
+import trainyard
+
+
+def test_points_settings_and_files_arrive(cluster, tmp_path, monkeypatch, caplog):
+    monkeypatch.chdir(tmp_path)
+    caplog.set_level(logging.DEBUG)
+    (tmp_path / "out").mkdir()
+    weights = tmp_path / "out" / "ä b.pt"
+    config = argparse.Namespace(lr=0.1, optimizer={"name": "sgd"})
+
+    with trainyard.init("whole", config, ["a", "b"]) as run:
+        run.log({"loss": np.float32(0.5), "val/right": np.array([3])})
+        run.log({"loss": math.inf}, step=np.int64(10))
+        run.log({"loss": True})
+        for content in (b"old", b"new" * 100_000):
+            weights.write_bytes(content)
+            run.save(weights)
+        weights.unlink()
+
+    assert not [record for record in caplog.records if record.name.startswith("http")]
+    stored = cluster.run("whole")
+    assert (stored.id, stored.wait()) == (run.id, None)
+    assert stored.details()["tags"] == ["a", "b"]
+    assert stored.details()["script"]["config"] == {"lr": "0.1", "optimizer.name": "sgd"}
+    assert logged(stored) == [(0, 0.5), (10, math.inf), (11, 1)]
+    assert ["val/right", 0, 3] in stored.metrics().values.tolist()
+    assert stored.files().values.tolist() == [["out/ä b.pt", 300_000]]
+    assert [file.read_bytes() for file in stored.download(folder="back")] == [b"new" * 100_000]
+    with pytest.raises(trainyard.TrainyardError, match="no file"):
+        stored.download("other")
+
+
+def test_mistakes_are_named_once_and_the_rest_arrives(cluster, capsys, tmp_path):
+    with trainyard.init("x" * 81, {f"{n}": "😀" * 600 for n in range(600)}) as run:
+        for step in range(2):
+            run.log({"text": "1", "row": np.zeros(2), "\x1b[2J": 1, "loss": 2}, step)
+            run.log({"loss": 3}, step=-1)
+            run.log(None)
+            run.save(tmp_path / "missing")
+        run.log({f"{n}" + "😀" * 100: n for n in range(600)})
+        run.save(__file__, name="../outside")
+    run.log({"loss": 4})
+
+    said = capsys.readouterr().err
+    for part in ('"text"', '"row"', "the step must", "500 metrics", "500 settings", "has ended"):
+        assert said.count(part) == 1, said
+    for part in ("neither its name", "missing is left out", "outside is left out", "[2J"):
+        assert said.count(part) == 1, said
+    assert "\x1b" not in said
+    assert logged(cluster.run(run.id)) == [(0, 2), (1, 2)]
+
+
+def test_a_cancel_is_shown_and_stops_nothing(cluster, capsys):
+    with trainyard.init() as run:
+        cluster.run(until(lambda: run.id)).cancel()
+        until(lambda: run.log({"other": 0}) or run.cancelled)
+        run.log({"loss": 1}, step=5)
+
+    assert capsys.readouterr().err.count("cancelled") == 1
+    assert cluster.run(run.id).details()["state"] == "CANCELLED"
+    assert logged(cluster.run(run.id)) == [(5, 1)]
+
+
+TERMINATE = "signal.raise_signal(signal.SIGTERM)"
+OWN_HANDLER = f"signal.signal(signal.SIGTERM, lambda *_: sys.exit(0)); {TERMINATE}"
+
+
+@pytest.mark.parametrize(
+    ("ending", "code", "state", "reason"),
+    [
+        ("pass", 0, "SUCCEEDED", ""),
+        ("with run: raise KeyboardInterrupt", -2, "CANCELLED", "Ctrl+C"),
+        ("with run: raise SystemExit(3)", 3, "FAILED", "3"),
+        ("raise ValueError('two\\nlines')", 1, "FAILED", "ValueError: two lines"),
+        ("sys.exit('no data')", 1, "FAILED", "no data"),
+        ("try: sys.exit(2)\nexcept SystemExit: pass", 0, "SUCCEEDED", ""),
+        ("try: 1 / 0\nfinally: run.finish()", 1, "FAILED", "ZeroDivisionError"),
+        (TERMINATE, -15, "FAILED", "SIGTERM"),
+        (OWN_HANDLER, 0, "SUCCEEDED", ""),
+        (
+            "if not os.fork():\n with run: run.log({'loss': 9}); sys.exit(4)\nos.wait()",
+            0,
+            "SUCCEEDED",
+            "",
+        ),
+    ],
+)
+def test_the_run_ends_as_the_script_does(cluster, tmp_path, ending, code, state, reason):
+    source = f"run = trainyard.init({tmp_path.name!r})\nrun.log({{'loss': 1}})\n{ending}"
+
+    ended = scripts.run(tmp_path, source)
+
+    stored = cluster.run(tmp_path.name)
+    assert (ended.returncode, stored.details()["state"]) == (code, state), ended.stderr
+    assert reason in stored.details()["reason"]
+    assert logged(stored) == [(0, 1)]
+
+
+def test_the_commit_is_kept(cluster, tmp_path):
+    (tmp_path / "train.py").touch()
+    git = ["git", "-C", tmp_path, "-c", "user.name=a", "-c", "user.email=a@example.org"]
+    for command in (["init"], ["add", "."], ["commit", "-m", "a"], ["rev-parse", "HEAD"]):
+        commit = subprocess.run([*git, *command], check=True, capture_output=True, text=True).stdout
+
+    scripts.run(tmp_path, "trainyard.init('committed')")
+
+    spec = cluster.run("committed").details()["script"]["spec"]
+    assert spec["commit"] == f"{commit.strip()}-dirty"
+    assert spec["command"][-1].endswith("train.py")
+
+
+def test_a_copy_of_a_run_does_nothing(cluster):
+    with trainyard.init() as run:
+        with pickle.loads(pickle.dumps(run)) as copy:
+            copy.log({"loss": 1})
+        run.log({"loss": 2})
+
+    assert logged(cluster.run(run.id)) == [(0, 2)]
+
+
+def test_the_next_script_sends_what_dead_scripts_have_left(cluster, tmp_path):
+    home = tmp_path / "home"
+    source = """
+        import time
+        run = trainyard.init(os.environ["NAME"], patience=0)
+        run.log({"loss": 1})
+        run.save(__file__)
+        while not list(run._spool.folder.glob("*.batches")):
+            time.sleep(0.02)
+        print(flush=True)
+        sys.exit(sys.stdin.read())
+        """
+    away = {"TRAINYARD_HOME": str(home)}
+    exited = scripts.run(tmp_path, source, NAME="exited", **away)
+    with scripts.start(tmp_path, source, NAME="killed", **away) as killed:
+        killed.stdout.readline()
+        killed.kill()
+    with scripts.start(tmp_path, source, NAME="alive", **away) as alive:
+        alive.stdout.readline()
+        alive.send_signal(signal.SIGSTOP)
+        for name in ("cluster.json", "token"):
+            (home / name).write_bytes((trainyard.local.home() / name).read_bytes())
+
+        following = scripts.run(tmp_path, "trainyard.init()", **away)
+
+        alive.kill()
+
+    assert "The next trainyard.init" in exited.stderr
+    assert following.stderr.count("earlier run") == 2, following.stderr
+    for name, code in (("exited", 1), ("killed", None)):
+        stored = cluster.run(name)
+        assert stored.details()["state"] == "FAILED"
+        assert stored.details()["script"].get("exitCode") == code
+        assert (logged(stored), list(stored.files().name)) == ([(0, 1)], ["train.py"])
+    assert cluster.runs(q="alive").empty
+    assert len(list(home.glob("spool/*/*"))) == 1

@@ -1,0 +1,154 @@
+"""The way from `log` to the master, against one that misbehaves."""
+
+import json
+import random
+import sys
+import threading
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from types import SimpleNamespace
+
+import pytest
+from scripts import until
+
+import trainyard
+from trainyard.tracking import recorder, values
+from trainyard.tracking.spool import Spool
+
+
+class Relay(BaseHTTPRequestHandler):
+    """Stores batches as the master does. `server.faults` are the statuses of the next reports."""
+
+    def do_POST(self):
+        server = self.server
+        body = self.rfile.read(int(self.headers["Content-Length"]))
+        server.largest = max(server.largest, len(body))
+        server.routes.add(self.path)
+        request = json.loads(body, parse_constant=pytest.fail)
+        status = server.faults.pop(0) if server.faults and request.get("batches") else 200
+        # A 502 loses the answer, and a 206 stands for the rate limit.
+        for batch in request.get("batches", [])[: {200: None, 502: None, 206: 1}.get(status, 0)]:
+            server.batches.setdefault(batch["sequence"], batch)
+        receipt = {"runId": "r", "sequence": max(server.batches, default=0)} | server.extra
+        self.send_response(status)
+        self.end_headers()
+        self.wfile.write(json.dumps(receipt).encode())
+
+    def log_message(self, *_):
+        pass
+
+
+@pytest.fixture
+def relay(monkeypatch):
+    monkeypatch.setattr("trainyard.tracking.delivery._PAUSE_SECONDS", 0.005)
+    monkeypatch.setattr(recorder, "_INTERVAL_SECONDS", 0.005)
+    with ThreadingHTTPServer(("127.0.0.1", 0), Relay) as server:
+        vars(server).update(faults=[], batches={}, routes=set(), largest=0, extra={})
+        monkeypatch.setenv("TRAINYARD_RUN_URL", f"http://127.0.0.1:{server.server_port}/secret")
+        threading.Thread(target=server.serve_forever, args=[0.01]).start()
+        yield server
+        server.shutdown()
+
+
+def steps(relay):
+    return [point["step"] for batch in relay.batches.values() for point in batch.get("points", ())]
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_each_point_arrives_once_and_in_order(relay, seed):
+    noise = random.Random(seed)
+    relay.faults += noise.choices([200, 206, 206, 429, 502, 503], k=8)
+
+    with trainyard.init() as run:
+        for _ in range(3000):
+            run.log({"é" * noise.randrange(1, 250): noise.random()})
+
+    assert steps(relay) == list(range(3000))
+    assert relay.largest <= 1_000_000
+    assert max(len(json.dumps(b, separators=",:")) for b in relay.batches.values()) <= 400_000
+    assert relay.routes == {
+        f"/secret/api/v1/{r}" for r in ("scripts", "runs/r/batches", "runs/r/end")
+    }
+
+
+def test_a_refused_report_does_not_hold_up_later_ones(relay, capsys):
+    relay.faults.append(400)
+
+    with trainyard.init() as run:
+        run.log({"loss": 1})
+        until(lambda: not relay.faults)
+        run.log({"loss": 1})
+
+    assert steps(relay) == [1]
+    said = capsys.readouterr().err
+    assert "A report is left out" in said
+    assert "secret" not in said
+
+
+def test_findings_are_said_once_and_probes_have_batches_of_their_own(relay, capsys, monkeypatch):
+    def watcher(_model, _optimizer, report):
+        return SimpleNamespace(close=lambda: report({"gradient": float("nan")}, {"a": 1}))
+
+    monkeypatch.setitem(sys.modules, "trainyard.watch", SimpleNamespace(Watcher=watcher))
+    relay.extra = {"findings": [{"code": "DEAD_UNITS", "text": "Units are dead."}]}
+
+    with trainyard.init() as run:
+        run.watch(object())
+        run.log({"loss": 1})
+
+    assert relay.batches[2] == {"sequence": 2, "network": {"gradient": "NaN"}, "probe": {"a": 1}}
+    assert capsys.readouterr().err.count("Units are dead.") == 1
+
+
+def test_a_full_disk_keeps_a_bounded_number_of_points(relay, capsys, monkeypatch):
+    tried = threading.Event()
+
+    def full(_spool, _fields):
+        tried.set()
+        raise OSError("No space left on device")
+
+    monkeypatch.setattr(recorder, "_MOST_WAITING", 5)
+    with trainyard.init() as run, monkeypatch.context() as disk:
+        disk.setattr(Spool, "append", full)
+        run.log({"loss": 1})
+        assert tried.wait(60)
+        for _ in range(20):
+            run.log({"loss": 1})
+
+    assert steps(relay) == list(range(6))
+    assert "some are left out" in capsys.readouterr().err
+
+
+def test_a_batch_that_was_cut_off_is_not_sent(relay):
+    with trainyard.init() as run:
+        part = run._spool.folder / "cut"
+        part.write_bytes(b'{"sequence":1,"points":[{"step":4}]}\n{"sequence":2,"poi')
+        part.replace(part.with_name(f"{1:012}.batches"))
+
+    assert steps(relay) == [4]
+
+
+def test_log_leaves_waiting_for_a_gpu_to_another_thread(monkeypatch):
+    calls = []
+    event = SimpleNamespace(synchronize=lambda: calls.append("wait"))
+    stream = SimpleNamespace(record_event=lambda: event)
+    cuda = SimpleNamespace(Event=object, current_stream=lambda _device: stream)
+    monkeypatch.setitem(sys.modules, "torch", SimpleNamespace(cuda=cuda))
+
+    def copy(device, non_blocking):
+        calls.append((device, non_blocking))
+        return SimpleNamespace(item=lambda: 2)
+
+    tensor = SimpleNamespace(is_cpu=False, numel=lambda: 1, device=SimpleNamespace(type="cuda"))
+    tensor.detach = lambda: SimpleNamespace(to=copy)
+
+    taken = values.snapshot(tensor)
+
+    assert calls == [("cpu", True)]
+    assert (float(taken), calls[1:]) == (2, ["wait"])
+
+
+def test_a_download_cannot_leave_its_folder(tmp_path):
+    master = SimpleNamespace(get=lambda _route: {"script": {"files": [{"name": "../x"}]}})
+
+    with pytest.raises(trainyard.TrainyardError, match="leaves the folder"):
+        trainyard.Run(master, "r").download(folder=tmp_path)

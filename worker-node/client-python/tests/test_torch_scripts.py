@@ -1,0 +1,63 @@
+"""Scripts with the real PyTorch, which is too large for the client's own environment."""
+
+import os
+from pathlib import Path
+
+import pytest
+import scripts
+from scripts import logged
+
+CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
+PYTHON = os.environ.get("TRAINYARD_TEST_PYTHON") or CACHE / "trainyard/pytorch-benchmark/bin/python"
+
+pytestmark = pytest.mark.skipif(not os.path.exists(PYTHON), reason="run infra/benchmarks/check")
+
+
+def test_tensors_and_the_workers_of_a_data_loader(cluster, tmp_path):
+    source = """
+        assert "torch" not in sys.modules or __name__ != "__main__"
+        import torch, weakref
+        from torch.utils.data import DataLoader, Dataset
+
+        run = trainyard.init("tensors")
+
+        class Items(Dataset):
+            def __len__(self):
+                return 1
+
+            def __getitem__(self, index):
+                run.log({"loss": -1})
+                return index
+
+        if __name__ == "__main__":
+            loss = torch.ones(1, requires_grad=True).bfloat16() * 2
+            run.log({"loss": loss}, step=torch.tensor(3))
+            run.log({"loss": loss.add_(1)})
+            reference = weakref.ref(loss)
+            del loss
+            assert reference() is None
+            for way in ("fork", "spawn"):
+                list(DataLoader(Items(), num_workers=1, multiprocessing_context=way))
+        """
+
+    ended = scripts.run(tmp_path, source, [PYTHON])
+
+    assert ended.returncode == 0, ended.stderr
+    assert len(cluster.runs(q="tensors")) == 1
+    assert logged(cluster.run("tensors")) == [(3, 2), (4, 3)]
+
+
+def test_torchrun_makes_one_run(cluster, tmp_path):
+    source = """
+        with trainyard.init("two-ranks") as run:
+            run.log({"loss": int(os.environ["RANK"]) + 1})
+            run.save(__file__)
+        """
+    torchrun = [PYTHON, "-m", "torch.distributed.run", "--nproc-per-node=2"]
+    loopback = ["--rdzv-backend=c10d", "--rdzv-endpoint=127.0.0.1:0", "--local-addr=127.0.0.1"]
+
+    ended = scripts.run(tmp_path, source, torchrun + loopback)
+
+    assert ended.returncode == 0, ended.stderr
+    assert list(cluster.runs(q="two-ranks").state) == ["SUCCEEDED"]
+    assert logged(cluster.run("two-ranks")) == [(0, 1)]
