@@ -5,6 +5,7 @@ import os
 import signal
 import threading
 import time
+import uuid
 from concurrent.futures import ThreadPoolExecutor
 
 import httpx
@@ -14,11 +15,12 @@ from scripts import logged, until
 from trainyard import local
 
 SCRIPTS, RATE, SECONDS = 30, 100, 12
+TAG = uuid.uuid4().hex
 SOURCE = f"""
     import multiprocessing, time
 
     def train(number):
-        with trainyard.init(f"many-{{number}}", tags=["many"], patience=180) as run:
+        with trainyard.init(f"{TAG}-{{number}}", tags=["{TAG}"], patience=180) as run:
             sys.stdin = open(0, closefd=False)
             sys.stdin.read()
             start = time.monotonic()
@@ -70,8 +72,8 @@ def test_no_point_is_lost_or_doubled(cluster, command, tmp_path):
     stop = threading.Event()
     with scripts.start(tmp_path, SOURCE) as process, ThreadPoolExecutor(SCRIPTS) as pool:
         try:
-            until(lambda: len(cluster.runs(tag="many")) == SCRIPTS)
-            streamed = {run_id: [] for run_id in cluster.runs(tag="many").run_id}
+            until(lambda: len(cluster.runs(tag=TAG)) == SCRIPTS)
+            streamed = {run_id: [] for run_id in cluster.runs(tag=TAG).run_id}
             streams = [pool.submit(follow, *stream, stop) for stream in streamed.items()]
             process.stdin.close()
             until(lambda: min(map(len, streamed.values())) > 2 * RATE)
@@ -87,7 +89,7 @@ def test_no_point_is_lost_or_doubled(cluster, command, tmp_path):
     assert "sent later" in said
     steps = list(range(RATE * SECONDS))
     for number in range(SCRIPTS):
-        run = cluster.run(f"many-{number}")
+        run = cluster.run(f"{TAG}-{number}")
         assert run.details()["state"] == "SUCCEEDED", said
         assert logged(run) == [(step, number + step / 4096) for step in steps]
         assert streamed[run.id] == steps
