@@ -130,6 +130,18 @@ def test_a_joined_computer_uses_the_cluster_that_it_has_joined(monkeypatch, tmp_
     assert local.find() == ("http://127.0.0.1:5002", tmp_path / "joined/token")
 
 
+def test_the_owner_of_the_port_is_checked_before_each_connection(cluster, monkeypatch):
+    def refuse(*_):
+        raise trainyard.TrainyardError("FORBIDDEN_PORT", "another user")
+
+    with trainyard.connect() as connected:
+        monkeypatch.setattr(local, "check_owner", refuse)
+        assert connected.runs(q="no such run").empty
+
+    with pytest.raises(trainyard.TrainyardError, match="another user"):
+        connected.runs()
+
+
 def test_another_users_port_does_not_get_the_token(tmp_path):
     row = "0: 0100007F:{:04X} 00000000:0000 0A 00000000:00000000 00:00000000 00000000 {} 0 1\n"
     rows = row.format(5000, os.getuid()) + row.format(5001, os.getuid() + 1)

@@ -6,10 +6,12 @@ import math
 import pickle
 import signal
 import subprocess
+import sys
 
 import numpy as np
 import pytest
 import scripts
+from conftest import PROGRAM
 from scripts import logged, until
 
 import trainyard
@@ -121,6 +123,24 @@ def test_the_commit_is_kept(cluster, tmp_path):
     spec = cluster.run("committed").details()["script"]["spec"]
     assert spec["commit"] == f"{commit.strip()}-dirty"
     assert spec["command"][-1].endswith("train.py")
+
+
+def test_inside_trainyard_run_there_is_one_run(cluster, tmp_path):
+    source = """
+        with trainyard.init("relayed", {"lr": 0.1}) as run:
+            run.log({"loss": 1})
+            run.save(__file__)
+            raise ValueError("no data")
+        """
+    before = len(cluster.runs())
+
+    ended = scripts.run(tmp_path, source, [PROGRAM, "run", "--", sys.executable])
+
+    assert len(cluster.runs()) == before + 1, ended.stderr
+    stored = cluster.run("relayed")
+    assert "ValueError: no data" in stored.details()["reason"]
+    assert stored.details()["script"]["config"] == {"lr": "0.1"}
+    assert (logged(stored), list(stored.files().name)) == ([(0, 1)], ["train.py"])
 
 
 def test_a_copy_of_a_run_does_nothing(cluster):

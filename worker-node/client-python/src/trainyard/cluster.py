@@ -52,10 +52,14 @@ def destination(address: str | None, token: str | None, patience: float) -> tupl
         if address and token:
             return (address if "://" in address else f"http://{address}").rstrip("/"), token
         found, token_file = local.find()
-        local.check_owner(found, token_file)
         return found, token or token_file.read_text(encoding="ascii").strip()
 
-    return Rest(locate, patience), address or local.folder_of_cluster().name
+    def check(found: str) -> None:
+        # It takes about 10 ms, which is too much for each report of a script.
+        if not (address and token):
+            local.check_owner(found, local.find()[1])
+
+    return Rest(locate, patience, check=check), address or local.name()
 
 
 def _gateway(address: str | None) -> Gateway | None:

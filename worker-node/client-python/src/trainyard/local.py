@@ -18,7 +18,7 @@ _NO_WINDOW = 0x08000000
 
 def find() -> tuple[str, Path]:
     """Returns the address of the master and the file with the access token."""
-    folder = folder_of_cluster()
+    folder = _folder()
     try:
         cluster = json.loads((folder / "cluster.json").read_text(encoding="utf-8"))
     except FileNotFoundError:
@@ -27,6 +27,13 @@ def find() -> tuple[str, Path]:
     if cluster.get("format", _FORMAT) > _FORMAT:
         raise TrainyardError("UPGRADE_NEEDED", "A newer Trainyard runs; update this package.")
     return cluster["master"].split(",")[0], folder / "token"
+
+
+def name() -> str:
+    """Tells the home's own cluster from its containers, and from each that it joins."""
+    folder = _folder()
+    joined = folder / "box-joined/joined.json"
+    return str(json.loads(joined.read_bytes())["fingerprint"]) if joined.exists() else folder.name
 
 
 def remote() -> Gateway | None:
@@ -60,7 +67,7 @@ def start() -> bool:
 
 def runs_other_mode() -> bool:
     """Whether TRAINYARD_CLUSTER names the embedded mode while a cluster runs, or the reverse."""
-    file = folder_of_cluster() / "cluster.json"
+    file = _folder() / "cluster.json"
     if _kind() not in ("embedded", "box") or not file.exists():
         return False
     topology: str = json.loads(file.read_text(encoding="utf-8")).get("topology", "")
@@ -94,7 +101,7 @@ def home() -> Path:
     return Path(os.environ.get("TRAINYARD_HOME") or Path.home() / ".trainyard")
 
 
-def folder_of_cluster() -> Path:
+def _folder() -> Path:
     own = home()
     kind = _kind()
     if kind in ("", "embedded", "box"):

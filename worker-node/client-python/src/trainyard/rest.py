@@ -47,11 +47,19 @@ def is_passing(error: TrainyardError) -> bool:
 
 
 class Rest:
-    """`locate` gives the address and the token. Both can change between two requests."""
+    """`locate` gives the address and the token. Both can change between two requests.
+
+    `check` is given the address before each new connection, and may refuse it.
+    """
 
     def __init__(
-        self, locate: Callable[[], tuple[str, str]], patience: float, gateway: Gateway | None = None
+        self,
+        locate: Callable[[], tuple[str, str]],
+        patience: float,
+        gateway: Gateway | None = None,
+        check: Callable[[str], None] | None = None,
     ) -> None:
+        self._check = check
         self._gateway = gateway
         self._locate = locate
         self._patience = patience
@@ -126,8 +134,14 @@ class Rest:
         address, token = self._locate()
         client = self._client = self._client or _open(address, self._gateway)
         headers = {"Authorization": f"Bearer {token}", **request.get("headers", {})}
+
+        def trace(event: str, _details: object) -> None:
+            if self._check and event == "connection.connect_tcp.started":
+                self._check(address)
+
+        request = request | {"headers": headers, "extensions": {"trace": trace}}
         try:
-            answer = _request(client, method, address + route, **{**request, "headers": headers})
+            answer = _request(client, method, address + route, **request)
         except httpx.TransportError as error:
             if self._gateway:
                 self._gateway.forget_address()

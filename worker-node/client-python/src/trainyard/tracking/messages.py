@@ -26,7 +26,7 @@ class Messages:
         # Its address is a secret.
         text = text.replace(self._relay, "TRAINYARD_RUN_URL") if self._relay else text
         # A closed pipe must not end the training, and there is nowhere else to say so.
-        with suppress(OSError, ValueError, AttributeError):
+        with suppress(OSError, ValueError, AttributeError, RuntimeError):
             sys.stderr.write(f"Trainyard: {''.join(filter(str.isprintable, text))}\n")
             sys.stderr.flush()
 
