@@ -170,6 +170,12 @@
                   </includes>
                 </resource>
                 <resource>
+                  <directory>../../worker-node/client/target</directory>
+                  <includes>
+                    <include>client-${project.version}.jar</include>
+                  </includes>
+                </resource>
+                <resource>
                   <directory>../../worker-node/store/target</directory>
                   <includes>
                     <include>store-${project.version}.jar</include>

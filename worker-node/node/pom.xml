@@ -39,6 +39,10 @@
     </dependency>
     <dependency>
       <groupId>io.trainyard</groupId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.trainyard</groupId>
       <artifactId>data</artifactId>
     </dependency>
     <dependency>
@@ -97,6 +101,20 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <!-- Workers give queued scripts this client, because the one in the package index is not ours. -->
+        <directory>../client-python</directory>
+        <targetPath>client-python</targetPath>
+        <includes>
+          <include>pyproject.toml</include>
+          <include>src/**/*.py</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <!-- The tests of downloads mostly wait, so they must not come last. -->
@@ -134,11 +152,6 @@
         </property>
       </activation>
       <dependencies>
-        <dependency>
-          <groupId>io.trainyard</groupId>
-          <artifactId>client</artifactId>
-          <scope>test</scope>
-        </dependency>
         <dependency>
           <groupId>io.trainyard</groupId>
           <artifactId>local-cluster</artifactId>

@@ -50,7 +50,7 @@ class ArchitectureTest {
           "store",
           List.of("contract"),
           "node",
-          List.of("contract", "data", "engine", "store"),
+          List.of("contract", "client", "data", "engine", "store"),
           "localcluster",
           List.of("contract"),
           "cli",

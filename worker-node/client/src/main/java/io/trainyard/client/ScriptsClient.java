@@ -8,6 +8,7 @@ import io.trainyard.contract.api.Route;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptReceipt;
@@ -55,17 +56,31 @@ public final class ScriptsClient {
   }
 
   public ScriptFile storeFile(String runId, String name, Path file, TransferProgress progress) {
+    Call call = Call.of(Route.SCRIPT_FILE_STORE, runId).query("name", name);
+    return upload(call, file, progress, ScriptFile.class);
+  }
+
+  private <T> T upload(Call call, Path file, TransferProgress progress, Class<T> answer) {
     try {
       CountedBody body =
           new CountedBody(BodyPublishers.ofFile(file), file.toFile().length(), progress);
-      Call call =
-          Call.of(Route.SCRIPT_FILE_STORE, runId)
-              .query("name", name)
-              .body("application/octet-stream", body);
-      return calls.json(call.asRepeatable().within(UPLOADING), ScriptFile.class);
+      return calls.json(
+          call.body("application/octet-stream", body).asRepeatable().within(UPLOADING), answer);
     } catch (FileNotFoundException e) {
       throw new TrainyardException(
           ErrorCode.INVALID_REQUEST, file + " does not exist or cannot be read.", e);
+    }
+  }
+
+  /** Stores the zip file with a folder or with data, unless the caller has sent it before. */
+  public ScriptArchive storeArchive(String sha256, Path zip, TransferProgress progress) {
+    try {
+      return calls.json(Call.of(Route.SCRIPT_ARCHIVE, sha256), ScriptArchive.class);
+    } catch (TrainyardException e) {
+      if (e.code() != ErrorCode.NOT_FOUND) {
+        throw e;
+      }
+      return upload(Call.of(Route.SCRIPT_ARCHIVE_STORE), zip, progress, ScriptArchive.class);
     }
   }
 

@@ -35,6 +35,7 @@ import io.trainyard.node.messaging.RecordSender;
 import io.trainyard.node.metrics.LoadMeter;
 import io.trainyard.node.monitor.Monitor;
 import io.trainyard.node.monitor.Observer;
+import io.trainyard.node.script.ScriptArchives;
 import io.trainyard.node.script.ScriptService;
 import io.trainyard.node.script.ScriptTelemetry;
 import io.trainyard.node.script.ScriptTracker;
@@ -187,7 +188,13 @@ final class MasterNode {
             monitor,
             stores.storage(),
             new ScriptService(
-                shared.journal(), submissions, runs, scripts, telemetry, shared.blobs()));
+                shared.journal(),
+                submissions,
+                runs,
+                scripts,
+                telemetry,
+                shared.blobs(),
+                new ScriptArchives(shared.blobs(), storage, shared.clock())));
     nodeResources.closeLater(
         "rest", WebServer.start(config, version, services, shared.meters(), HttpLimits.DEFAULTS));
     startMonitor(monitor, health, workers);

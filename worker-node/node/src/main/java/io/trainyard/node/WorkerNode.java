@@ -4,6 +4,7 @@ import io.trainyard.engine.runtime.NativeReport;
 import io.trainyard.engine.runtime.NativeRuntime;
 import io.trainyard.engine.runtime.ProcessMemory;
 import io.trainyard.node.config.NodeConfig;
+import io.trainyard.node.config.ScriptOffers;
 import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.dataset.loading.DatasetLoader;
 import io.trainyard.node.dataset.loading.DatasetMemoryLimits;
@@ -14,7 +15,11 @@ import io.trainyard.node.http.HttpLimits;
 import io.trainyard.node.http.NodeServices;
 import io.trainyard.node.http.WebServer;
 import io.trainyard.node.metrics.LoadMeter;
+import io.trainyard.node.worker.TrainingSessionListener.TrainingStart;
 import io.trainyard.node.worker.Worker;
+import io.trainyard.node.worker.script.MasterSink;
+import io.trainyard.node.worker.script.ScriptBackend;
+import io.trainyard.node.worker.script.ScriptResources;
 import io.trainyard.node.worker.training.EngineTrainingBackend;
 import io.trainyard.store.NamedThreads;
 import java.io.IOException;
@@ -47,6 +52,7 @@ final class WorkerNode {
         CompletableFuture.supplyAsync(
             config.demandFile().isPresent() ? runtime::report : runtime::warmUp);
 
+    ScriptOffers offers = new ScriptOffers(config.home(), System.getenv());
     NodeInfrastructure shared = NodeInfrastructure.open(config, nodeResources);
     shared.stores().awaitTables(SCHEMA_TIMEOUT);
     DatasetLoader data =
@@ -92,7 +98,7 @@ final class WorkerNode {
                     ::latest,
                 shared.log(),
                 shared.journal(),
-                backend,
+                new ScriptBackend(backend, scripts(config, shared, offers)),
                 shared.clock(),
                 WorkerNode::exit,
                 shared.meters()));
@@ -114,6 +120,21 @@ final class WorkerNode {
       // This comes last, because the start uses all cores and storing a first dataset does not.
       NamedThreads.daemon("warm-up", NativeRuntime::warmUpLayers).start();
     }
+  }
+
+  private static ScriptResources scripts(
+      NodeConfig config, NodeInfrastructure shared, ScriptOffers offers) {
+    return new ScriptResources(
+        config.nodeId(),
+        config.home().resolve("cache").resolve("scripts"),
+        offers,
+        shared.blobs()::copyTo,
+        runId ->
+            new TrainingStart(
+                0,
+                shared.telemetry().metricsPosition(runId),
+                shared.telemetry().logsPosition(runId)),
+        runId -> MasterSink.of(config, runId));
   }
 
   private static Predicate<String> neighbours(NodeConfig config, NodeResources nodeResources) {

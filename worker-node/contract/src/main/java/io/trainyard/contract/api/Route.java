@@ -72,6 +72,8 @@ public enum Route {
   RUN_REPORT("GET", "/api/v1/runs/{run}/report", VIEWER, MASTER),
   RUN_LOGS("GET", "/api/v1/runs/{run}/logs", VIEWER, MASTER),
   SCRIPT_BEGIN("POST", "/api/v1/scripts", MEMBER, MASTER, storing()),
+  SCRIPT_ARCHIVE_STORE("POST", "/api/v1/scripts/archives", MEMBER, MASTER, storing()),
+  SCRIPT_ARCHIVE("GET", "/api/v1/scripts/archives/{archive}", MEMBER, MASTER),
   SCRIPT_BATCHES("POST", "/api/v1/runs/{run}/batches", OWNER, MASTER),
   SCRIPT_END("POST", "/api/v1/runs/{run}/end", OWNER, MASTER),
   SCRIPT_SERIES("GET", "/api/v1/runs/{run}/series", VIEWER, MASTER),

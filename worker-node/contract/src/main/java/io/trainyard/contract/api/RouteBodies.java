@@ -58,6 +58,7 @@ import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Improvement;
 import io.trainyard.contract.score.RunChanges;
 import io.trainyard.contract.score.SimilarPictures;
+import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptReceipt;
@@ -152,6 +153,7 @@ public final class RouteBodies {
           RUN_CLONE ->
           Optional.of(RunView.class);
       case SCRIPT_BEGIN, SCRIPT_END -> Optional.of(RunView.class);
+      case SCRIPT_ARCHIVE, SCRIPT_ARCHIVE_STORE -> Optional.of(ScriptArchive.class);
       case SCRIPT_BATCHES -> Optional.of(ScriptReceipt.class);
       case SCRIPT_SERIES -> Optional.of(ScriptSeries.class);
       case SCRIPT_FILE_STORE -> Optional.of(ScriptFile.class);

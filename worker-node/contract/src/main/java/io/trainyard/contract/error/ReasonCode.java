@@ -404,6 +404,9 @@ public enum ReasonCode {
   SCRIPT_SILENT,
   /** A queued script was interrupted, and is not started again (worker, why). */
   SCRIPT_LOST,
+  SCRIPT_NOT_ALLOWED,
+  SCRIPT_NO_GPUS,
+  SCRIPT_GPUS_BUSY,
   /** A script has failed without saying why (its exit code). */
   SCRIPT_EXIT_CODE,
   /** The user of a script has stopped it. */

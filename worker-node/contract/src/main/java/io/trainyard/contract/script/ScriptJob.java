@@ -1,6 +1,9 @@
 package io.trainyard.contract.script;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,6 +11,35 @@ import org.jspecify.annotations.Nullable;
  *
  * @param folder the id of the zip file with the script's folder
  * @param data the id of the zip file with its data; null without
+ * @param dataPath where in the folder the script finds the data; null for "data"
+ * @param bytes the sizes of the zip files by their ids, which the master fills in
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record ScriptJob(String folder, @Nullable String data, int gpus) {}
+public record ScriptJob(
+    String folder,
+    @Nullable String data,
+    int gpus,
+    @Nullable String dataPath,
+    @Nullable Map<String, Long> bytes) {
+  public ScriptJob {
+    ScriptLimits.require(isHash(folder), "folder", "The folder must be the id of an archive.");
+    ScriptLimits.require(
+        data == null || isHash(data), "data", "The data must be the id of an archive.");
+    ScriptLimits.require(
+        gpus >= 0 && gpus <= ScriptLimits.MAX_GPUS,
+        "gpus",
+        "A script can have 0 to " + ScriptLimits.MAX_GPUS + " GPUs.");
+    if (dataPath != null) {
+      ScriptFile.checkName(dataPath);
+    }
+    bytes = bytes == null ? null : Collections.unmodifiableMap(new TreeMap<>(bytes));
+  }
+
+  public ScriptJob(String folder, @Nullable String data, int gpus) {
+    this(folder, data, gpus, null, null);
+  }
+
+  private static boolean isHash(@Nullable String id) {
+    return id != null && id.matches("[0-9a-f]{64}");
+  }
+}

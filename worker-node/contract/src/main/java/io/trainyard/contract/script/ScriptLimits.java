@@ -25,6 +25,19 @@ public final class ScriptLimits {
   public static final int MAX_FILES = 200;
   public static final long MAX_FILE_BYTES = 2_000_000_000L;
 
+  /** For the folder of a queued script, unpacked. */
+  public static final long MAX_FOLDER_BYTES = 200_000_000L;
+
+  public static final long MAX_DATA_BYTES = 4_000_000_000L;
+
+  /** The most files and folders in either of them. */
+  public static final int MAX_ARCHIVE_ENTRIES = 200_000;
+
+  public static final int MAX_GPUS = 64;
+
+  /** For how long the computer of a queued script may be silent, because a loss ends the run. */
+  public static final Duration WORKER_PATIENCE = Duration.ofMinutes(30);
+
   /** A sender without a batch sends an empty report this often. */
   public static final Duration HEARTBEAT = Duration.ofSeconds(10);
 

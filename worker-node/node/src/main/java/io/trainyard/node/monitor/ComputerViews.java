@@ -6,6 +6,7 @@ import io.trainyard.contract.cluster.ComputerView;
 import io.trainyard.contract.cluster.WorkerView;
 import io.trainyard.contract.run.ComputerWork;
 import io.trainyard.contract.run.RunProgress;
+import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
 import java.util.Comparator;
 import java.util.List;
@@ -73,7 +74,7 @@ record ComputerViews(Optional<Computer> own, List<WorkerView> workers, RunRegist
         help.stream()
             .mapToDouble(work -> Math.max(0, Objects.requireNonNullElse(work.savedSeconds(), 0.0)))
             .sum(),
-        computer.scripts());
+        (hasMaster && up.isEmpty() ? own.orElseThrow() : computer).scripts());
   }
 
   /** A heartbeat can be older than the end of its run. */
@@ -83,9 +84,11 @@ record ComputerViews(Optional<Computer> own, List<WorkerView> workers, RunRegist
 
   /** The reason that the owner of a run gives is the most exact one. */
   private String idleReason(String computer) {
-    if (registry.dispatched().isEmpty()) {
+    if (registry.dispatchedRuns().allMatch(Run::isScript)) {
       return "NO_RUN";
-    } else if (registry.dispatchedRuns().allMatch(run -> run.spec().workers() != null)) {
+    } else if (registry
+        .dispatchedRuns()
+        .allMatch(run -> run.isScript() || run.spec().workers() != null)) {
       return "ENOUGH_WORKERS";
     }
     return workers.stream()

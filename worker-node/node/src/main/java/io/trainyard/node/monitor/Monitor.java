@@ -8,6 +8,7 @@ import io.trainyard.contract.cluster.LoadHistory;
 import io.trainyard.contract.run.RunTimeline;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.node.config.NodeConfig;
+import io.trainyard.node.config.ScriptOffers;
 import io.trainyard.node.run.RunRegistry;
 import io.trainyard.node.service.Monitoring;
 import io.trainyard.node.service.Workers;
@@ -34,6 +35,7 @@ public final class Monitor implements Monitoring, Actions, AutoCloseable {
   private static final int LATEST_OF_PEOPLE = 60;
 
   private final Optional<Computer> own;
+  private final ScriptOffers scripts;
   private final String computer;
   private final Workers workers;
   private final Supplier<RunRegistry> registry;
@@ -62,6 +64,7 @@ public final class Monitor implements Monitoring, Actions, AutoCloseable {
       Supplier<RunRegistry> registry,
       Clock clock) {
     this.own = own;
+    this.scripts = new ScriptOffers(config.home(), System.getenv());
     this.computer = own.map(Computer::name).orElse(config.nodeId());
     this.workers = workers;
     this.registry = registry;
@@ -148,7 +151,9 @@ public final class Monitor implements Monitoring, Actions, AutoCloseable {
 
   @Override
   public ComputerList computers() {
-    return new ComputerViews(own, workers.list().workers(), registry.get()).list();
+    return new ComputerViews(
+            own.map(here -> here.with(scripts.get())), workers.list().workers(), registry.get())
+        .list();
   }
 
   /** What people do leaves room for the events of the services. */

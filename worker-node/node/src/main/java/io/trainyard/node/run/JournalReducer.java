@@ -126,8 +126,9 @@ public final class JournalReducer {
     }
     Attempt attempt = Attempt.open(opened.attempt(), opened.worker(), context.appendedAt());
     RunPhase open = queued.open(opened.attempt(), opened.worker(), context.entry().offset());
+    Run next = run.with(run.attempts().plus(attempt));
     return context.entered(
-        run.with(run.attempts().plus(attempt)).withDataset(opened.datasetId()),
+        run.isScript() ? next : next.withDataset(opened.datasetId()),
         open,
         StateExplanation.of(ReasonCode.OFFERED, opened.worker()).sentence());
   }

@@ -9,6 +9,7 @@ import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.team.Person;
@@ -106,6 +107,9 @@ public record Run(
   /** The files that a script keeps; none for other runs. */
   public List<ScriptFile> files() {
     return script == null ? List.of() : script.files();
+  /** Returns empty unless it is a script that the cluster runs. */
+  public Optional<ScriptJob> job() {
+    return Optional.ofNullable(spec().script()).map(ScriptSpec::job);
   }
 
   public boolean hasEnded() {

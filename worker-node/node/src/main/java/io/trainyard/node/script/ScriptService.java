@@ -8,6 +8,7 @@ import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
@@ -16,6 +17,7 @@ import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptSeries;
+import io.trainyard.contract.team.Person;
 import io.trainyard.node.master.RunErrors;
 import io.trainyard.node.master.SubmissionService;
 import io.trainyard.node.messaging.Journal;
@@ -42,16 +44,27 @@ public record ScriptService(
     Runs runs,
     ScriptTracker tracker,
     ScriptTelemetry telemetry,
-    BlobStore blobs)
+    BlobStore blobs,
+    ScriptArchives archives)
     implements Scripts {
   @Override
   public RunView begin(ScriptRequest request, @Nullable String person, @Nullable String key) {
-    Run run = submissions.as(person).submit(request, key);
+    Run run = submissions.as(person).submit(archives.checked(request, person), key);
     if (run.phase() instanceof RunPhase.Tracked
         && run.lastAttempt().orElseThrow().started() == null) {
       tracker.append(telemetry.start(run.id()));
     }
     return runs.find(run.id());
+  }
+
+  @Override
+  public ScriptArchive storeArchive(Path zip, Person person) throws IOException {
+    return archives.store(zip, person);
+  }
+
+  @Override
+  public ScriptArchive archive(String id, @Nullable String person) {
+    return archives.require(id, person);
   }
 
   @Override

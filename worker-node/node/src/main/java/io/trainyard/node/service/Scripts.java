@@ -1,12 +1,14 @@
 package io.trainyard.node.service;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptSeries;
+import io.trainyard.contract.team.Person;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -19,6 +21,12 @@ public interface Scripts {
    * @param idempotencyKey the same key and request always give the same run
    */
   RunView begin(ScriptRequest request, @Nullable String person, @Nullable String idempotencyKey);
+
+  /** Stores the zip file of a folder or of data for a job of this person. */
+  ScriptArchive storeArchive(Path zip, Person person) throws IOException;
+
+  /** Throws NOT_FOUND unless the person has sent this archive. */
+  ScriptArchive archive(String id, @Nullable String person);
 
   ScriptReceipt report(String runId, ScriptReport report);
 

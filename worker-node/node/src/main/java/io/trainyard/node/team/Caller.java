@@ -6,23 +6,42 @@ import io.trainyard.contract.team.Denial;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Rights;
 import io.trainyard.contract.team.Role;
+import io.trainyard.node.config.JoinedWorkers;
+import io.trainyard.node.run.Attempt;
+import io.trainyard.node.run.Run;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who sends a request.
  *
  * @param lends whether the token is that of the host, or of a computer that lends its cores
+ * @param computer the name of that computer; null for the host
  */
-public record Caller(Person person, boolean lends) {
+public record Caller(Person person, boolean lends, @Nullable String computer) {
   public static final Caller HOST =
       new Caller(new Person(Person.HOST, Role.ADMIN, null, null, List.of()), true);
 
   /** The holder of a predict token, for whom names mean what they mean to the host. */
   public static final Caller PROGRAM =
       new Caller(new Person(Person.HOST, Role.VIEWER, null, null, List.of()), false);
+
+  public Caller(Person person, boolean lends) {
+    this(person, lends, null);
+  }
+
+  /** Whether it is the computer on which a worker has claimed this queued script. */
+  boolean runs(Run run) {
+    return computer != null
+        && run.job().isPresent()
+        && run.lastAttempt()
+            .map(Attempt::owner)
+            .filter(owner -> JoinedWorkers.include(owner.workerId(), computer))
+            .isPresent();
+  }
 
   public String name() {
     return person.name();

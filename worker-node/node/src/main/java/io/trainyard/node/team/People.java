@@ -69,9 +69,11 @@ public record People(TokenRows rows) {
     return rows.withSecret(secret)
         .filter(row -> row.grant() != null)
         .flatMap(
-            row ->
-                find(row.name())
-                    .map(person -> new Caller(person, token(row, null).computer() != null)));
+            row -> find(row.name()).map(person -> caller(person, token(row, null).computer())));
+  }
+
+  private static Caller caller(Person person, @Nullable String computer) {
+    return new Caller(person, computer != null, computer);
   }
 
   /** The listener must not block. */

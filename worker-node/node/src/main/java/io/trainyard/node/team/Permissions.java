@@ -21,11 +21,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 /** Decides whether a person may call a route, and records what must leave a trace. Thread-safe. */
 public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploads) {
+  /** All that a computer may do with the script of another person, which it runs. */
+  private static final Set<Route> OF_RUNNING_COMPUTER =
+      Set.of(Route.SCRIPT_BATCHES, Route.SCRIPT_FILE_STORE, Route.SCRIPT_END);
+
   public People people() {
     return storage.people();
   }
@@ -51,6 +56,13 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
   public Admission admit(Route route, Caller caller, Map<String, String> path, MultiMap query) {
     if (!caller.isHost()) {
       storage.actions().record(Code.PERSON_JOINED, caller.name(), caller.name());
+    }
+    Optional<Run> hosted = hostedRun(route, caller, path);
+    if (hosted.isPresent()) {
+      if (route.stores()) {
+        people().find(hosted.get().person()).ifPresent(owner -> storage.checkRoomFor(owner, 0));
+      }
+      return new Admission(caller, name -> name, () -> {});
     }
     References references =
         new References(caller.person(), storage.registry().get(), datasets, uploads);
@@ -82,6 +94,13 @@ public record Permissions(StorageLimit storage, Datasets datasets, Uploads uploa
         caller,
         name -> references.ownDataset(name).map(Thing::reference).orElse(name),
         () -> event.ifPresent(code -> storage.actions().record(code, caller.name(), subject)));
+  }
+
+  private Optional<Run> hostedRun(Route route, Caller caller, Map<String, String> path) {
+    return Optional.ofNullable(path.get("run"))
+        .filter(id -> OF_RUNNING_COMPUTER.contains(route))
+        .flatMap(storage.registry().get()::find)
+        .filter(caller::runs);
   }
 
   private static Optional<Thing> resolve(Map<String, String> path, References references) {

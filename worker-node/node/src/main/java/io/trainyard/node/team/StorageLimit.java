@@ -7,6 +7,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.team.Denial;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Role;
@@ -50,13 +51,22 @@ public record StorageLimit(
         .ifPresent(owner -> check(owner, Stream.of(added)));
   }
 
+  /** Throws INSUFFICIENT_STORAGE if a member has no room for so many more bytes. */
+  public void checkRoomFor(Person person, long bytes) {
+    check(person, Stream.empty(), bytes);
+  }
+
   /** Throws INSUFFICIENT_STORAGE if a member would be beyond the limit with these datasets. */
   void check(Person person, Stream<DatasetView> added) {
+    check(person, added, 0);
+  }
+
+  private void check(Person person, Stream<DatasetView> added, long bytes) {
     Long limit = person.maxBytes();
     if (limit == null || person.role() == Role.ADMIN) {
       return;
     }
-    long used = usedBytes(person, Stream.concat(datasets.get().stream(), added));
+    long used = bytes + usedBytes(person, Stream.concat(datasets.get().stream(), added));
     if (used > limit) {
       actions.record(ClusterEvent.Code.STORAGE_REFUSED, person.name(), limit / MEGABYTE + " MB");
       throw Denial.STORAGE_LIMIT.of(
@@ -76,7 +86,19 @@ public record StorageLimit(
         + registry.get().runs().values().stream()
             .filter(run -> person.owns(run.spec().submittedBy()))
             .mapToLong(StorageLimit::bytesOf)
-            .sum();
+            .sum()
+        + bytesOfArchives(person);
+  }
+
+  /** A folder or data that several queued scripts share counts once. */
+  private long bytesOfArchives(Person person) {
+    return registry.get().runs().values().stream()
+        .filter(run -> person.owns(run.spec().submittedBy()))
+        .flatMap(run -> run.job().map(ScriptJob::bytes).stream())
+        .flatMap(sizes -> sizes.entrySet().stream())
+        .distinct()
+        .mapToLong(Map.Entry::getValue)
+        .sum();
   }
 
   /**

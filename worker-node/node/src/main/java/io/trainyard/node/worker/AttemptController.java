@@ -47,6 +47,10 @@ final class AttemptController implements TrainingSessionListener {
   private final TerminalEvents terminalEvents;
   private final StallDetector stallDetector = new StallDetector();
   private final TrainingSession session;
+
+  /** A script may be silent for hours, cannot be suspended, and sends its results after a stop. */
+  private final boolean script;
+
   private SteeringList steering = SteeringList.NONE;
   private @Nullable StopReason stopReason;
   private @Nullable SessionOutcome outcome;
@@ -64,6 +68,7 @@ final class AttemptController implements TrainingSessionListener {
     this.ownership = ownership;
     this.onEnd = onEnd;
     this.terminalEvents = new TerminalEvents(ownership);
+    this.script = attemptSpec.spec().script() != null;
     this.session = context.dependencies().backend().start(attemptSpec, this);
   }
 
@@ -115,7 +120,7 @@ final class AttemptController implements TrainingSessionListener {
   }
 
   private void enforceStop(StopReason reason) {
-    if (outcome != null || stopReason != reason || terminalEventAppended) {
+    if (script || outcome != null || stopReason != reason || terminalEventAppended) {
       return;
     }
     if (reason == StopReason.SUPERSEDED) {
@@ -128,6 +133,10 @@ final class AttemptController implements TrainingSessionListener {
   /** Called once a second by the worker's timer. */
   void tick() {
     if (outcome != null || terminalEventAppended) {
+      return;
+    }
+    if (script) {
+      session.recheckPermission();
       return;
     }
     setSuspended(!mayTrain());
@@ -258,6 +267,11 @@ final class AttemptController implements TrainingSessionListener {
   }
 
   private void log(Level level, String message) {
+    if (script) {
+      // The lines of its run are numbered by the script's host alone.
+      LOG.debug("script {}: {}", ownership.runId(), message);
+      return;
+    }
     LOG.atLevel(level)
         .addKeyValue("runId", ownership.runId())
         .addKeyValue("attempt", ownership.attempt())

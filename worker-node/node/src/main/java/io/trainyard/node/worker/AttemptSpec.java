@@ -48,10 +48,12 @@ public record AttemptSpec(
   static AttemptSpec of(Task task, Run run, FailedSettings failed) {
     List<Checkpoint> newestFirst = new ArrayList<>(run.checkpoints().kept());
     Collections.reverse(newestFirst);
+    // The permission was checked for the journal's run, so a task must not decide what runs.
+    boolean script = run.isScript() || task.spec().script() != null;
     return new AttemptSpec(
         task.runId(),
         task.attempt(),
-        task.spec(),
+        script ? run.spec() : task.spec(),
         task.datasetId(),
         newestFirst,
         run.submission().startFrom(),

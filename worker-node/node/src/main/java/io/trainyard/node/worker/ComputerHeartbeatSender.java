@@ -50,7 +50,7 @@ final class ComputerHeartbeatSender implements HeartbeatSender {
             backend.work());
     long start = System.nanoTime();
     return sender
-        .send(heartbeat.on(computer))
+        .send(heartbeat.on(computer.with(backend.scripts())))
         .thenRun(() -> roundTripMillis = (System.nanoTime() - start) / NANOS_PER_MILLI);
   }
 }

@@ -5,7 +5,9 @@ import io.trainyard.contract.journal.JournalEvent.Declined;
 import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.telemetry.Task;
 import io.trainyard.node.messaging.Journal;
+import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunRegistry;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -44,16 +46,30 @@ record TaskClaimer(WorkerContext context, Owner owner, Slot slot, Consumer<Task>
           .addKeyValue("attempt", task.attempt())
           .log("skipped a task whose attempt is no longer open");
       decided.complete(null);
-    } else if (slot.take(task)) {
+      return;
+    }
+    Optional<String> refusal = reserve(task, registry);
+    if (refusal.isEmpty()) {
       Claimed claimed = new Claimed(task.runId(), task.attempt(), owner);
       context
           .appender()
           .append(claimed, ownership::isOpen, now -> settle(task, ownership.isOwner(now), decided));
     } else {
-      String why = owner.workerId() + " was busy";
+      String why = owner.workerId() + " " + refusal.get();
       Declined declined = new Declined(task.runId(), task.attempt(), owner, why);
       context.appender().append(declined, ownership::isOpen, now -> decided.complete(null));
     }
+  }
+
+  /** Asks about the run in the journal, because a task may have been meant for another worker. */
+  private Optional<String> reserve(Task task, RunRegistry registry) {
+    if (!slot.take(task)) {
+      return Optional.of("was busy");
+    }
+    Run run = registry.find(task.runId()).orElseThrow();
+    Optional<String> refusal = context.dependencies().backend().reserve(run);
+    refusal.ifPresent(why -> slot.release());
+    return refusal;
   }
 
   /** Of several claims, the first in the journal wins. */
@@ -61,6 +77,7 @@ record TaskClaimer(WorkerContext context, Owner owner, Slot slot, Consumer<Task>
     if (won) {
       onClaimed.accept(task);
     } else {
+      context.dependencies().backend().release();
       slot.release();
     }
     decided.complete(null);

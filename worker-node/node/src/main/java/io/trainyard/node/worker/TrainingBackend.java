@@ -1,7 +1,9 @@
 package io.trainyard.node.worker;
 
 import io.trainyard.contract.cluster.Computer;
+import io.trainyard.contract.cluster.ScriptOffer;
 import io.trainyard.node.helper.RunToHelp;
+import io.trainyard.node.run.Run;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,14 @@ public interface TrainingBackend {
    * exactly once, last, whatever happens.
    */
   TrainingSession start(AttemptSpec attemptSpec, TrainingSessionListener listener);
+
+  /** Reserves what a run needs, before its claim. Returns why this worker cannot take the run. */
+  default Optional<String> reserve(Run run) {
+    return run.isScript() ? Optional.of("runs no scripts") : Optional.empty();
+  }
+
+  /** Ends a reservation whose attempt will not start. */
+  default void release() {}
 
   /**
    * Called every second while the worker is free, with the attempt of another worker that it should
@@ -35,6 +45,10 @@ public interface TrainingBackend {
 
   /** Returns the hardware that it computes on, as text for people. */
   String device();
+
+  default ScriptOffer scripts() {
+    return ScriptOffer.NONE;
+  }
 
   /** How it has spent the time since the last call; null if it does not measure that. */
   default Computer.@Nullable Work work() {

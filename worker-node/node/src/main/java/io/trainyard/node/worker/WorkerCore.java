@@ -193,6 +193,7 @@ public final class WorkerCore {
     RunRegistry registry = dependencies.journal().registry();
     AttemptOwnership ownership = new AttemptOwnership(task.runId(), task.attempt(), owner);
     if (!ownership.isOwner(registry)) {
+      dependencies.backend().release();
       slot.release();
       return;
     }

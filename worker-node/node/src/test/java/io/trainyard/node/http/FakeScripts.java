@@ -2,12 +2,14 @@ package io.trainyard.node.http;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptSeries;
+import io.trainyard.contract.team.Person;
 import io.trainyard.node.service.Scripts;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -48,5 +50,15 @@ record FakeScripts(FakeBackend backend) implements Scripts {
   @Override
   public void copyTo(ScriptFile file, OutputStream out) throws IOException {
     out.write(0);
+  }
+
+  @Override
+  public ScriptArchive storeArchive(Path zip, Person person) {
+    return backend.answer("store archive", Route.SCRIPT_ARCHIVE_STORE, ScriptArchive.class);
+  }
+
+  @Override
+  public ScriptArchive archive(String id, @Nullable String person) {
+    return backend.answer("archive " + id, Route.SCRIPT_ARCHIVE, ScriptArchive.class);
   }
 }

@@ -8,15 +8,19 @@ import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptReport;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptSeries;
+import io.trainyard.contract.team.Person;
 import io.trainyard.node.http.RequestExecutors;
 import io.trainyard.node.http.RouteHandlers;
 import io.trainyard.node.http.RouteRequest;
 import io.trainyard.node.http.RouteResponse;
+import io.trainyard.node.http.security.TeamGuard;
 import io.trainyard.node.http.upload.RequestFolders;
 import io.trainyard.node.service.Runs;
 import io.trainyard.node.service.Scripts;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
 
 /** Routes for the runs of users' scripts. */
 public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
@@ -32,6 +36,12 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
             executors.scripts(),
             request -> scripts.end(run(request), request.json(ScriptEnd.class)))
         .onExecutor(Route.SCRIPT_SERIES, executors.histories(), this::series)
+        .onExecutor(
+            Route.SCRIPT_ARCHIVE,
+            executors.scripts(),
+            request ->
+                scripts.archive(request.pathParameter("archive"), request.admission().submitter()))
+        .onEventLoop(Route.SCRIPT_ARCHIVE_STORE, this::receiveArchive)
         .onEventLoop(Route.SCRIPT_FILE, this::send)
         .onEventLoop(Route.SCRIPT_FILE_STORE, this::receive);
   }
@@ -73,6 +83,15 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
     RouteRequest request = RouteRequest.of(Route.SCRIPT_FILE_STORE, routing, new byte[0]);
     String runId = run(request);
     String name = name(request);
+    receive(routing, content -> () -> scripts.storeFile(runId, name, content));
+  }
+
+  private void receiveArchive(RoutingContext routing) {
+    Person person = TeamGuard.admission(routing).caller().person();
+    receive(routing, zip -> () -> scripts.storeArchive(zip, person));
+  }
+
+  private void receive(RoutingContext routing, Function<Path, Callable<Object>> storing) {
     folders
         .withFolder(
             routing,
@@ -81,9 +100,7 @@ public record ScriptRoutes(Scripts scripts, Runs runs, RequestFolders folders) {
               return folders
                   .bodyWriter(routing)
                   .writeBody(content)
-                  .compose(
-                      saved ->
-                          folders.execute(routing, () -> scripts.storeFile(runId, name, content)));
+                  .compose(saved -> folders.execute(routing, storing.apply(content)));
             })
         .onSuccess(file -> RouteHandlers.send(routing, RouteResponse.ok(file)))
         .onFailure(routing::fail);

@@ -67,6 +67,7 @@ final class HelpingWorkers {
   private boolean isOpenTo(String workerId, Run run) {
     Integer workers = run.spec().workers();
     return run.submission().trial() == null
+        && !run.isScript()
         && run.phase() instanceof RunPhase.Owned owned
         && (workers == null ? !shareCores(workerId, owned.owner().workerId()) : workers > 1);
   }

@@ -2,14 +2,19 @@ package io.trainyard.node.master.dispatch;
 
 import io.trainyard.contract.journal.JournalEvent.AttemptLost;
 import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.node.master.WorkerRegistry;
+import io.trainyard.node.run.Attempt;
 import io.trainyard.node.run.EndReasons;
+import io.trainyard.node.run.Run;
 import io.trainyard.node.run.RunPhase;
 import io.trainyard.node.run.RunRegistry;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -23,6 +28,7 @@ final class LostAttemptDetector {
   private final WorkerRegistry workers;
   private final CancelPauseTimeouts stopTimeouts;
   private final Set<Owner> silentSinceStart = new HashSet<>();
+  private final Map<String, HeartbeatMonitor.ProbeTime> silentScripts = new HashMap<>();
   private final long startOffset;
 
   /** Remembers all current owners until their first heartbeat. */
@@ -56,6 +62,7 @@ final class LostAttemptDetector {
   List<AttemptLost> findLost(RunRegistry registry) {
     List<AttemptLost> found = new ArrayList<>();
     stopTimeouts.retain(registry.dispatched());
+    silentScripts.keySet().retainAll(registry.dispatched());
     for (String runId : registry.dispatched()) {
       if (registry.find(runId).orElseThrow().phase() instanceof RunPhase.Owned owned) {
         lossReason(registry, runId, owned)
@@ -75,12 +82,25 @@ final class LostAttemptDetector {
       return Optional.of(
           isClusterRestart(owned) ? EndReasons.CLUSTER_RESTARTED : EndReasons.WORKER_RESTARTED);
     }
-    if (heartbeats.isSilent(owner, owned.claimedOffset())) {
+    if (isSilent(registry.find(runId).orElseThrow(), owned)) {
       // After a restart of everything, the workers may take longer to start than silence lasts.
       boolean restarted = isClusterRestart(owned) && workers.countUp() == 0;
       return Optional.of(restarted ? EndReasons.CLUSTER_RESTARTED : EndReasons.NO_HEARTBEATS);
     }
     return stopTimeouts.findExpired(runId, owned);
+  }
+
+  /**
+   * No other worker can continue a script that has started, so waiting for this one costs little.
+   */
+  private boolean isSilent(Run run, RunPhase.Owned owned) {
+    boolean silent = heartbeats.isSilent(owned.owner(), owned.claimedOffset());
+    if (!silent || !run.isScript() || run.lastAttempt().map(Attempt::started).isEmpty()) {
+      silentScripts.remove(run.id());
+      return silent;
+    }
+    var since = silentScripts.computeIfAbsent(run.id(), id -> heartbeats.probeTime());
+    return heartbeats.probeTimeSince(since).compareTo(ScriptLimits.WORKER_PATIENCE) >= 0;
   }
 
   private boolean hasSuccessor(Owner owner, RunRegistry registry) {

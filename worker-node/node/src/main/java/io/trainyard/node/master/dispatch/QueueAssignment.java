@@ -50,6 +50,7 @@ final class QueueAssignment {
     if (free.values().stream().noneMatch(slots -> slots > 0)) {
       return List.of();
     }
+    ScriptPlaces scripts = new ScriptPlaces(registry, workers);
     List<String> undecided = new ArrayList<>();
     for (String runId : registry.queuedIds()) {
       Optional<JournalEvent> event = pending.apply(runId);
@@ -57,6 +58,7 @@ final class QueueAssignment {
         undecided.add(runId);
       } else if (event.get() instanceof JournalEvent.AttemptOpened opened) {
         free.merge(opened.worker(), -1, Integer::sum);
+        scripts.take(opened.worker(), registry.find(runId).orElseThrow());
       }
     }
     List<PlannedAttempt> attempts = new ArrayList<>();
@@ -75,16 +77,19 @@ final class QueueAssignment {
       String dataset = ready.apply(run).orElse(null);
       if (dataset != null) {
         idle.stream()
+            .filter(worker -> scripts.fits(worker, run))
             .filter(
                 worker ->
                     canTrain.test(
                         new PlannedAttempt(run, run.attemptNumber() + 1, worker, dataset)))
             .min(workerPreference(run, busySlots(workers, free)))
-            .ifPresent(
+            .ifPresentOrElse(
                 worker -> {
                   attempts.add(new PlannedAttempt(run, run.attemptNumber() + 1, worker, dataset));
                   free.merge(worker.owner().workerId(), -1, Integer::sum);
-                });
+                  scripts.take(worker.owner().workerId(), run);
+                },
+                () -> scripts.keepFor(run));
       }
     }
     return attempts;
@@ -164,7 +169,7 @@ final class QueueAssignment {
     return free;
   }
 
-  private static String workerOf(RunPhase phase) {
+  static String workerOf(RunPhase phase) {
     if (phase instanceof RunPhase.Open open) {
       return open.worker();
     }

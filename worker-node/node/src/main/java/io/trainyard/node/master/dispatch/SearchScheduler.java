@@ -55,10 +55,12 @@ final class SearchScheduler {
   }
 
   private Capacity capacity(RunRegistry registry) {
+    ScriptPlaces scripts = new ScriptPlaces(registry, waitReasons.workers().up());
     List<Run> ready =
         registry.queuedIds().stream()
             .flatMap(runId -> registry.find(runId).stream())
             .filter(run -> waitReasons.readyDataset(run).isPresent())
+            .filter(scripts::waitsOnlyForTrials)
             .toList();
     return new Capacity(
         () -> countFreeSlots(registry) - ready.size(),

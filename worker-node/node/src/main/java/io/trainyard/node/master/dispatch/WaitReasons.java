@@ -34,7 +34,7 @@ public record WaitReasons(
    */
   boolean isBeingLookedUp(Run run) {
     DatasetReadiness.Answer dataset =
-        run.datasetId() == null ? datasets.lookUp(run.spec().dataset()) : null;
+        run.datasetId() == null && !run.isScript() ? datasets.lookUp(run.spec().dataset()) : null;
     return dataset instanceof DatasetReadiness.Answer.Confirming
         || (dataset instanceof DatasetReadiness.Answer.Pending pending
             && is(pending.reason(), ReasonCode.DATASET_LOOKUP))
@@ -52,6 +52,9 @@ public record WaitReasons(
         || weightsOf(run) instanceof WeightsReadiness.Answer.Pending) {
       return Optional.empty();
     }
+    if (run.isScript()) {
+      return Optional.of(ScriptPlaces.NO_DATASET);
+    }
     if (run.datasetId() != null) {
       // A look-up finds the earlier versions and the format.
       boolean unknown =
@@ -66,7 +69,7 @@ public record WaitReasons(
 
   /** The estimate of the model that a run on a later version of a dataset is compared with. */
   Optional<Estimate> earlierEstimate(Run run, String datasetId, RunRegistry registry) {
-    List<String> versions = datasets.earlierVersions(datasetId);
+    List<String> versions = run.isScript() ? List.of() : datasets.earlierVersions(datasetId);
     return versions.isEmpty()
         ? Optional.empty()
         : ImprovementFinder.earlierRun(registry, run, versions)
@@ -76,8 +79,9 @@ public record WaitReasons(
 
   /** A worker of an older version would ignore a part of the dataset, and store a wrong model. */
   boolean canRead(Heartbeat.OfWorker worker, Run run, String datasetId) {
-    return Math.max(run.formatOfSettings(), datasets.format(datasetId))
-        <= Objects.requireNonNullElse(worker.format(), UNSTATED);
+    return run.isScript()
+        || Math.max(run.formatOfSettings(), datasets.format(datasetId))
+            <= Objects.requireNonNullElse(worker.format(), UNSTATED);
   }
 
   /** Why a run that may start has to fail at once; empty if it can train. */
@@ -101,6 +105,9 @@ public record WaitReasons(
           "retries in " + seconds + " s; " + run.reason(),
           CodedReason.of(ReasonCode.RETRY, seconds, run.attemptNumber()));
     }
+    if (run.isScript()) {
+      return explainSlots(run, ScriptPlaces.NO_DATASET, registry);
+    }
     String datasetId = run.datasetId();
     if (datasetId == null) {
       DatasetReadiness.Answer answer = datasets.lookUp(run.spec().dataset());
@@ -123,6 +130,9 @@ public record WaitReasons(
     if (live == 0) {
       return StateExplanation.of(
           workerIsStarting.getAsBoolean() ? ReasonCode.WORKER_STARTING : ReasonCode.NO_WORKER);
+    }
+    if (run.isScript()) {
+      return new ScriptPlaces(registry, up).explain(run);
     }
     if (up.stream().noneMatch(worker -> canRead(worker, run, datasetId))) {
       return StateExplanation.of(ReasonCode.NO_UPGRADED_WORKER);

@@ -12,6 +12,22 @@ routes:
       status: 202
     errors: [IDEMPOTENCY_CONFLICT, OUTCOME_UNKNOWN, KAFKA_UNAVAILABLE]
 
+  SCRIPT_ARCHIVE_STORE:
+    summary: Upload the folder or the data of a script
+    description: >-
+      Stores a zip file, whose `id` a `job` of the caller can name within an hour, and for as long
+      as one of the caller's runs names it.
+    request:
+      files:
+        application/octet-stream:
+          schema: {type: string, format: binary}
+    errors: [BODY_TOO_LARGE, INSUFFICIENT_STORAGE, CASSANDRA_UNAVAILABLE]
+
+  SCRIPT_ARCHIVE:
+    summary: Ask whether an archive must be uploaded
+    description: Answers 404 unless the caller has uploaded a zip file with this SHA-256, and can still name it.
+    errors: [NOT_FOUND, CASSANDRA_UNAVAILABLE]
+
   SCRIPT_BATCHES:
     summary: Report points and output
     description: >-

@@ -1,0 +1,49 @@
+package io.trainyard.contract.internal.queue;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Finds programs of this computer, and asks them. */
+public final class Programs {
+  private Programs() {}
+
+  /** Searches the absolute folders of the variable PATH, whose name has any case on Windows. */
+  public static Optional<Path> find(String name, Map<String, String> environment) {
+    return environment.entrySet().stream()
+        .filter(variable -> variable.getKey().equalsIgnoreCase("PATH"))
+        .flatMap(variable -> Stream.of(variable.getValue().split(File.pathSeparator)))
+        .map(File::new)
+        .filter(File::isAbsolute)
+        .flatMap(folder -> Stream.of(new File(folder, name), new File(folder, name + ".exe")))
+        .filter(file -> file.isFile() && file.canExecute())
+        .map(File::toPath)
+        .findFirst();
+  }
+
+  /** Returns the standard output; throws unless the program succeeds in time. */
+  public static String output(ProcessBuilder program, Duration limit) throws IOException {
+    Process process = program.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    var unused =
+        CompletableFuture.runAsync(
+            process::destroyForcibly,
+            CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS));
+    process.getOutputStream().close();
+    try (InputStream out = process.getInputStream()) {
+      String text = new String(out.readAllBytes(), StandardCharsets.UTF_8);
+      int code = process.onExit().join().exitValue();
+      if (code != 0) {
+        throw new IOException(program.command().get(0) + " has ended with exit code " + code + ".");
+      }
+      return text;
+    }
+  }
+}

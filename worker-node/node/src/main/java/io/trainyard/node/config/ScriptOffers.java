@@ -1,0 +1,42 @@
+package io.trainyard.node.config;
+
+import io.trainyard.contract.cluster.ScriptOffer;
+import io.trainyard.contract.internal.queue.Gpus;
+import io.trainyard.contract.internal.queue.ScriptPermission;
+import io.trainyard.store.NamedThreads;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What this computer offers to scripts at present. Thread-safe. */
+public final class ScriptOffers implements Supplier<ScriptOffer> {
+  private static final Logger LOG = LoggerFactory.getLogger(ScriptOffers.class);
+
+  private final ScriptPermission permission;
+  private final CompletableFuture<List<ScriptOffer.Gpu>> gpus;
+
+  /** Asks for the GPUs in the background, because a driver can take seconds to wake up. */
+  public ScriptOffers(Path home, Map<String, String> environment) {
+    this.permission = new ScriptPermission(home);
+    this.gpus =
+        CompletableFuture.supplyAsync(
+            () -> Gpus.find(environment), task -> NamedThreads.daemon("gpus", task).start());
+  }
+
+  /** Reads the permission anew, so that a change needs no restart. */
+  @Override
+  public ScriptOffer get() {
+    try {
+      return new ScriptOffer(permission.people(), gpus.getNow(List.of()));
+    } catch (IOException e) {
+      LOG.warn(
+          "No scripts are allowed, because {} cannot be read: {}", permission.file(), e.toString());
+      return ScriptOffer.NONE;
+    }
+  }
+}

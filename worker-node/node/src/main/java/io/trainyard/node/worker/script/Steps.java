@@ -1,0 +1,51 @@
+package io.trainyard.node.worker.script;
+
+import io.trainyard.contract.internal.script.ScriptHost;
+import io.trainyard.contract.internal.script.ScriptLaunch;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.ScriptEnd;
+import java.io.IOException;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Runs and shows the steps that prepare a script.
+ *
+ * @param stopped completes when the script must stop
+ */
+record Steps(ScriptHost host, CompletableFuture<ScriptEnd> stopped) {
+  private static final long PAUSE_SECONDS = 2;
+
+  void say(String sentence) {
+    host.print("[trainyard] " + sentence);
+  }
+
+  void checkStop() {
+    if (stopped.isDone()) {
+      throw new CancellationException();
+    }
+  }
+
+  /** Says why at the first pause. */
+  ScriptCache.Pause waiting(String why) {
+    AtomicBoolean said = new AtomicBoolean();
+    return () -> {
+      if (!said.getAndSet(true)) {
+        say(why);
+      }
+      stopped.thenRun(() -> {}).completeOnTimeout(null, PAUSE_SECONDS, TimeUnit.SECONDS).join();
+      checkStop();
+    };
+  }
+
+  /** Throws unless the program succeeds. */
+  void run(String purpose, ScriptLaunch launch) throws IOException, InterruptedException {
+    ScriptEnd end = host.run(launch);
+    checkStop();
+    if (end.state() != RunState.SUCCEEDED) {
+      throw new IOException(purpose + " has failed; the output says why.");
+    }
+  }
+}
