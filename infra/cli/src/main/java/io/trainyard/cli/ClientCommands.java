@@ -23,6 +23,7 @@ import io.trainyard.cli.run.RunShowCommand;
 import io.trainyard.cli.run.RunTagCommand;
 import io.trainyard.cli.run.SteerCommand;
 import io.trainyard.cli.script.RunCommand;
+import io.trainyard.cli.script.ScriptsCommand;
 import io.trainyard.cli.search.SearchCommand;
 import io.trainyard.cli.token.TokenCommand;
 import io.trainyard.cli.train.CloneCommand;
@@ -51,6 +52,7 @@ public final class ClientCommands {
   static void addTo(Subcommands commands, CommandContext context) {
     commands.add("train", () -> TrainCommand.with(context));
     commands.add("run", () -> RunCommand.with(context));
+    commands.add("scripts", () -> new ScriptsCommand(context));
     commands.add("search", () -> SearchCommand.with(context));
     commands.add("layers", () -> LayersCommand.with(context));
     commands.add("audit", () -> new AuditCommand(context));

@@ -1,9 +1,12 @@
 package io.trainyard.cli.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.cli.text.ScriptOfferText;
 import io.trainyard.cli.text.Style;
 import io.trainyard.cli.text.Table;
 import io.trainyard.contract.cluster.Computer;
+import io.trainyard.contract.cluster.ScriptOffer;
 import io.trainyard.contract.cluster.WorkerList;
 import io.trainyard.contract.cluster.WorkerView;
 import java.util.ArrayList;
@@ -30,7 +33,8 @@ record ComputersView(List<Entry> computers) {
       long memoryBytes,
       @Nullable Double roundTripMillis,
       List<String> workers,
-      @Nullable Integer threads) {}
+      @Nullable Integer threads,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ScriptOffer scripts) {}
 
   static ComputersView of(WorkerList workers) {
     Map<String, Entry> computers = new TreeMap<>();
@@ -48,7 +52,8 @@ record ComputersView(List<Entry> computers) {
                 computer.memoryBytes(),
                 computer.roundTripMillis(),
                 List.copyOf(names),
-                computer.threads()));
+                computer.threads(),
+                computer.scripts()));
       }
     }
     return new ComputersView(List.copyOf(computers.values()));
@@ -56,10 +61,16 @@ record ComputersView(List<Entry> computers) {
 
   /** A table of several computers, or a sentence about the only one. */
   List<String> lines() {
-    if (computers.size() > 1) {
-      return table().lines(Style.PLAIN);
-    }
-    return computers.stream().flatMap(ComputersView::sentence).toList();
+    Stream<String> cores =
+        computers.size() > 1
+            ? table().lines(Style.PLAIN).stream()
+            : computers.stream().flatMap(ComputersView::sentence);
+    return Stream.concat(cores, computers.stream().flatMap(ComputersView::scripts)).toList();
+  }
+
+  private static Stream<String> scripts(Entry computer) {
+    return Stream.ofNullable(computer.scripts())
+        .map(offer -> ScriptOfferText.sentence(computer.name(), offer));
   }
 
   private static Stream<String> sentence(Entry computer) {

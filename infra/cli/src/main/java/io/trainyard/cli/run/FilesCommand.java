@@ -70,9 +70,7 @@ public final class FilesCommand extends ClusterCommand {
     }
     Path folder = Objects.requireNonNullElse(output, Path.of("."));
     files.forEach(file -> NewFileCheck.check(target(folder, file), force));
-    for (ScriptFile file : files) {
-      download(id, file, target(folder, file));
-    }
+    save(context, id, files, folder, !json);
     return answer(
         new RunFiles(id, files, folder.toString()),
         "Saved %s in %s."
@@ -98,10 +96,17 @@ public final class FilesCommand extends ClusterCommand {
     }
   }
 
-  private void download(String id, ScriptFile file, Path target) {
+  /** Downloads files of a run, in place of any with the same names. */
+  public static void save(
+      CommandContext context, String id, List<ScriptFile> files, Path folder, boolean shown) {
+    files.forEach(file -> download(context, id, file, target(folder, file), shown));
+  }
+
+  private static void download(
+      CommandContext context, String id, ScriptFile file, Path target, boolean shown) {
     try (var progress =
         new TransferProgressLine(
-            context.terminal(), !json, file.name(), "Checking " + file.name())) {
+            context.terminal(), shown, file.name(), "Checking " + file.name())) {
       Files.createDirectories(Objects.requireNonNull(target.toAbsolutePath().getParent()));
       context.client().scripts().download(id, file, target, progress);
     } catch (IOException e) {

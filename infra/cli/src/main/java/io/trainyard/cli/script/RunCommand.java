@@ -11,9 +11,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -33,6 +35,8 @@ public final class RunCommand extends ClusterCommand {
   @Parameters(arity = "0..*", paramLabel = "COMMAND", descriptionKey = "command")
   private List<String> command = new ArrayList<>();
 
+  @Mixin private final QueueOptions queue = new QueueOptions();
+
   private RunCommand(CommandContext context) {
     super(context);
   }
@@ -48,7 +52,17 @@ public final class RunCommand extends ClusterCommand {
       throw new UsageException(
           "Give the command to run, as in `trainyard run -- python train.py`. To list the runs, use `trainyard runs`.");
     }
-    return new LocalScript(context, json).run(request(null));
+    queue.check();
+    ScriptRequest local = request(null);
+    if (!queue.wanted) {
+      return new LocalScript(context, json).run(local);
+    }
+    QueuedScript queued = new QueuedScript(context, json, queue.detach);
+    return queued.run(
+        () -> {
+          ScriptRequest request = request(queue.send(Path.of("").toRealPath(), queued));
+          return context.client().scripts().begin(request, UUID.randomUUID().toString());
+        });
   }
 
   private ScriptRequest request(@Nullable ScriptJob job) {

@@ -2,6 +2,9 @@ package io.trainyard.cli.train;
 
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.run.RunLookup;
+import io.trainyard.cli.script.QueuedScript;
+import io.trainyard.contract.run.RunView;
+import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,8 +25,13 @@ public final class RetryCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
+    RunView parent = RunLookup.find(context.client(), run);
+    if (parent.script() != null) {
+      return new QueuedScript(context, how.json(), how.detach())
+          .run(() -> context.client().runs().retry(parent.runId()));
+    }
     return new SubmitAndFollow(context, how)
-        .run((client, view) -> client.runs().retry(RunLookup.find(client, run).runId()));
+        .run((client, view) -> client.runs().retry(parent.runId()));
   }
 }

@@ -4,6 +4,7 @@ import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.run.AssessmentPrinter;
 import io.trainyard.cli.run.LearningRateWarning;
 import io.trainyard.cli.run.RunExtras;
+import io.trainyard.cli.terminal.InterruptionNotice;
 import io.trainyard.cli.terminal.TerminalOutput;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.follow.RunFollower;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,5 +42,10 @@ public record ScriptJob(
 
   private static boolean isHash(@Nullable String id) {
     return id != null && id.matches("[0-9a-f]{64}");
+  }
+
+  /** The ids of its zip files. */
+  public Stream<String> archives() {
+    return Stream.concat(Stream.of(folder), Stream.ofNullable(data));
   }
 }

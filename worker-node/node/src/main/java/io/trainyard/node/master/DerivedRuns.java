@@ -57,6 +57,23 @@ record DerivedRuns(Datasets datasets, RunSettings defaults) {
     return newRun(parent, parent.spec().hyperparameters(), Kind.RETRY, from);
   }
 
+  /** Queues a script again. Another person would get its data, and lend it their permission. */
+  static NewRun requeue(Run parent, @Nullable String person) {
+    requireEnded(parent, "cancel it first");
+    if (parent.submission().origin() != null) {
+      refuseScript(parent);
+    } else if (!Objects.equals(parent.spec().submittedBy(), person)) {
+      throw illegalTransition(parent, "only " + parent.person() + " can queue this script again");
+    }
+    RunSpec spec =
+        RunSpec.of(
+            Objects.requireNonNull(parent.spec().script()),
+            parent.annotations().name(),
+            parent.annotations().tags());
+    Lineage origin = new Lineage(parent.id(), Kind.RETRY);
+    return new NewRun(spec, spec.dataset(), origin, null, parent.priority(), null, List.of());
+  }
+
   /**
    * Adds epochs after the one in which the parent ended, and keeps its last learning rate unless it
    * diverged. If the parent ended within an epoch, that epoch is completed first.

@@ -164,6 +164,12 @@ public final class SubmissionService {
 
   Run retry(String parentId, @Nullable String idempotencyKey) {
     Lineage parent = new Lineage(parentId, Kind.RETRY);
+    Run script =
+        journal.registry().find(parentId).filter(run -> run.job().isPresent()).orElse(null);
+    if (script != null) {
+      return submitOnce(
+          idempotencyKey, List.of(parent, ""), () -> DerivedRuns.requeue(script, person));
+    }
     return derive(parent, "", idempotencyKey, run -> derivedRuns.retry(run, journal.registry()));
   }
 

@@ -107,6 +107,8 @@ public record Run(
   /** The files that a script keeps; none for other runs. */
   public List<ScriptFile> files() {
     return script == null ? List.of() : script.files();
+  }
+
   /** Returns empty unless it is a script that the cluster runs. */
   public Optional<ScriptJob> job() {
     return Optional.ofNullable(spec().script()).map(ScriptSpec::job);

@@ -2,8 +2,7 @@ package io.trainyard.node.run;
 
 import io.trainyard.contract.run.Checkpoint;
 import io.trainyard.contract.script.ScriptFile;
-import io.trainyard.contract.script.ScriptSpec;
-import java.util.Optional;
+import io.trainyard.contract.script.ScriptJob;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,8 +32,6 @@ public final class RunBlobIds {
   /** Returns the files of a script, and the folder and data that a retry needs. */
   public static Stream<String> ofScript(Run run) {
     return Stream.concat(
-        run.files().stream().map(ScriptFile::id),
-        Optional.ofNullable(run.spec().script()).map(ScriptSpec::job).stream()
-            .flatMap(job -> Stream.concat(Stream.of(job.folder()), Stream.ofNullable(job.data()))));
+        run.files().stream().map(ScriptFile::id), run.job().stream().flatMap(ScriptJob::archives));
   }
 }

@@ -88,7 +88,7 @@ public final class ScriptArchives {
       return request;
     }
     Map<String, Long> bytes = new HashMap<>();
-    idsOf(job).forEach(id -> bytes.put(id, require(id, person).bytes()));
+    job.archives().forEach(id -> bytes.put(id, require(id, person).bytes()));
     ScriptJob sized = new ScriptJob(job.folder(), job.data(), job.gpus(), job.dataPath(), bytes);
     return new ScriptRequest(
         new ScriptSpec(spec.command(), spec.computer(), spec.commit(), sized),
@@ -110,11 +110,7 @@ public final class ScriptArchives {
         .filter(run -> run.submission().origin() == null)
         .filter(run -> Objects.equals(run.spec().submittedBy(), person))
         .flatMap(run -> run.job().stream())
-        .flatMap(ScriptArchives::idsOf)
+        .flatMap(ScriptJob::archives)
         .collect(Collectors.toSet());
-  }
-
-  private static Stream<String> idsOf(ScriptJob job) {
-    return Stream.concat(Stream.of(job.folder()), Stream.ofNullable(job.data()));
   }
 }

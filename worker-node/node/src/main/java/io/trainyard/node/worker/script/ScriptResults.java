@@ -1,7 +1,7 @@
 package io.trainyard.node.worker.script;
 
-import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.TrainyardException;
+import io.trainyard.contract.internal.queue.FileList;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptLimits;
 import java.io.File;
@@ -20,11 +20,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** Finds the files that a script has made or changed in its folder. It follows no link. */
 final class ScriptResults {
-  private static final int MAX_NAMED = 10;
 
   private final Path folder;
   private final Optional<Path> data;
@@ -59,12 +57,7 @@ final class ScriptResults {
       }
     }
     leftOut.forEach(
-        (why, names) -> say.accept("Not sent back, because " + why + ": " + named(names)));
-  }
-
-  private static String named(List<String> names) {
-    return names.stream().limit(MAX_NAMED).map(Words::printable).collect(Collectors.joining(", "))
-        + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
+        (why, names) -> say.accept("Not sent back, because " + why + ": " + FileList.of(names)));
   }
 
   private static Optional<String> refusal(String name, Version file, int kept) {

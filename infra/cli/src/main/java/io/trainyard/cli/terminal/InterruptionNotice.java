@@ -1,6 +1,5 @@
-package io.trainyard.cli.train;
+package io.trainyard.cli.terminal;
 
-import io.trainyard.cli.terminal.TerminalOutput;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,0 +1,95 @@
+package io.trainyard.cli.script;
+
+import io.trainyard.cli.command.UsageException;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.internal.file.PatientFiles;
+import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptJob;
+import io.trainyard.contract.script.ScriptLimits;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code trainyard run --queue}, and the sending of what they name. */
+final class QueueOptions {
+  @Option(names = "--queue")
+  boolean wanted;
+
+  @Option(names = "--detach", descriptionKey = "follow-options.detach")
+  boolean detach;
+
+  @Option(names = "--gpus", paramLabel = "N")
+  private int gpus;
+
+  @Option(names = "--data", paramLabel = "FOLDER")
+  private @Nullable Path data;
+
+  void check() {
+    if (!wanted && (detach || gpus != 0 || data != null)) {
+      throw new UsageException("--gpus, --data and --detach need --queue.");
+    } else if (gpus < 0 || gpus > ScriptLimits.MAX_GPUS) {
+      throw new UsageException("--gpus must be from 0 to " + ScriptLimits.MAX_GPUS + ".");
+    } else if (data != null && !Files.isDirectory(data)) {
+      throw new UsageException("--data needs a folder, and " + data + " is none.");
+    }
+  }
+
+  /** Checks both folders before it starts the cluster or sends anything. */
+  ScriptJob send(Path folder, QueuedScript output) throws IOException {
+    Path given = data == null ? null : folder.resolve(data).normalize();
+    Map<String, String> environment = output.context().terminal().console().environment();
+    SentFolder script = new SentFolder(folder, SentFolder.Rules.ofScript(environment, given));
+    if (given == null) {
+      return new ScriptJob(upload(script, "the folder", output), null, gpus);
+    }
+    String path = dataPath(folder, given, script);
+    SentFolder files = new SentFolder(given.toRealPath(), SentFolder.Rules.ofData());
+    ScriptJob job =
+        new ScriptJob(
+            upload(script, "the folder", output),
+            upload(files, "the data", output),
+            gpus,
+            path,
+            null);
+    output.say("The script finds the data in " + path + ".");
+    return job;
+  }
+
+  /** Data keeps its place in the folder. From elsewhere, it gets there under its own name. */
+  static String dataPath(Path folder, Path data, SentFolder script) {
+    if (folder.startsWith(data)) {
+      throw new UsageException("--data must not contain the script's folder.");
+    }
+    Path relative = data.startsWith(folder) ? folder.relativize(data) : data.getFileName();
+    String path = String.valueOf(relative).replace(File.separatorChar, '/');
+    if (script.has(path)) {
+      throw new UsageException(
+          "The data would take the place of " + path + " in this folder; rename one of them.");
+    }
+    return UsageException.ifRefused(
+        () -> {
+          ScriptFile.checkName(path);
+          return path;
+        });
+  }
+
+  private static String upload(SentFolder folder, String what, QueuedScript output)
+      throws IOException {
+    folder.sentences().forEach(output::say);
+    TrainyardClient client = output.context().ensureUp(true);
+    Path zip =
+        Files.createTempFile(
+            output.context().terminal().console().ownHome().folder(), "upload", ".zip");
+    zip.toFile().deleteOnExit();
+    try (var packing = output.progress("Packing " + what);
+        var sending = output.progress("Sending " + what)) {
+      return client.scripts().storeArchive(folder.pack(zip, packing), zip, sending).id();
+    } finally {
+      PatientFiles.delete(zip);
+    }
+  }
+}

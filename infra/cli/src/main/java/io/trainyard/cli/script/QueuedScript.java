@@ -1,0 +1,167 @@
+package io.trainyard.cli.script;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.trainyard.cli.command.CommandContext;
+import io.trainyard.cli.run.FilesCommand;
+import io.trainyard.cli.terminal.InterruptionNotice;
+import io.trainyard.cli.terminal.TerminalOutput;
+import io.trainyard.cli.terminal.TransferProgressLine;
+import io.trainyard.client.follow.RunFollower;
+import io.trainyard.client.stream.RunChange;
+import io.trainyard.client.stream.StreamEvent;
+import io.trainyard.client.stream.StreamListener;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.queue.FileList;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptView;
+import io.trainyard.contract.telemetry.Metric;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ExitCode;
+
+/**
+ * Queues a script, follows its output and fetches its results. Its own words go to the error
+ * stream.
+ */
+public record QueuedScript(CommandContext context, boolean json, boolean detach) {
+  /**
+   * The result with {@code --json}.
+   *
+   * @param results the folder with the files of the run; omitted if it has none
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Result(
+      String runId,
+      String state,
+      @Nullable String reason,
+      @Nullable Integer exitCode,
+      @Nullable String results) {}
+
+  /** Puts a script into the queue. */
+  public interface Submitter {
+    RunView submit() throws IOException;
+  }
+
+  /** Returns the script's exit code, or 1 if it has none that tells of the failure. */
+  public int run(Submitter submitter) throws IOException, InterruptedException {
+    try (var notice = InterruptionNotice.install(context.terminal(), false, "run")) {
+      RunView run = submitter.submit();
+      List<String> hints =
+          List.of(
+              "To follow it: trainyard logs " + run.runId() + " --follow",
+              "To cancel it: trainyard cancel " + run.runId(),
+              "For its results: trainyard files " + run.runId() + " --output FOLDER");
+      notice.submitted("Run " + run.runId() + " continues.", hints);
+      say("This is run " + run.runId() + ".");
+      if (detach) {
+        hints.forEach(this::say);
+        printJson(new Result(run.runId(), run.stateName(), run.reason(), null, null));
+        return ExitCode.OK;
+      }
+      return conclude(follow(run));
+    }
+  }
+
+  /** Outlasts any outage, as the script does. */
+  private RunView follow(RunView run) throws InterruptedException {
+    try (var follower =
+        new RunFollower(
+            context.client(), run.runId(), new Output(this), ChronoUnit.FOREVER.getDuration())) {
+      return follower.awaitEnd();
+    }
+  }
+
+  private int conclude(RunView run) {
+    ScriptView script = Objects.requireNonNull(run.script());
+    String reason = run.reason() == null ? "" : ": " + run.reason();
+    say(
+        "Run "
+            + run.runId()
+            + switch (run.state()) {
+              case SUCCEEDED -> " succeeded.";
+              case CANCELLED -> " was cancelled.";
+              default -> " failed" + reason;
+            });
+    String results = null;
+    if (!script.files().isEmpty()) {
+      // A folder of their own, so that another computer can replace none of the user's files.
+      Path folder = Path.of(SentFolder.RESULTS, run.runId());
+      FilesCommand.save(context, run.runId(), script.files(), folder, !json);
+      results = folder.toString();
+      say(
+          "Saved in "
+              + results
+              + ": "
+              + FileList.of(script.files().stream().map(ScriptFile::name).toList()));
+    }
+    printJson(new Result(run.runId(), run.stateName(), run.reason(), script.exitCode(), results));
+    int code = Objects.requireNonNullElse(script.exitCode(), 0);
+    return code == 0 && run.state() != RunState.SUCCEEDED ? ExitCode.SOFTWARE : code;
+  }
+
+  private void printJson(Result result) {
+    if (json) {
+      context.terminal().printJson(result);
+    }
+  }
+
+  void say(String sentence) {
+    context.terminal().notice("trainyard: " + Words.safe(sentence));
+  }
+
+  TransferProgressLine progress(String activity) {
+    return new TransferProgressLine(context.terminal(), !json, activity, activity + " ...");
+  }
+
+  /** Shows the script's lines as they are, and why the run waits. */
+  private static final class Output implements StreamListener {
+    private final Set<String> warned = new HashSet<>();
+    private final QueuedScript script;
+    private boolean lost;
+
+    Output(QueuedScript script) {
+      this.script = script;
+    }
+
+    @Override
+    public void on(StreamEvent event) {
+      TerminalOutput terminal = script.context().terminal();
+      if (event instanceof StreamEvent.Log log) {
+        Consumer<String> print = script.json() ? terminal::notice : terminal::print;
+        print.accept(Words.safe(log.line().message()));
+      } else if (event instanceof StreamEvent.Change changed) {
+        show(changed.change());
+      } else if (event instanceof StreamEvent.Point point
+          && point.metric() instanceof Metric.Iteration batch
+          && batch.findings() != null) {
+        batch.findings().stream()
+            .filter(finding -> warned.add(finding.code()))
+            .forEach(finding -> script.say("Warning: " + finding.text()));
+      } else if (event instanceof StreamEvent.Gap || event instanceof StreamEvent.Reset) {
+        script.say("Some lines may be missing here; `trainyard logs` has them.");
+      } else if (lost
+          ? event instanceof StreamEvent.Connected
+          : event instanceof StreamEvent.Disconnected) {
+        lost = !lost;
+        script.say(
+            lost ? "The connection is lost. The run continues; reconnecting ..." : "Reconnected.");
+      }
+    }
+
+    private void show(RunChange change) {
+      if ((change.state() == RunState.QUEUED || change.state() == RunState.RUNNING)
+          && change.reason() != null) {
+        script.say("It " + change.reason() + ".");
+      }
+    }
+  }
+}

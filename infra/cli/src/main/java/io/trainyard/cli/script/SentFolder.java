@@ -1,0 +1,192 @@
+package io.trainyard.cli.script;
+
+import io.trainyard.cli.command.UsageException;
+import io.trainyard.cli.text.QuantityFormat;
+import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.file.Digests;
+import io.trainyard.contract.internal.queue.FileList;
+import io.trainyard.contract.script.ScriptLimits;
+import io.trainyard.localcluster.home.TrainyardHome;
+import java.io.BufferedOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a folder that goes to the cluster. Only its content decides the hash of its zip file.
+ */
+final class SentFolder {
+  /** Where results are saved, below the script's folder. */
+  static final String RESULTS = "trainyard-results";
+
+  private static final Pattern KEYS =
+      Pattern.compile(
+          "(?i)\\.env(rc|\\..*)?|.*\\.(env|pem|key|p12|pfx|ppk)|id_(rsa|dsa|ecdsa|ed25519).*"
+              + "|\\.(ssh|aws|azure|gnupg|kube|docker|pypirc|npmrc|git-credentials)|[._]netrc|(kaggle|credentials)\\.json");
+  private static final Set<String> UNMENTIONED =
+      Set.of(".git", "__pycache__", ".DS_Store", RESULTS);
+  private static final LocalDateTime NO_TIME = LocalDateTime.parse("2000-01-01T00:00");
+
+  private final Map<String, Path> entries = new TreeMap<>();
+  private final Map<String, List<String>> leftOut = new TreeMap<>();
+  private final Set<Path> ignored = new HashSet<>();
+  private final Path root;
+  private final Rules rules;
+  private long bytes;
+
+  /**
+   * What is sent.
+   *
+   * @param advice what to do about a folder beyond the limits
+   * @param git lists what git ignores in a folder
+   * @param apart what is sent separately
+   */
+  record Rules(long maxBytes, String advice, Ignoring git, @Nullable Path apart) {
+    static Rules ofScript(Map<String, String> environment, @Nullable Path data) {
+      return new Rules(
+          ScriptLimits.MAX_FOLDER_BYTES,
+          "Send data with --data, or name it in .gitignore.",
+          folder -> GitIgnored.below(folder, environment),
+          data);
+    }
+
+    /** Data is what git usually ignores. */
+    static Rules ofData() {
+      return new Rules(
+          ScriptLimits.MAX_DATA_BYTES,
+          "Let the script download larger data itself.",
+          folder -> Set.of(),
+          null);
+    }
+  }
+
+  interface Ignoring {
+    Set<Path> below(Path folder) throws IOException;
+  }
+
+  SentFolder(Path root, Rules rules) throws IOException {
+    this.root = root;
+    this.rules = rules;
+    addContent(root);
+  }
+
+  private void addContent(Path folder) throws IOException {
+    if (folder.equals(root) || Files.exists(folder.resolve(".git"))) {
+      ignored.addAll(rules.git().below(folder));
+    }
+    try (DirectoryStream<Path> content = Files.newDirectoryStream(folder)) {
+      for (Path path : content) {
+        if (!UNMENTIONED.contains(path.getFileName().toString()) && !path.equals(rules.apart())) {
+          add(
+              path,
+              Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS));
+        }
+      }
+    } catch (AccessDeniedException e) {
+      throw unreadable(e);
+    }
+  }
+
+  private void add(Path path, BasicFileAttributes file) throws IOException {
+    String name =
+        root.relativize(path).toString().replace(File.separatorChar, '/')
+            + (file.isDirectory() ? "/" : "");
+    Optional<String> why = whyLeftOut(path, file);
+    if (why.isPresent()) {
+      leftOut.computeIfAbsent(why.get(), first -> new ArrayList<>()).add(name);
+      return;
+    }
+    entries.put(name, path);
+    bytes += file.isDirectory() ? 0 : file.size();
+    if (bytes > rules.maxBytes() || entries.size() > ScriptLimits.MAX_ARCHIVE_ENTRIES) {
+      throw new UsageException(
+          String.format(
+              Locale.ROOT,
+              "%s has more than %s or %,d files; the limit was reached at %s. %s",
+              root,
+              QuantityFormat.bytes(rules.maxBytes()),
+              ScriptLimits.MAX_ARCHIVE_ENTRIES,
+              Words.printable(name),
+              rules.advice()));
+    } else if (file.isDirectory()) {
+      addContent(path);
+    }
+  }
+
+  private Optional<String> whyLeftOut(Path path, BasicFileAttributes file) {
+    if (file.isSymbolicLink()
+        || (file.isOther() && !Files.isRegularFile(path) && !file.isDirectory())) {
+      return Optional.of("links and devices");
+    } else if (Files.exists(path.resolve("pyvenv.cfg"))
+        || Files.exists(path.resolve("conda-meta"))) {
+      return Optional.of("environments");
+    } else if (KEYS.matcher(path.getFileName().toString()).matches()
+        || Files.exists(new TrainyardHome(path).authHeaderFile())) {
+      return Optional.of("keys");
+    }
+    return ignored.contains(path) ? Optional.of("what git ignores") : Optional.empty();
+  }
+
+  boolean has(String name) {
+    return entries.containsKey(name) || entries.containsKey(name + "/");
+  }
+
+  /** Says what is sent, and what is not. */
+  List<String> sentences() {
+    long files = entries.keySet().stream().filter(name -> !name.endsWith("/")).count();
+    List<String> all = new ArrayList<>();
+    all.add(
+        "%s has %s to send (%s)."
+            .formatted(root, QuantityFormat.count(files, "file"), QuantityFormat.bytes(bytes)));
+    leftOut.forEach((why, names) -> all.add("Left out, as " + why + ": " + FileList.of(names)));
+    return all;
+  }
+
+  /** Writes the zip file, and returns its SHA-256. */
+  String pack(Path zip, TransferProgress progress) throws IOException {
+    MessageDigest hash = Digests.sha256();
+    long done = 0;
+    try (var out =
+        new ZipOutputStream(
+            new BufferedOutputStream(new DigestOutputStream(Files.newOutputStream(zip), hash)))) {
+      out.setLevel(Deflater.BEST_SPEED);
+      for (Map.Entry<String, Path> file : entries.entrySet()) {
+        ZipEntry entry = new ZipEntry(file.getKey());
+        entry.setTimeLocal(NO_TIME);
+        out.putNextEntry(entry);
+        done += entry.isDirectory() ? 0 : Files.copy(file.getValue(), out);
+        progress.moved(done, bytes);
+      }
+    } catch (AccessDeniedException e) {
+      throw unreadable(e);
+    }
+    return HexFormat.of().formatHex(hash.digest());
+  }
+
+  private static UsageException unreadable(AccessDeniedException e) {
+    return new UsageException("Nothing was queued, because " + e.getFile() + " cannot be read.");
+  }
+}
