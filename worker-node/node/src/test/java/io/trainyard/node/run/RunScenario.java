@@ -86,6 +86,17 @@ public final class RunScenario {
     return new ScriptEvent.ScriptEnded(runId, new ScriptEnd(state, null, exitCode), null);
   }
 
+  public RunScenario script(String runId, String person, int gpus) {
+    return then(Submitted.of(runId, scriptSpec(person, gpus), "hash"));
+  }
+
+  public static RunSpec scriptSpec(String person, int gpus) {
+    ScriptJob job = new ScriptJob("0".repeat(64), null, gpus);
+    return RunSpec.of(
+            new ScriptSpec(List.of("python", "train.py"), null, null, job), null, List.of())
+        .by(person);
+  }
+
   public RunScenario opened(String runId, int attempt) {
     return then(new AttemptOpened(runId, attempt, "worker-1", "dataset"));
   }

@@ -6,9 +6,11 @@ import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Rights;
 import io.trainyard.contract.team.Role;
+import io.trainyard.node.run.RunScenario;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,21 @@ class CallerTest {
       Role role, boolean lends, Route route, String owner, String denial) {
     assertThat(rightsOf(role, lends).denial(route, "run", owner).map(CodedReason::code).orElse(""))
         .isEqualTo(denial);
+  }
+
+  @Test
+  void aComputerReportsOnlyForTheScriptsThatItHasClaimed() {
+    RunScenario scenario = new RunScenario();
+    Owner owner = scenario.worker("desk-worker-1");
+    scenario.script("script", "bob", 0).opened("script", 1).claimed("script", owner);
+    scenario.script("waiting", "bob", 0).running("network", owner);
+    Person alice = new Person("alice", Role.VIEWER, null, null, List.of());
+
+    assertThat(scenario.registry().runs().values())
+        .filteredOn(new Caller(alice, true, "desk")::runs)
+        .containsExactly(scenario.run("script"));
+    assertThat(new Caller(alice, true, "laptop").runs(scenario.run("script"))).isFalse();
+    assertThat(new Caller(alice, false).runs(scenario.run("script"))).isFalse();
   }
 
   @Test

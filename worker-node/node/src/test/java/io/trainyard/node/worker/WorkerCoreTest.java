@@ -4,6 +4,7 @@ import static io.trainyard.node.worker.WorkerScenario.RUN;
 import static io.trainyard.node.worker.WorkerScenario.training;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.AttemptFailed;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
 import io.trainyard.contract.journal.JournalEvent.CheckpointSaved;
@@ -68,6 +69,19 @@ class WorkerCoreTest {
     assertThat(last.foldedOffset()).isGreaterThanOrEqualTo(scenario.brokerJournal.end() - 2);
     assertThat(last.runs()).extracting(run -> run.runId()).containsExactly(RUN);
     assertThat(last.withoutJournal()).isFalse();
+  }
+
+  @Test
+  void declinesAScriptThatItMayNotRunWhateverTheTaskSays() {
+    VirtualWorker worker = scenario.worker("w1");
+    scenario.brokerJournal.append(
+        JournalEvent.Submitted.of(RUN, RunScenario.scriptSpec("alice", 0), "hash"));
+
+    scenario.open(worker);
+    scenario.await(() -> !scenario.counted(Declined.class).isEmpty());
+
+    assertThat(scenario.appended(Claimed.class)).isEmpty();
+    assertThat(worker.core().freeSlots()).isEqualTo(1);
   }
 
   @Test

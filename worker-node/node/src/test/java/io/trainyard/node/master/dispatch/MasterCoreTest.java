@@ -22,6 +22,7 @@ import io.trainyard.contract.run.ModelType;
 import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunSpec;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.telemetry.Heartbeat;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Task;
@@ -162,6 +163,21 @@ class MasterCoreTest {
     assertThat(journal.appended).isEmpty();
 
     advanceSilently(1);
+    assertThat(journal.appended)
+        .containsExactly(new AttemptLost("a", 1, one, EndReasons.NO_HEARTBEATS));
+  }
+
+  @Test
+  void aScriptOutlastsOutagesThatAreShorterThanThePatience() {
+    int patience = (int) ScriptLimits.WORKER_PATIENCE.toSeconds();
+    scenario.script("a", "alice", 0).opened("a", 1).claimed("a", one);
+
+    advanceSilently(patience);
+    advance(2, one);
+    advanceSilently(patience);
+    assertThat(journal.appended).isEmpty();
+
+    advanceSilently(20);
     assertThat(journal.appended)
         .containsExactly(new AttemptLost("a", 1, one, EndReasons.NO_HEARTBEATS));
   }

@@ -1,0 +1,110 @@
+package io.trainyard.cli.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.internal.queue.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SentFolderTest {
+  @TempDir Path folder;
+  @TempDir Path elsewhere;
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void keysEnvironmentsAndWhatGitIgnoresStayAndAreNamed(boolean repository) throws IOException {
+    write(
+        "train.py",
+        "lib/a.py",
+        "lib/id_rsa",
+        ".env",
+        "a.pem",
+        "env/pyvenv.cfg",
+        "old.pt",
+        "logs/a",
+        "data/a",
+        "trainyard-results/a");
+    Files.writeString(folder.resolve(".gitignore"), "*.pt\nlogs/\n");
+    if (repository) {
+      var unused =
+          Programs.output(
+              new ProcessBuilder("git", "init", folder.toString()), Duration.ofMinutes(1));
+    }
+
+    assertThat(script().sentences())
+        .containsExactly(
+            folder + " has 3 files to send (27 B).",
+            "Left out, as environments: env/",
+            "Left out, as keys: .env, a.pem, lib/id_rsa",
+            "Left out, as what git ignores: logs/, old.pt");
+  }
+
+  @Test
+  void withoutGitNothingIsSentThatItMightIgnore() throws IOException {
+    write(".gitignore");
+
+    assertThatThrownBy(() -> new SentFolder(folder, SentFolder.Rules.ofScript(Map.of(), null)))
+        .hasMessageContaining("Install git");
+  }
+
+  @Test
+  void onlyTheContentDecidesTheHash() throws IOException {
+    write("train.py");
+    String first = hash();
+    Files.setLastModifiedTime(folder.resolve("train.py"), FileTime.fromMillis(0));
+    assertThat(hash()).isEqualTo(first);
+
+    Files.writeString(folder.resolve("train.py"), "changed");
+    assertThat(hash()).isNotEqualTo(first);
+  }
+
+  @Test
+  void aFolderBeyondTheLimitIsRefusedWithAdvice() throws IOException {
+    write("weights.bin");
+    SentFolder.Rules small = new SentFolder.Rules(5, "Advice.", any -> Set.of(), null);
+
+    assertThatThrownBy(() -> new SentFolder(folder, small))
+        .hasMessageEndingWith("reached at weights.bin. Advice.");
+  }
+
+  @Test
+  void dataKeepsItsPlaceOrItsName() throws IOException {
+    write("photos/a");
+
+    assertThat(QueueOptions.dataPath(folder, folder.resolve("in/side"), script()))
+        .isEqualTo("in/side");
+    assertThat(QueueOptions.dataPath(folder, elsewhere.resolve("sounds"), script()))
+        .isEqualTo("sounds");
+    assertThatThrownBy(() -> QueueOptions.dataPath(folder, elsewhere.resolve("photos"), script()))
+        .hasMessageContaining("take the place of photos");
+    assertThatThrownBy(() -> QueueOptions.dataPath(folder, folder, script()))
+        .hasMessageContaining("must not contain");
+  }
+
+  private String hash() throws IOException {
+    return script().pack(elsewhere.resolve("folder.zip"), TransferProgress.NONE);
+  }
+
+  private SentFolder script() throws IOException {
+    return new SentFolder(
+        folder, SentFolder.Rules.ofScript(System.getenv(), folder.resolve("data")));
+  }
+
+  private void write(String... names) throws IOException {
+    for (String name : names) {
+      Files.createDirectories(folder.resolve(name).getParent());
+      Files.writeString(folder.resolve(name), name);
+    }
+  }
+}

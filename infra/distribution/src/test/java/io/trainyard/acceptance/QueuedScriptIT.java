@@ -1,0 +1,286 @@
+package io.trainyard.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.trainyard.client.TransferProgress;
+import io.trainyard.contract.internal.queue.ScriptPermission;
+import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptFile;
+import io.trainyard.contract.script.ScriptJob;
+import io.trainyard.contract.script.ScriptRequest;
+import io.trainyard.contract.script.ScriptSpec;
+import io.trainyard.contract.team.PersonRequest;
+import io.trainyard.contract.team.Role;
+import io.trainyard.contract.telemetry.LogLine;
+import io.trainyard.localcluster.ServiceKind;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Scripts in the queue of an embedded mode whose computer has two imaginary GPUs and no package
+ * index.
+ */
+@Tag("long")
+@SuppressWarnings("NullAway.Init")
+class QueuedScriptIT {
+  private static final Duration MINUTES = Duration.ofMinutes(2);
+  private static final String PROGRAM =
+      Path.of("target/trainyard/bin/trainyard").toAbsolutePath().toString();
+
+  @TempDir static Path tools;
+  private static TestCluster cluster;
+  private static TeamMember host;
+  @TempDir Path folder;
+
+  @BeforeAll
+  static void start() throws IOException {
+    Path python = Path.of(RealWeights.python("client-python", "worker-node/client-python"));
+    String packages =
+        ShellCommand.run(
+                tools,
+                Map.of(),
+                List.of(python.toString(), "-c", "import site; print(site.getsitepackages()[0])"))
+            .out()
+            .strip();
+    Path smi =
+        Files.writeString(
+            tools.resolve("nvidia-smi"),
+            "#!/bin/sh\necho '0, GPU-a, Fake One, 8192'; echo '1, GPU-b, Fake Two, 8192'\n");
+    assertThat(smi.toFile().setExecutable(true)).isTrue();
+    wheel("trainyard", "99", "");
+    wheel("helper", "1", "Requires-Dist: trainyard\n");
+    wheel("greedy", "1", "Requires-Dist: trainyard>=99\n");
+    cluster =
+        TestCluster.embedded(
+            Map.of(
+                "PATH",
+                tools + ":" + python.getParent() + ":" + System.getenv("PATH"),
+                "PYTHONPATH",
+                packages,
+                "PIP_NO_INDEX",
+                "1",
+                "PIP_FIND_LINKS",
+                tools.toString()));
+    host = TeamMember.host(cluster);
+    assertThat(cluster.trainyard("scripts", "allow", "host").err()).contains("Nothing was allowed");
+    assertThat(cluster.home().resolve("allowed-scripts")).doesNotExist();
+    assertThat(cluster.succeed("scripts", "allow", "host", "--yes").out().lines())
+        .containsAll(ScriptPermission.WARNING);
+  }
+
+  @AfterAll
+  static void stop() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  @Test
+  void aScriptGetsItsFolderDataAndGpuAndReturnsItsOutputResultsAndExitCode() throws IOException {
+    Files.writeString(folder.resolve(".env"), "KEY=secret");
+    Files.writeString(folder.resolve("result.txt"), "mine");
+    Files.writeString(
+        Files.createDirectory(folder.resolve("photos")).resolve("one.txt"), "a photo\n");
+    String script =
+        "ls -A; cat photos/one.txt $TRAINYARD_DATA/one.txt; env | grep '^CUDA_V\\|^TRAINYARD'; echo theirs > result.txt; ln -s result.txt link; exit 3";
+
+    ShellCommand.Result first = queue("--gpus", "2", "--data", "photos", "--", "sh", "-c", script);
+    ShellCommand.Result again = here("retry", "last");
+
+    assertThat(first.exitCode()).as(first.err()).isEqualTo(3);
+    assertThat(first.err()).contains("Left out, as keys: .env");
+    assertThat(first.out())
+        .contains(
+            "a photo\na photo",
+            "CUDA_VISIBLE_DEVICES=0,1",
+            "Fetching the data",
+            "readable files are: link")
+        .doesNotContain(".env", "TRAINYARD_TOKEN", "TRAINYARD_HOME");
+    assertThat(again.exitCode()).as(again.err()).isEqualTo(3);
+    assertThat(again.out()).contains("a photo").doesNotContain("Fetching the data");
+    assertThat(folder.resolve("result.txt")).hasContent("mine");
+    RunView run = host.client().runs().find("last");
+    assertThat(folder.resolve("trainyard-results/" + run.runId() + "/result.txt"))
+        .hasContent("theirs");
+    assertThat(cluster.getJson("/api/v1/computers").at("/computers/0/scripts/gpus/1/name").asText())
+        .isEqualTo("Fake Two");
+  }
+
+  @Test
+  void aMembersScriptWaitsForThePermissionAndEndsWithIt() throws IOException {
+    TeamMember alice = host.invite("alice", Role.MEMBER);
+    TeamMember bob = host.invite("bob", Role.MEMBER);
+    ScriptRequest request = request(alice, "echo ${CUDA_VISIBLE_DEVICES}gpu; sleep 600");
+    String run = alice.client().scripts().begin(request, "key").runId();
+    await()
+        .atMost(MINUTES)
+        .until(() -> String.valueOf(find(run).reason()).contains("allows scripts of alice"));
+
+    assertThatThrownBy(() -> bob.client().scripts().begin(request, "key"))
+        .hasMessageContaining("is unknown");
+    cluster.succeed("scripts", "allow", "alice", "--yes");
+    awaitLine(run, "-1gpu");
+    cluster.succeed("scripts", "deny", "alice");
+
+    assertThat(awaitEnd(run).reason()).contains("no longer allows scripts of alice");
+    assertThatThrownBy(() -> bob.client().runs().retry(run)).hasMessageContaining("only alice can");
+    host.client().people().set("alice", new PersonRequest(null, 10L));
+    assertThatThrownBy(() -> alice.client().scripts().begin(request, "more"))
+        .hasMessageContaining("higher limit");
+  }
+
+  @Test
+  void aCancelEndsTheGrandchildrenAndKeepsTheResults() throws IOException {
+    String run = startWithGrandchild();
+    ProcessHandle grandchild = grandchildOf(run);
+
+    cluster.cancel(run);
+
+    RunView ended = awaitEnd(run);
+    assertThat(ended.state()).isEqualTo(RunState.CANCELLED);
+    assertThat(Objects.requireNonNull(ended.script()).files())
+        .extracting(ScriptFile::name)
+        .containsExactly("saved");
+    await().until(() -> !grandchild.isAlive());
+  }
+
+  @Test
+  void aKilledWorkerFailsTheRunOnceAndLeavesNoProcess() throws IOException {
+    String run = startWithGrandchild();
+    ProcessHandle grandchild = grandchildOf(run);
+
+    cluster.status().services().stream()
+        .filter(service -> service.kind() == ServiceKind.WORKER)
+        .forEach(
+            worker ->
+                ProcessHandle.of(Objects.requireNonNull(worker.pid()))
+                    .orElseThrow()
+                    .destroyForcibly());
+
+    RunView ended = awaitEnd(run);
+    assertThat(ended.state()).isEqualTo(RunState.FAILED);
+    assertThat(ended.reason()).contains("was lost while it ran the script");
+    assertThat(ended.attempt()).isEqualTo(1);
+    await().until(() -> !grandchild.isAlive());
+  }
+
+  @Test
+  void anEnvironmentIsMadeOnceAndHasOurClientWhateverNamesAnother() throws IOException {
+    Files.writeString(folder.resolve("requirements.txt"), "trainyard==99\nhelper\n");
+    Files.writeString(
+        folder.resolve("train.py"),
+        """
+        import helper, trainyard
+        with trainyard.init() as run:
+            run.log({"loss": 0.5}, step=1)
+        """);
+
+    ShellCommand.Result first = queue("--", "python", "train.py");
+    ShellCommand.Result second = queue("--", "python", "train.py");
+
+    assertThat(first.exitCode()).as(first.out() + first.err()).isZero();
+    assertThat(first.out()).contains("Successfully installed helper-1\n");
+    assertThat(second.out()).doesNotContain("Making an environment");
+    assertThat(Objects.requireNonNull(find("last").script()).summary().latest())
+        .containsEntry("loss", 0.5);
+
+    Files.writeString(folder.resolve("requirements.txt"), "greedy\n");
+    ShellCommand.Result greedy = queue("--", "python", "train.py");
+
+    assertThat(greedy.exitCode()).isEqualTo(1);
+    assertThat(greedy.err()).contains("Installing requirements.txt has failed");
+  }
+
+  private String startWithGrandchild() throws IOException {
+    ScriptRequest request = request(host, "echo 1 > saved; sh -c 'sleep 600 & echo pid $!; wait'");
+    return host.client().scripts().begin(request, UUID.randomUUID().toString()).runId();
+  }
+
+  private static ProcessHandle grandchildOf(String run) {
+    return ProcessHandle.of(Long.parseLong(awaitLine(run, "pid ").substring("pid ".length())))
+        .orElseThrow();
+  }
+
+  private ScriptRequest request(TeamMember person, String script) throws IOException {
+    Path zip = zip(folder.resolve("folder.zip"), Map.of("owner", person.name()));
+    String id = person.client().scripts().storeArchive("unsent", zip, TransferProgress.NONE).id();
+    return new ScriptRequest(
+        new ScriptSpec(List.of("sh", "-c", script), null, null, new ScriptJob(id, null, 0)),
+        null,
+        null);
+  }
+
+  private static String awaitLine(String run, String start) {
+    return await()
+        .atMost(MINUTES)
+        .until(
+            () ->
+                host.client().runs().logs(run, 100).lines().stream()
+                    .map(LogLine::message)
+                    .filter(line -> line.startsWith(start))
+                    .findFirst(),
+            Optional::isPresent)
+        .orElseThrow();
+  }
+
+  private static RunView awaitEnd(String run) {
+    return await().atMost(MINUTES).until(() -> find(run), view -> view.state().isTerminal());
+  }
+
+  private static RunView find(String run) {
+    return host.client().runs().find(run);
+  }
+
+  private ShellCommand.Result queue(String... words) {
+    return here(
+        Stream.concat(Stream.of("run", "--queue"), Stream.of(words)).toArray(String[]::new));
+  }
+
+  private ShellCommand.Result here(String... words) {
+    return ShellCommand.run(
+        folder,
+        Map.of("TRAINYARD_HOME", cluster.home().toString()),
+        Stream.concat(Stream.of(PROGRAM), Stream.of(words)).toList());
+  }
+
+  private static void wheel(String name, String version, String needs) throws IOException {
+    String info = name + "-" + version + ".dist-info/";
+    zip(
+        tools.resolve(name + "-" + version + "-py3-none-any.whl"),
+        Map.of(
+            name + ".py", "",
+            info + "METADATA",
+                "Metadata-Version: 2.1\nName: " + name + "\nVersion: " + version + "\n" + needs,
+            info + "WHEEL", "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n",
+            info + "RECORD", ""));
+  }
+
+  private static Path zip(Path file, Map<String, String> entries) throws IOException {
+    try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(file))) {
+      for (Map.Entry<String, String> entry : entries.entrySet()) {
+        out.putNextEntry(new ZipEntry(entry.getKey()));
+        out.write(entry.getValue().getBytes(StandardCharsets.UTF_8));
+      }
+    }
+    return file;
+  }
+}
