@@ -22,6 +22,7 @@ class JoinIT {
 
   @TempDir Path first;
   @TempDir Path second;
+  @TempDir Path folder;
 
   @Test
   void aSecondComputerJoinsTrainsLosesItsNetworkLeavesAndReturnsAsAMember() {
@@ -73,13 +74,19 @@ class JoinIT {
     }
   }
 
-  private static void joinsAsAMemberAndIsRemoved(
-      Computer joining, Computer sharing, String runOfTheHost) {
+  private void joinsAsAMemberAndIsRemoved(Computer joining, Computer sharing, String runOfTheHost) {
     String join =
         succeed(sharing, "invite", "alice", "--lend", "--json").json().get("join").asText();
     succeed(joining, (join.replace("trainyard ", "") + " --name desk --workers 1").split(" ", -1));
     awaitState("desk-worker-1", "UP", sharing);
     assertThat(joining.trainyard("rm", runOfTheHost).err()).contains("belongs to host");
+
+    succeed(joining, "scripts", "allow", "host", "--yes");
+    ShellCommand.Result script =
+        sharing.trainyardIn(
+            folder, "run", "--queue", "--", "sh", "-c", "echo there; echo > result");
+    assertThat(script.out()).contains("there");
+    assertThat(script.err()).contains("runs on desk-worker-1", "succeeded", ": result");
 
     succeed(sharing, "people", "remove", "--computer", "desk");
 

@@ -42,11 +42,15 @@ final class TestNetwork implements AutoCloseable {
   /** One computer, with a TRAINYARD_HOME of its own. */
   record Computer(String namespace, Path home, String cable, String network) {
     ShellCommand.Result trainyard(String... arguments) {
+      return trainyardIn(FOLDER, arguments);
+    }
+
+    ShellCommand.Result trainyardIn(Path folder, String... arguments) {
       List<String> command =
           new ArrayList<>(List.of("ip", "netns", "exec", namespace, PROGRAM.toString()));
       command.addAll(List.of(arguments));
       return ShellCommand.run(
-          FOLDER, Map.of("TRAINYARD_HOME", home.toString(), "NO_COLOR", "1"), command);
+          folder, Map.of("TRAINYARD_HOME", home.toString(), "NO_COLOR", "1"), command);
     }
 
     void unplug() {
