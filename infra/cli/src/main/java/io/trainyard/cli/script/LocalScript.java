@@ -3,7 +3,6 @@ package io.trainyard.cli.script;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.terminal.Console;
-import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
@@ -29,7 +28,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a script on this computer. Its own words go to the error stream. */
@@ -48,14 +46,24 @@ record LocalScript(CommandContext context, boolean json) {
 
   /** Returns the script's exit code. */
   int run(ScriptRequest request) throws IOException, InterruptedException {
-    Supplier<TrainyardClient> client = connect();
-    ScriptRun run = ScriptRun.begin(client, request, this::say);
+    try {
+      var unused = context.ensureUp(true);
+    } catch (TrainyardException e) {
+      // The host of a joined cluster may return while the script runs.
+      if (e.code() != ErrorCode.MASTER_UNAVAILABLE) {
+        throw e;
+      }
+    }
+    return track(ScriptRun.begin(context::client, request, this::say), request);
+  }
+
+  private int track(ScriptRun run, ScriptRequest request) throws IOException, InterruptedException {
     Path spools = spools();
     Path spool = spools.resolve(UUID.randomUUID().toString());
     try (ScriptHost host = ScriptHost.open(spool, run);
         Interruption interruption = new Interruption(host)) {
       run.saveIn(spool);
-      Thread earlier = new Thread(() -> deliverEarlier(client, spools, spool), "earlier-runs");
+      Thread earlier = new Thread(() -> deliverEarlier(spools, spool), "earlier-runs");
       earlier.setDaemon(true);
       earlier.start();
       ScriptEnd end =
@@ -71,19 +79,6 @@ record LocalScript(CommandContext context, boolean json) {
         earlier.join(PATIENCE.toMillis());
       }
       return code;
-    }
-  }
-
-  /** The host of a joined cluster may be away now, and is then looked for with each request. */
-  private Supplier<TrainyardClient> connect() {
-    try {
-      TrainyardClient client = context.ensureUp(true);
-      return () -> client;
-    } catch (TrainyardException e) {
-      if (e.code() != ErrorCode.MASTER_UNAVAILABLE) {
-        throw e;
-      }
-      return context::client;
     }
   }
 
@@ -122,10 +117,12 @@ record LocalScript(CommandContext context, boolean json) {
     }
   }
 
-  private void deliverEarlier(Supplier<TrainyardClient> client, Path spools, Path own) {
+  private void deliverEarlier(Path spools, Path own) {
     try (DirectoryStream<Path> all = Files.newDirectoryStream(spools, it -> !it.equals(own))) {
       for (Path spool : all) {
-        ScriptRun run = ScriptRun.savedIn(spool, client, this::say).orElse(null);
+        ScriptRun run =
+            ScriptRun.savedIn(spool, context::client, text -> say("An earlier run: " + text))
+                .orElse(null);
         if (run != null && ScriptHost.deliver(spool, run, PATIENCE)) {
           run.id().ifPresent(id -> say("The rest of the earlier run " + id + " is sent."));
         }

@@ -38,21 +38,23 @@ final class ScriptRun implements ScriptSink {
   record Saved(ScriptRequest request, String key, @Nullable String runId) {}
 
   private final Set<String> shown = ConcurrentHashMap.newKeySet();
-  private final Supplier<TrainyardClient> client;
+  private final Supplier<TrainyardClient> clients;
   private final Consumer<String> say;
   private volatile Saved saved;
+  private @Nullable TrainyardClient client;
+  private volatile long answeredAt;
 
-  private ScriptRun(Supplier<TrainyardClient> client, Saved saved, Consumer<String> say) {
-    this.client = client;
+  private ScriptRun(Supplier<TrainyardClient> clients, Saved saved, Consumer<String> say) {
+    this.clients = clients;
     this.saved = saved;
     this.say = say;
   }
 
   /** Throws a refusal, so that the script does not start. An outage does not keep it waiting. */
   static ScriptRun begin(
-      Supplier<TrainyardClient> client, ScriptRequest request, Consumer<String> say) {
+      Supplier<TrainyardClient> clients, ScriptRequest request, Consumer<String> say) {
     ScriptRun run =
-        new ScriptRun(client, new Saved(request, UUID.randomUUID().toString(), null), say);
+        new ScriptRun(clients, new Saved(request, UUID.randomUUID().toString(), null), say);
     try {
       var unused =
           CompletableFuture.supplyAsync(run::begun)
@@ -69,11 +71,12 @@ final class ScriptRun implements ScriptSink {
   }
 
   static Optional<ScriptRun> savedIn(
-      Path spool, Supplier<TrainyardClient> client, Consumer<String> say) throws IOException {
+      Path spool, Supplier<TrainyardClient> clients, Consumer<String> say) throws IOException {
     Path file = spool.resolve(FILE);
     return file.toFile().length() == 0
         ? Optional.empty()
-        : Optional.of(new ScriptRun(client, Json.read(Files.readAllBytes(file), Saved.class), say));
+        : Optional.of(
+            new ScriptRun(clients, Json.read(Files.readAllBytes(file), Saved.class), say));
   }
 
   void saveIn(Path spool) throws IOException {
@@ -84,10 +87,19 @@ final class ScriptRun implements ScriptSink {
     return Optional.ofNullable(saved.runId());
   }
 
+  /** A cluster that was restarted may have other ports, so a silent one is looked up again. */
+  private synchronized TrainyardClient client() {
+    if (client == null || System.nanoTime() - answeredAt > TimeUnit.SECONDS.toNanos(20)) {
+      client = clients.get();
+      answeredAt = System.nanoTime();
+    }
+    return client;
+  }
+
   private synchronized String begun() {
     String id = saved.runId();
     if (id == null) {
-      id = client.get().scripts().begin(saved.request(), saved.key()).runId();
+      id = client().scripts().begin(saved.request(), saved.key()).runId();
       saved = new Saved(saved.request(), saved.key(), id);
       say.accept("This is run " + id + ".");
     }
@@ -96,14 +108,15 @@ final class ScriptRun implements ScriptSink {
 
   @Override
   public ScriptReceipt report(ScriptReport report) {
-    ScriptReceipt receipt = client.get().scripts().report(begun(), report);
+    ScriptReceipt receipt = client().scripts().report(begun(), report);
+    answeredAt = System.nanoTime();
     show(receipt.findings());
     return receipt;
   }
 
   @Override
   public void storeFile(String name, Path content) {
-    var unused = client.get().scripts().storeFile(begun(), name, content, TransferProgress.NONE);
+    var unused = client().scripts().storeFile(begun(), name, content, TransferProgress.NONE);
   }
 
   /** What the user has given on the command line stays. */
@@ -113,7 +126,7 @@ final class ScriptRun implements ScriptSink {
     List<String> newTags = saved.request().tags() == null && !tags.isEmpty() ? tags : null;
     if (newName != null || newTags != null) {
       var unused =
-          client.get().runs().annotate(begun(), new AnnotateRequest(newName, newTags, null, null));
+          client().runs().annotate(begun(), new AnnotateRequest(newName, newTags, null, null));
     }
   }
 
@@ -124,7 +137,7 @@ final class ScriptRun implements ScriptSink {
 
   @Override
   public void end(ScriptEnd end) {
-    ScriptView script = client.get().scripts().end(begun(), end).script();
+    ScriptView script = client().scripts().end(begun(), end).script();
     show(script == null ? List.of() : script.summary().findings());
   }
 

@@ -113,8 +113,9 @@ final class BatchCutter {
     if (leftOut > 0) {
       addLine(String.format(Locale.ROOT, "trainyard: %,d lines are left out here.", leftOut));
     }
-    flood.forEach(this::addLine);
-    flood.clear();
+    while (!flood.isEmpty()) {
+      addLine(flood.removeFirst());
+    }
     leftOut = 0;
     characters = 0;
     windowStart = System.nanoTime();

@@ -49,7 +49,8 @@ final class ScriptGuard implements AutoCloseable {
   private static List<String> command() {
     List<String> command = new ArrayList<>();
     if (File.separatorChar == '/') {
-      command.addAll(List.of("/bin/sh", "-c", "trap '' INT HUP QUIT TERM; exec \"$@\"", "guard"));
+      String detach = "trap '' INT HUP QUIT TERM; exec $(command -v setsid) \"$@\"";
+      command.addAll(List.of("/bin/sh", "-c", detach, "guard"));
     }
     URL jar = ScriptGuard.class.getProtectionDomain().getCodeSource().getLocation();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -21,7 +21,8 @@ record ScriptProcess(ScriptLaunch launch, String relay, ScriptInput input) {
   int run(CompletableFuture<?> stopped) throws IOException, InterruptedException {
     ProcessBuilder builder =
         new ProcessBuilder(launch.command()).directory(launch.folder().toFile());
-    prepare(builder.environment());
+    prepare(builder.environment(), relay);
+    builder.environment().putAll(launch.environment());
     ScriptLaunch.Echo echo = launch.echo();
     builder.redirectInput(echo == null ? Redirect.PIPE : Redirect.INHERIT);
     OutputStream nowhere = OutputStream.nullOutputStream();
@@ -59,9 +60,8 @@ record ScriptProcess(ScriptLaunch launch, String relay, ScriptInput input) {
     }
   }
 
-  void prepare(Map<String, String> variables) {
+  static void prepare(Map<String, String> variables, String relay) {
     variables.keySet().removeIf(name -> name.toUpperCase(Locale.ROOT).startsWith("TRAINYARD_"));
-    variables.putAll(launch.environment());
     variables.put(RUN_URL, relay);
     variables.put("MLFLOW_TRACKING_URI", relay);
     // MLflow would print links to pages that the relay does not have.

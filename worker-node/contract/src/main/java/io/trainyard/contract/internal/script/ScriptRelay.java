@@ -17,6 +17,7 @@ import io.trainyard.contract.script.ScriptRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.security.MessageDigest;
@@ -52,7 +53,8 @@ final class ScriptRelay implements AutoCloseable {
     prefix = "/" + secret;
     run = new RelayedRun(input);
     mlflow = new MlflowRoutes(run, new MlflowMetrics(input, command));
-    server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 128);
+    InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
+    server = HttpServer.create(new InetSocketAddress(loopback, 0), 128);
     server.createContext("/", this::handle);
     server.setExecutor(threads);
     server.start();

@@ -1,0 +1,151 @@
+package io.trainyard.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code trainyard run} as a process of its own, with signals and with MLflow's real clients. */
+@Tag("long")
+class RunScriptIT {
+  private static final String PROGRAM =
+      Path.of("target/trainyard/bin/trainyard").toAbsolutePath().toString();
+
+  private final TestCluster cluster = TestCluster.shared();
+  @TempDir private Path folder;
+
+  /** In a process group of its own, as a shell starts it. */
+  private Process start(String name, String... command) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            "env", "--default-signal=INT", "setsid", PROGRAM, "run", "--name", name, "--");
+    builder.command().addAll(List.of(command));
+    builder.environment().put("TRAINYARD_HOME", cluster.home().toString());
+    return builder.directory(folder.toFile()).start();
+  }
+
+  private JsonNode run(String name) {
+    return cluster.getJson("/api/v1/runs/" + name);
+  }
+
+  @Test
+  void theScriptHasItsInputArgumentsStreamsAndExitCode() throws Exception {
+    Files.writeString(folder.resolve("options"), "expanded");
+    Process command =
+        start(
+            "streams",
+            "sh",
+            "-c",
+            "cat; echo \"$1$TRAINYARD_HOME\"; echo bad >&2; exit 7",
+            "sh",
+            "@options");
+    try (Writer input = command.outputWriter()) {
+      input.write("typed ");
+    }
+
+    assertThat(command.getInputStream()).hasContent("typed @options");
+    assertThat(command.errorReader().lines()).contains("bad");
+    assertThat(command.waitFor()).isEqualTo(7);
+    assertThat(run("streams").at("/script/exitCode").asInt()).isEqualTo(7);
+    await().until(() -> cluster.succeed("logs", "streams").out().contains("typed @options"));
+  }
+
+  @Test
+  void ctrlCReachesTheScriptOnceAndLetsItSave() throws Exception {
+    String script =
+        """
+        import signal, threading
+        try:
+            print("ready"); signal.pause()
+        except KeyboardInterrupt:
+            threading.Event().wait(2); print("saved"); exit(5)
+        """;
+    Process command = start("interrupted", "python3", "-c", script);
+    assertThat(command.inputReader().readLine()).isEqualTo("ready");
+
+    cluster.shell("kill -INT -" + command.pid());
+
+    assertThat(command.inputReader().readLine()).isEqualTo("saved");
+    assertThat(command.waitFor()).isEqualTo(5);
+    assertThat(run("interrupted").path("state").asText()).isEqualTo("CANCELLED");
+  }
+
+  @Test
+  void aKilledCommandTakesTheScriptAlongAndTheNextOneEndsItsRun() throws Exception {
+    Process command = start("killed", "sh", "-c", "tail -f /dev/null & echo $!; wait");
+    ProcessHandle child =
+        ProcessHandle.of(Long.parseLong(command.inputReader().readLine())).orElseThrow();
+
+    command.destroyForcibly().waitFor();
+
+    await().until(() -> child.info().command().isEmpty());
+    assertThat(start("next", "true").waitFor()).isZero();
+    assertThat(run("killed").path("reason").asText()).contains("was killed");
+  }
+
+  @Test
+  void whatTheRealClientsOfMlflowReportArrivesAsOneRun() {
+    ShellCommand.Result result =
+        ShellCommand.run(
+            folder,
+            Map.of(
+                "TRAINYARD_HOME",
+                cluster.home().toString(),
+                "HF_HUB_OFFLINE",
+                "1",
+                "MLFLOW_DISABLE_TELEMETRY",
+                "true"),
+            List.of(
+                PROGRAM,
+                "run",
+                "--json",
+                "--",
+                RealWeights.python("pytorch-benchmark", "infra/benchmarks"),
+                Path.of("src/test/resources/scripts/mlflow_clients.py")
+                    .toAbsolutePath()
+                    .toString()));
+
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    assertThat(result.err()).containsPattern("refused: ENDPOINT_NOT_FOUND.*not support.* at once");
+    String id = result.json().path("runId").asText();
+    JsonNode run = run(id);
+    assertThat(run.path("name").asText()).isEqualTo("unchanged");
+    assertThat(run.path("tags").toString()).isEqualTo("[\"stage=trial\"]");
+    assertThat(
+            Stream.of("rate", "depth", "width", "hidden_size")
+                .map(key -> run.at("/script/config/" + key).asText()))
+        .containsExactly("0.1", "3", "2", "8");
+    assertThat(run.at("/script/files").findValuesAsText("name"))
+        .contains("texts/notes ä+.txt")
+        .anyMatch(name -> name.endsWith(".ckpt"));
+    Map<String, String> steps = new HashMap<>();
+    cluster
+        .getJson("/api/v1/runs/" + id + "/series")
+        .path("curves")
+        .forEach(curve -> steps.put(curve.path("name").asText(), curve.path("steps").toString()));
+    assertThat(steps)
+        .containsAllEntriesOf(
+            Map.of(
+                "plain",
+                "[0,10,20]",
+                "stepless",
+                "[0,1,2]",
+                "odd",
+                "[0]",
+                "lightning_loss",
+                "[0,1,2,3]",
+                "loss",
+                "[1,2,3,4,5]"));
+  }
+}
