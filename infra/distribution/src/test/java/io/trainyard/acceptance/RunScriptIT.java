@@ -95,6 +95,25 @@ class RunScriptIT {
   }
 
   @Test
+  void ourOwnClientReportsThroughTheRelay() throws Exception {
+    String script =
+        """
+        import trainyard
+        with trainyard.init(name="inner", config={"lr": 0.1}) as run:
+            run.log({"loss": 0.5}, step=3)
+            raise ValueError("no data")
+        """;
+    String python = RealWeights.python("client-python", "worker-node/client-python");
+
+    assertThat(start("outer", python, "-c", script).waitFor()).isOne();
+
+    JsonNode run = run("outer");
+    assertThat(run.path("reason").asText()).isEqualTo("ValueError: no data");
+    assertThat(run.at("/script/config/lr").asText()).isEqualTo("0.1");
+    assertThat(run.at("/script/summary/latest/loss").asDouble()).isEqualTo(0.5);
+  }
+
+  @Test
   void whatTheRealClientsOfMlflowReportArrivesAsOneRun() {
     ShellCommand.Result result =
         ShellCommand.run(
