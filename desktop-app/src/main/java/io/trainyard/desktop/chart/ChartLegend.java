@@ -21,7 +21,7 @@ public final class ChartLegend extends HBox {
    *
    * @param colour index of its series colour
    */
-  public void add(String name, int colour) {
+  public Label add(String name, int colour) {
     Line stroke = new Line(0, 0, STROKE, 0);
     stroke.setStrokeWidth(2);
     stroke.setStroke(activeTheme.palette().series(colour));
@@ -32,5 +32,6 @@ public final class ChartLegend extends HBox {
     Label label = new Label(name, stroke);
     label.getStyleClass().add("legend-name");
     getChildren().add(label);
+return label;
   }
 }

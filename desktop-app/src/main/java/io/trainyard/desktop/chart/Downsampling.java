@@ -10,6 +10,9 @@ import java.util.function.IntConsumer;
  * Thread-safe.
  */
 final class Downsampling {
+  /** The range of an axis with larger values would overflow. */
+  private static final double LARGEST = 1e150;
+
   private final double[] x;
   private final double[] y;
   private final int size;
@@ -89,9 +92,7 @@ final class Downsampling {
   }
 
   private boolean drawable(double value) {
-    return logarithmic
-        ? value > 0 && value < Double.POSITIVE_INFINITY
-        : Math.abs(value) < Double.POSITIVE_INFINITY;
+    return logarithmic ? value > 1 / LARGEST && value < LARGEST : Math.abs(value) < LARGEST;
   }
 
   private int firstNotBelow(double bound, int from) {

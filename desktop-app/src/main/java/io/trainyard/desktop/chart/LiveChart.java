@@ -186,7 +186,7 @@ public final class LiveChart extends Region implements AutoCloseable {
     inputHandler.setFrame(next);
     plotArea.show(next);
     titles.show(
-        texts.get(next.axis() == Axis.TIME ? "chart.axis.time" : "chart.axis.iteration"),
+        texts.get(next.axis() == Axis.TIME ? "chart.axis.time" : "chart.axis." + settings.unit()),
         config.quantity());
     hint.setVisible(next.isEmpty());
     plotArea.canvas().setVisible(!next.isEmpty());
@@ -232,7 +232,7 @@ public final class LiveChart extends Region implements AutoCloseable {
   private String title(Axis axis, double at) {
     LocalFormats formats = texts.formats();
     return axis == Axis.ITERATION
-        ? texts.get("chart.iteration", formats.integer(Math.round(at)))
+        ? texts.get("chart." + settings.unit(), formats.integer(Math.round(at)))
         : formats.duration(Duration.ofSeconds(Math.round(at)));
   }
 

@@ -31,12 +31,24 @@ public final class SharedChartSettings {
   private final ReadOnlyObjectWrapper<List<ChartSeries>> allSeries =
       new ReadOnlyObjectWrapper<>(List.of());
 
-  public SharedChartSettings() {
+  private final String unit;
+
+public SharedChartSettings() {
+this("iteration");
+}
+
+/** The unit of the horizontal axis is "iteration", or "step" for a script. */
+public SharedChartSettings(String unit) {
+this.unit = unit;
     // A range of iterations means nothing on a time axis.
     axis.addListener((property, before, now) -> zoom.set(null));
   }
 
-  /** The strength, from 0 (no smoothing) to below 1. */
+  String unit() {
+return unit;
+}
+
+/** The strength, from 0 (no smoothing) to below 1. */
   public DoubleProperty smoothing() {
     return smoothing;
   }

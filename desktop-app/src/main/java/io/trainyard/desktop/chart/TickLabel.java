@@ -7,8 +7,10 @@ import java.util.Locale;
 
 /** Short labels for the values of an axis, also for very small ones. */
 public final class TickLabel {
-  /** Smaller values need an exponent to fit beside an axis. */
+  /** Smaller and larger values need an exponent to fit beside an axis. */
   private static final double SMALLEST_PLAIN = 0.001;
+
+  private static final double LARGEST_PLAIN = 1e7;
 
   private static final int DIGITS = 6;
   private static final int MAX_DECIMALS = 4;
@@ -21,7 +23,9 @@ public final class TickLabel {
     if (percent) {
       return numbers.percent(value, decimals(100 * step));
     }
-    return decimals(step) > MAX_DECIMALS ? of(value, locale) : numbers.fixed(value, decimals(step));
+    return decimals(step) > MAX_DECIMALS || step >= LARGEST_PLAIN
+        ? of(value, locale)
+        : numbers.fixed(value, decimals(step));
   }
 
   private static int decimals(double step) {
@@ -37,7 +41,8 @@ public final class TickLabel {
   static String of(double value, Locale locale) {
     BigDecimal exact = new BigDecimal(value, new MathContext(DIGITS)).stripTrailingZeros();
     String text = exact.toPlainString();
-    if (exact.signum() != 0 && Math.abs(value) < SMALLEST_PLAIN) {
+    if (exact.signum() != 0
+        && (Math.abs(value) < SMALLEST_PLAIN || Math.abs(value) >= LARGEST_PLAIN)) {
       int exponent = exact.precision() - exact.scale() - 1;
       text = exact.scaleByPowerOfTen(-exponent).toPlainString() + "e" + exponent;
     }

@@ -12,6 +12,15 @@ public enum ValueAxisRange {
       return new AxisRange(min < 0 ? min * (1 + PADDING) : 0, top);
     }
   },
+  /** For values of any meaning: close to them. */
+  FITTING {
+    @Override
+    public AxisRange linear(double min, double max) {
+      double room = Math.max((max - min) * PADDING, Math.abs(max) * MIN_MARGIN);
+      return room < Float.MIN_NORMAL ? EMPTY : new AxisRange(min - room, max + room);
+    }
+  },
+
   /** For fractions: close to the values, never beyond 0 and 1. */
   SHARE {
     @Override

@@ -1,4 +1,5 @@
 package io.trainyard.desktop.control;
+import io.trainyard.desktop.text.DisplayedState;
 
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.internal.compat.AsSent;
@@ -34,7 +35,7 @@ public enum StatusTone {
     if (AsSent.unknown(run, "state").isPresent()) {
       return NEUTRAL;
     }
-    return EstimateTexts.isNearChance(run) || EstimateTexts.missesCases(run)
+    return EstimateTexts.isNearChance(run) || EstimateTexts.missesCases(run) || DisplayedState.of(run) == DisplayedState.NO_CONTACT
         ? WARNING
         : of(run.state());
   }

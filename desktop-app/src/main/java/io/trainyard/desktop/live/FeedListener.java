@@ -1,4 +1,5 @@
 package io.trainyard.desktop.live;
+import io.trainyard.contract.script.ScriptSeries;
 
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
@@ -12,6 +13,11 @@ import java.util.List;
  */
 public interface FeedListener {
   void metrics(List<Metric> points);
+
+  /**
+   * Receives the curves of a script, which the metrics of its history lack, before those metrics.
+   */
+  default void series(ScriptSeries series, List<Metric> history) {}
 
   void logs(List<LogLine> lines);
 

@@ -63,6 +63,8 @@ final class RunFeed implements LiveFeeds.Feed {
   /** Whether the listener lacks a part of the run that only the history has. */
   private volatile boolean incomplete;
 
+private volatile boolean script;
+
   RunFeed(Supplier<TrainyardClient> cluster, String runId, FeedDeduplicator delivery) {
     this(
         cluster,
@@ -116,7 +118,8 @@ final class RunFeed implements LiveFeeds.Feed {
   private boolean step() throws InterruptedException {
     try {
       RunView run = cluster.get().runs().find(runId);
-      if (run.state().isTerminal()) {
+      script = run.script() != null;
+if (run.state().isTerminal()) {
         deliver(loadStored());
         return true;
       }
@@ -290,7 +293,7 @@ final class RunFeed implements LiveFeeds.Feed {
   }
 
   private StoredTelemetry loadStored() {
-    return StoredTelemetry.load(cluster.get().runs(), runId);
+    return StoredTelemetry.load(cluster.get(), runId, script);
   }
 
   private void deliver(StoredTelemetry stored) {

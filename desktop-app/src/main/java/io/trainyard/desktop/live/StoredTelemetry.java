@@ -1,4 +1,7 @@
 package io.trainyard.desktop.live;
+import io.trainyard.client.TrainyardClient;
+import io.trainyard.contract.internal.series.SeriesSample;
+import io.trainyard.contract.script.ScriptSeries;
 
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.telemetry.LiveDataStart;
@@ -12,18 +15,22 @@ import org.jspecify.annotations.Nullable;
  * The history of a run, with as many metrics as a chart needs.
  *
  * @param end where live data continues; null from an older master
+ * @param series null unless the run is that of a script
  */
-record StoredTelemetry(List<Metric> metrics, List<LogLine> lines, @Nullable LiveDataStart end) {
+record StoredTelemetry(List<Metric> metrics, List<LogLine> lines, @Nullable LiveDataStart end, @Nullable ScriptSeries series) {
   /** A master returns at most this many log lines. */
   private static final int MAX_LINES = 10_000;
 
   /** A master selects at most this many points; all of a long run would not fit into memory. */
   private static final int MAX_POINTS = 10_000;
 
-  static StoredTelemetry load(RunsClient runs, String runId) {
+  static StoredTelemetry load(TrainyardClient client, String runId, boolean script) {
+RunsClient runs = client.runs();
     // The log lines come second, because the end of the history refers to both.
     MetricHistory metrics = runs.metrics(runId, MAX_POINTS);
     List<LogLine> lines = runs.logs(runId, MAX_LINES).lines();
-    return new StoredTelemetry(metrics.metrics(), lines, metrics.end());
+    // So do the series, which must reach at least to where live data continues.
+ScriptSeries series = script ? client.scripts().series(runId, SeriesSample.MAX_POINTS) : null;
+return new StoredTelemetry(metrics.metrics(), lines, metrics.end(), series);
   }
 }

@@ -106,6 +106,11 @@ public final class LogCard {
     return List.of(state, search);
   }
 
+  /** Replaces the text of the empty list. */
+  public void setHint(String hint) {
+    ((Label) list.getPlaceholder()).setText(hint);
+  }
+
   /** Says whether new lines can follow. */
   public void setLive(boolean now) {
     if (live != now) {

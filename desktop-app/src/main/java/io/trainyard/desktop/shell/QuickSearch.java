@@ -211,7 +211,8 @@ final class QuickSearch {
     }
 
     private String datasetOf(RunView run) {
-      return context.snapshot().datasets().of(run);
+String name = context.snapshot().datasetOf(run);
+return name.isEmpty() ? "" : "  ·  " + name;
     }
 
     private Node line(SearchResult searchResult) {
@@ -224,7 +225,7 @@ final class QuickSearch {
       return LabelFactory.line(
           10,
           LabelFactory.strong(searchResult.title()),
-          LabelFactory.caption(texts.modelNames().of(run) + "  ·  " + datasetOf(run)),
+          LabelFactory.caption(texts.modelNames().of(run) + datasetOf(run)),
           LabelFactory.caption(context.access().byline(run.submittedBy())),
           LabelFactory.spacer(),
           StatePill.of(texts, run));

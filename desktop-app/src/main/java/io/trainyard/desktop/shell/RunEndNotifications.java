@@ -1,4 +1,6 @@
 package io.trainyard.desktop.shell;
+import io.trainyard.desktop.text.ScriptTexts;
+import io.trainyard.contract.script.ScriptLimits;
 
 import io.trainyard.client.compare.Comparison;
 import io.trainyard.client.compare.SharedItems;
@@ -44,12 +46,21 @@ final class RunEndNotifications {
     String text =
         explained
             ? ReasonTexts.sentence(texts, run)
-            : EstimateTexts.of(run).map(words::expectation).orElse("");
-    Action open =
-        new Action(texts.get("shell.openRun"), () -> context.navigation().openRun(run.runId()));
+            : EstimateTexts.of(run).map(words::expectation).or(() -> new ScriptTexts(texts).figure(run)).orElse("");
+    
     Kind kind = guessing ? Kind.WARNING : kind(run.state());
-    context.notifications().show(new Notification(kind, TOPIC, title, text, List.of(open)));
-  }
+    context.notifications().show(new Notification(kind, TOPIC, title, text, open(run)));
+}
+
+/** One topic for all, because a network that fails silences many scripts at once. */
+void showSilent(RunView script) {
+String title = texts.get("script.silent", RunTexts.name(script));
+context.notifications().show(new Notification(Kind.WARNING, "silent scripts", title, texts.get("script.silent.hint", ScriptLimits.FAILURE_WITHOUT_CONTACT.toHours()), open(script)));
+}
+
+private List<Action> open(RunView run) {
+return List.of(new Action(texts.get("shell.openRun"), () -> context.navigation().openRun(run.runId())));
+}
 
   private static Kind kind(RunState state) {
     return switch (state) {

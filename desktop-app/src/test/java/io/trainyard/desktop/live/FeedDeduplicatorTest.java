@@ -71,13 +71,13 @@ class FeedDeduplicatorTest {
   void fillsGapsOfTheLogAtTheEndOfTheHistory() {
     StreamPosition position = new StreamPosition(0, 1);
     LiveDataStart end = new LiveDataStart(position, position, "1");
-    delivery.deliverStored(new StoredTelemetry(List.of(), List.of(line(1), line(4)), end));
+    delivery.deliverStored(new StoredTelemetry(List.of(), List.of(line(1), line(4)), end, null));
     delivery.deliverLogs(List.of(line(2), line(3), line(4), line(5)));
     assertThat(received).containsExactly("1", "4", "2", "3", "5");
     received.clear();
 
     List<LogLine> later = List.of(line(1), line(2), line(3), line(4), line(5), line(7));
-    delivery.deliverStored(new StoredTelemetry(List.of(), later, end));
+    delivery.deliverStored(new StoredTelemetry(List.of(), later, end, null));
     delivery.deliverLogs(List.of(line(4), line(5), line(6), line(7), line(8)));
 
     assertThat(received).containsExactly("7", "6", "8");
@@ -118,7 +118,7 @@ class FeedDeduplicatorTest {
   }
 
   private static StoredTelemetry history(Metric... points) {
-    return new StoredTelemetry(List.of(points), List.of(), null);
+    return new StoredTelemetry(List.of(points), List.of(), null, null);
   }
 
   private static Metric point(int attempt, long sequence, Instant at) {

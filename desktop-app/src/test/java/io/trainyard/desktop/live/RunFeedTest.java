@@ -15,6 +15,8 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.journal.StreamPosition;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Role;
 import io.trainyard.contract.telemetry.LiveDataStart;
@@ -26,6 +28,7 @@ import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.live.FeedStatus.Source;
 import io.trainyard.desktop.live.RunDataReader.Location;
 import io.trainyard.desktop.page.SampleRuns;
+import io.trainyard.desktop.page.SampleScripts;
 import io.trainyard.desktop.page.run.TestMaster;
 import java.io.IOException;
 import java.time.Clock;
@@ -63,6 +66,7 @@ class RunFeedTest {
   private final List<FeedStatus> statuses = new CopyOnWriteArrayList<>();
   private volatile TrainyardClient client = master.client();
   private volatile Object view = "";
+  private volatile RunView run = SampleRuns.run("r", RunState.RUNNING);
   private volatile Person me = ClusterSnapshot.HOST.person();
   private final RunFeed feed =
       new RunFeed(
@@ -78,7 +82,7 @@ class RunFeedTest {
   void serve() throws IOException {
     view = Json.tree(Golden.answer(Route.CLUSTER).orElseThrow());
     master
-        .on(RUN, SampleRuns.run("r", RunState.RUNNING))
+        .onEach(RUN, () -> run)
         .onEach(RUN + "/metrics", () -> history)
         .on(RUN + "/logs", new LogHistory("r", List.of(), true))
         .on("/api/v1/kafka/client", new KafkaClientSettings(Map.of()))
@@ -212,6 +216,18 @@ class RunFeedTest {
             END.metrics()::equals);
   }
 
+  @Test
+  void loadsTheCurvesOfAScriptAfterTheEndOfItsHistoryIsKnown() {
+    run = SampleScripts.run("r", RunState.SUCCEEDED);
+    master.on(RUN + "/series", SampleScripts.series(3, 1.0));
+
+    feed.start();
+
+    await().atMost(LIMIT).until(() -> received.equals(List.of("series 3", "1", "2", "3")));
+    assertThat(master.requests())
+        .containsSubsequence("GET " + RUN + "/metrics", "GET " + RUN + "/series");
+  }
+
   private static List<Metric> points(long from, long to) {
     return LongStream.rangeClosed(from, to)
         .<Metric>mapToObj(
@@ -285,6 +301,11 @@ class RunFeedTest {
     @Override
     public void logs(List<LogLine> lines) {
       throw new AssertionError("unexpected log line");
+    }
+
+    @Override
+    public void series(ScriptSeries series, List<Metric> history) {
+      received.add("series " + series.sequence());
     }
 
     @Override

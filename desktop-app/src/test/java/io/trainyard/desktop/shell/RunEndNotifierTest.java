@@ -9,6 +9,7 @@ import io.trainyard.desktop.context.UserNotifications.Kind;
 import io.trainyard.desktop.context.UserNotifications.Notification;
 import io.trainyard.desktop.page.FakeWindow;
 import io.trainyard.desktop.page.SampleRuns;
+import io.trainyard.desktop.page.SampleScripts;
 import io.trainyard.desktop.page.run.FakeConnection;
 import io.trainyard.desktop.page.run.TestMaster;
 import java.nio.file.Path;
@@ -118,5 +119,17 @@ class RunEndNotifierTest {
     assertThat(window.notifications().get(0).text()).startsWith("1 succeeded, 1 near chance.");
     assertThat(RunEndNotifier.title(context.texts(), guessing("b")))
         .isEqualTo("b is not clearly better than guessing");
+  }
+
+  @Test
+  void warnsOnceWhenAScriptFallsSilent() {
+    try (RunEndNotifier notifier = notifier(SampleScripts.run("s", RunState.RUNNING))) {
+      cluster.setRuns(SampleScripts.silent("s"));
+      cluster.setRuns(SampleScripts.silent("s"), SampleRuns.run("a", RunState.RUNNING));
+
+      assertThat(window.notifications())
+          .extracting(Notification::title)
+          .containsExactly("No contact with s");
+    }
   }
 }

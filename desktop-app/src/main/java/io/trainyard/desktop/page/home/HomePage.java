@@ -130,8 +130,8 @@ public final class HomePage extends Page {
     ago.setAlignment(Pos.CENTER_RIGHT);
     Label score = new Label(new EstimateTexts(texts).figure(entry.run(), entry.conclusion()));
     score.setMinWidth(Label.USE_PREF_SIZE);
-    DatasetNames names = context.snapshot().datasets();
-    String about = entry.group() == null ? names.of(entry.run()) : words.size(entry.group());
+    String data = entry.run().script() == null ? context.snapshot().datasetOf(entry.run()) : texts.modelNames().of(entry.run());
+    String about = entry.group() == null ? data : words.size(entry.group());
     Navigation go = context.navigation();
     Runnable open =
         () -> entry.searchId().ifPresentOrElse(go::openSearch, () -> go.openRun(entry.id()));

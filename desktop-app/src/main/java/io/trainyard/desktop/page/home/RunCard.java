@@ -60,14 +60,17 @@ final class RunCard extends VBox {
     this.score = new KeyFigureLabel(new ScoreTexts(texts, run.scoreMetric()).get("word"));
     this.speed = new KeyFigureLabel(texts.get("home.speed"));
     this.feed = context.live().follow(run.runId(), metrics);
-    RemainingTime.load(context, run.runId(), metrics);
+    RemainingTime.load(context, run, metrics);
     build();
     show(run);
   }
 
   private void build() {
     getStyleClass().addAll("card", "pickable");
-    ModelTypeColour.mark(this, run.model());
+    if (run.script() == null) {
+ModelTypeColour.mark(this, run.model());
+}
+meter.setVisible(run.script() == null);
     name.setMinWidth(40);
     name.setWrapText(true);
     Label model = LabelFactory.caption(texts.modelNames().of(run));
@@ -79,7 +82,7 @@ final class RunCard extends VBox {
     for (KeyFigureLabel keyFigureLabel : List.of(loss, score, speed)) {
       keyFigureLabel.setMinWidth(FIGURE_WIDTH);
     }
-    Nodes.showWhile(speed, widthProperty().greaterThan(WIDTH_FOR_SPEED));
+    Nodes.showWhile(speed, widthProperty().greaterThan(WIDTH_FOR_SPEED).and(meter.visibleProperty()));
     HBox figures = new HBox(14, loss, score, speed, LabelFactory.spacer(), progress);
     getChildren().addAll(head, curve, meter, figures);
     Nodes.fillWidth(this);
@@ -112,7 +115,11 @@ final class RunCard extends VBox {
     double images =
         run.state() == RunState.RUNNING ? latest(metrics.throughput(), reportedSpeed) : Double.NaN;
     speed.show(Double.isFinite(images) ? formats.integer(Math.round(images)) : LocalFormats.NONE);
-    progress.show(formats.percent(done), caption());
+    if (run.script() == null) {
+progress.show(formats.percent(done), caption());
+} else {
+progress.show(formats.integer(metrics.script().step()), texts.get("script.steps"));
+}
   }
 
   private static double latest(PointSeries measured, @Nullable Double reported) {

@@ -1,4 +1,6 @@
 package io.trainyard.desktop.page.run;
+import java.time.Instant;
+import io.trainyard.contract.codec.Csv;
 
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.internal.file.PatientFiles;
@@ -45,10 +47,14 @@ final class ChartExport {
   private static void write(Metric metric, Writer out) {
     Map<String, @Nullable Double> values = new LinkedHashMap<>();
     if (metric instanceof Metric.Iteration iteration) {
-      values.put("training_loss", iteration.loss());
-      values.put("training_accuracy", iteration.accuracy());
-      values.put("learning_rate", iteration.learningRate());
-      values.put("images_per_second", iteration.imagesPerSecond());
+if (iteration.script() == null) {
+values.put("training_loss", iteration.loss());
+values.put("training_accuracy", iteration.accuracy());
+values.put("learning_rate", iteration.learningRate());
+values.put("images_per_second", iteration.imagesPerSecond());
+} else {
+iteration.script().points().forEach(point -> write(point.values(), metric.attempt(), point.step(), Instant.ofEpochMilli(point.at()), out));
+}
       Metric.WorkerLoad load = iteration.load();
       if (load != null) {
         values.put("processor_percent", RunTelemetry.processorPercent(load));
@@ -59,28 +65,25 @@ final class ChartExport {
       values.put("validation_accuracy", epoch.validationAccuracy());
       values.put("validation_error", Score.errorOf(epoch.validationScore()));
     }
-    values.forEach((figure, value) -> write(figure, metric, value, out));
+    write(values, metric.attempt(), metric.iteration(), metric.at(), out);
   }
 
-  private static void write(String figure, Metric metric, @Nullable Double value, Writer out) {
-    if (value == null) {
-      return;
-    }
-    try {
-      out.write(
-          String.join(
-              ",",
-              figure,
-              Integer.toString(metric.attempt()),
-              Long.toString(metric.iteration()),
-              metric.at().toString(),
-              value + "\n"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
 
-  static Path png(BufferedImage picture, Path file) throws IOException {
+  private static void write(Map<String, ? extends @Nullable Double> values, int attempt, long iteration, Instant at, Writer out) {
+String place = "," + attempt + "," + iteration + "," + at + ",";
+try {
+for (var figure : values.entrySet()) {
+if (figure.getValue() != null) {
+// A script chooses its own names.
+out.write(Csv.quoted(Csv.asText(figure.getKey())) + place + figure.getValue() + "\n");
+}
+}
+} catch (IOException e) {
+throw new UncheckedIOException(e);
+}
+}
+
+static Path png(BufferedImage picture, Path file) throws IOException {
     if (!ImageIO.write(picture, "png", file.toFile())) {
       throw new IOException("This Java runtime cannot write PNG files.");
     }

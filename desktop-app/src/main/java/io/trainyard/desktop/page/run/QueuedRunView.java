@@ -111,7 +111,7 @@ final class QueuedRunView extends HBox {
   private Node line(RunView run) {
     Label name = LabelFactory.strong(RunTexts.name(run));
     name.setMinWidth(0);
-    String done = isTraining(run) ? texts.formats().percent(RunTexts.progress(run)) : "";
+    String done = isTraining(run) ? new RunTexts(texts).progressText(run) : "";
     return LabelFactory.line(
         10, name, LabelFactory.spacer(), LabelFactory.muted(done), StatePill.of(texts, run));
   }

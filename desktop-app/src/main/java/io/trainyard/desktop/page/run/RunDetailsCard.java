@@ -20,10 +20,12 @@ import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A card with the log of a run, its configuration and origin, and its attempts. Use it on the
@@ -42,6 +44,9 @@ final class RunDetailsCard {
   private final CardTabs choice = new CardTabs();
 
   private final PanelCard card;
+  private final ToggleButton configurationTab;
+  private final ToggleButton attemptsTab;
+  private @Nullable RunFacts pending;
 
   /**
    * Creates the card.
@@ -56,8 +61,9 @@ final class RunDetailsCard {
     Node settings = scrolled(new VBox(configuration));
     Node attemptsPane = scrolled(attempts);
     choice.add(texts.get("run.log"), () -> show(log.lines(), log.tools()));
-    choice.add(texts.get("run.configuration"), () -> show(settings, List.of()));
-    choice.add(texts.get("run.attempts"), () -> show(attemptsPane, List.of()));
+    configurationTab = choice.add(texts.get("run.configuration"), () -> show(settings, List.of()));
+    attemptsTab = choice.add(texts.get("run.attempts"), () -> show(attemptsPane, List.of()));
+    configurationTab.selectedProperty().addListener((o, before, now) -> showFacts());
     choice.select(0);
   }
 
@@ -83,15 +89,38 @@ final class RunDetailsCard {
 
   void show(RunView run) {
     log.setLive(!run.state().isTerminal());
+    log.setHint(texts.get(run.script() == null ? "run.log.empty" : "script.noOutput"));
     ClusterSnapshot cluster = context.snapshot();
     RunFacts facts =
         new RunFacts(
             run,
             texts.sentences(),
             texts.formats()::dayAndTime,
-            cluster.datasets().of(run),
+            cluster.datasetOf(run),
             null,
             cluster.lostWorkers());
+    // A script can have a thousand facts, which are laid out only while they are seen.
+    pending = facts;
+    showFacts();
+    // A script runs once.
+    Nodes.setShown(attemptsTab, run.script() == null);
+    if (run.script() != null && attemptsTab.isSelected()) {
+      choice.select(0);
+    }
+    attempts
+        .getChildren()
+        .setAll(run.attempts().stream().map(attempt -> row(fact(run, attempt))).toList());
+    if (run.attempts().isEmpty()) {
+      attempts.getChildren().add(LabelFactory.placeholder(texts.get("run.attempts.empty")));
+    }
+  }
+
+  private void showFacts() {
+    RunFacts facts = pending;
+    if (facts == null || !configurationTab.isSelected()) {
+      return;
+    }
+    pending = null;
     List<Node> groups =
         Stream.of(RunFacts.Group.values())
             .filter(group -> !facts.of(group).isEmpty())
@@ -101,12 +130,6 @@ final class RunDetailsCard {
     configuration
         .getChildren()
         .setAll(column(groups.subList(0, half)), column(groups.subList(half, groups.size())));
-    attempts
-        .getChildren()
-        .setAll(run.attempts().stream().map(attempt -> row(fact(run, attempt))).toList());
-    if (run.attempts().isEmpty()) {
-      attempts.getChildren().add(LabelFactory.placeholder(texts.get("run.attempts.empty")));
-    }
   }
 
   /** Columns with the same preferred width share the card evenly. */

@@ -1,4 +1,5 @@
 package io.trainyard.desktop.page.run;
+import io.trainyard.contract.script.ScriptFile;
 
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.internal.file.FileNames;
@@ -24,7 +25,7 @@ import javafx.stage.FileChooser;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves the report, the metrics or the charts of the shown run.
+ * Saves the report, the metrics the charts or a file of the shown run.
  *
  * @param saveDialog asks for the file to write; null if the user cancels
  * @param browser opens an address with the program that the system has for it
@@ -58,7 +59,24 @@ record RunFiles(
     save("png", (run, file) -> ChartExport.png(picture, file));
   }
 
-  private RunsClient runs() {
+  /** A file of a script can have gigabytes, so it shows its progress and can be cancelled. */
+void save(ScriptFile kept) {
+RunView run = viewModel.run().get();
+FileChooser chooser = FileChoosers.file(context.texts().get("run.export"));
+chooser.setInitialFileName(FileNames.of(kept.name().substring(kept.name().lastIndexOf('/') + 1)));
+File file = run == null ? null : saveDialog.apply(chooser);
+if (run != null && file != null) {
+context.run(context.texts().get("script.saveFile", kept.name()),
+progress -> {
+context.client().scripts().download(run.runId(), kept, file.toPath(), progress::reportBytes);
+return file;
+},
+// No offer to open it: it may be another person's program.
+done -> context.succeeded(context.texts().get("run.export.done"), done.toString()));
+}
+}
+
+private RunsClient runs() {
     return context.client().runs();
   }
 

@@ -68,7 +68,10 @@ public final class RunPage extends Page {
   private final KeyFiguresCard figures = new KeyFiguresCard();
   private final ChartPreferences chartPreferences;
   private final RunChartsView charts;
-  private final TimelineCard timeline;
+  private final ScriptTrainingView script;
+private final VBox training;
+private final ScrollPane scrolled;
+private final TimelineCard timeline;
   private final Label chartNote = LabelFactory.optional("caption");
   private final Label settingNotes = LabelFactory.optional("note-text");
   private final LogCard log;
@@ -118,11 +121,12 @@ public final class RunPage extends Page {
             chooser -> saveDialog.apply(chooser, page.getScene().getWindow()),
             browser);
 
-    VBox training =
+    this.script = new ScriptTrainingView(context);
+this.training =
         new VBox(preparation, figures, failure, queued, items, charts, timeline, chartNote);
     training.getStyleClass().add("run-column");
     // A small window has no room for both the charts and the lanes of many computers.
-    ScrollPane scrolled = Nodes.scrolling(training);
+    this.scrolled = Nodes.scrolling(training);
     scrolled.setFitToHeight(true);
     this.views = new RunViews(context, scrolled, details.card(), files, network);
     build();
@@ -168,18 +172,22 @@ public final class RunPage extends Page {
   }
 
   private MenuItem[] moreItems() {
-    Stream<MenuItem> ofRun =
+    boolean known = shown().stream().allMatch(RunView::hasKnownKind);
+Stream<MenuItem> ofRun =
         Stream.of(RunCommand.CONTINUE, RunCommand.CLONE, RunCommand.EDIT, RunCommand.EXPORT)
             .filter(this::offers)
             .map(command -> item(command.key(), () -> execute(command)));
     Stream<MenuItem> ofPage =
         Stream.of(
             item("run.export.csv", files::saveMetrics),
-            item("run.export.png", () -> files.saveCharts(charts)),
-            item("run.reproduce", this::copyCommand));
-    return Stream.concat(
-            ofRun, ofPage.filter(any -> shown().stream().allMatch(RunView::hasKnownKind)))
-        .toArray(MenuItem[]::new);
+            item("run.export.png", () -> files.saveCharts(known ? charts : script.charts())),
+item("run.reproduce", this::copyCommand));
+// A script has metrics and charts, but no command that trains it again.
+return Stream.concat(ofRun, ofPage.limit(known ? 3 : isScript() ? 2 : 0)).toArray(MenuItem[]::new);
+}
+
+private boolean isScript() {
+return shown().stream().anyMatch(run -> run.script() != null);
   }
 
   private MenuItem item(String key, Runnable act) {
@@ -217,6 +225,7 @@ public final class RunPage extends Page {
 
   private void runChanged(@Nullable RunView before, @Nullable RunView now) {
     showState(now);
+scrolled.setContent(isScript() ? script : training);
     network.show(now, viewModel.telemetry().get().network());
     views.show(before, now);
     chartNote.setText(now == null ? "" : chartNote(now));
@@ -233,7 +242,7 @@ public final class RunPage extends Page {
       charts.show(viewModel.telemetry().get(), now);
     }
     details.show(now);
-    if (before == null && !now.hasKnownKind()) {
+    if (before == null && !now.hasKnownKind() && !isScript()) {
       details.openConfiguration();
     }
     if (now.state() == RunState.FAILED) {
@@ -257,7 +266,7 @@ public final class RunPage extends Page {
     if (run != null) {
       String worker = run.worker();
       boolean trains =
-          run.stateName().equals(RunState.RUNNING.name()) && PreparationProgress.of(run).isEmpty();
+          run.stateName().equals(RunState.RUNNING.name()) && PreparationProgress.of(run).isEmpty() && !isScript();
       pill.show(
           StatusTone.of(run),
           trains && worker != null
@@ -280,7 +289,17 @@ public final class RunPage extends Page {
     if (run == null) {
       return;
     }
-    RunKeyFigures now =
+    network.refresh();
+log.refresh();
+if (run.script() == null) {
+refreshTraining(run);
+} else {
+script.show(run, run.script(), viewModel.telemetry().get());
+}
+}
+
+private void refreshTraining(RunView run) {
+RunKeyFigures now =
         new RunKeyFigures(
             texts,
             run,
@@ -305,8 +324,6 @@ public final class RunPage extends Page {
       queued.show(run, context.snapshot().runs());
     }
     chartSettings.expectedEnd().set(now.axisEnd());
-    network.refresh();
-    log.refresh();
     charts.refreshLog();
     timeline.show(run);
   }
@@ -337,12 +354,14 @@ public final class RunPage extends Page {
   @Override
   public void onShown() {
     charts.setActive(true);
+script.charts().setActive(true);
     refreshTimer.play();
   }
 
   @Override
   public void onHidden() {
     charts.setActive(false);
+script.charts().setActive(false);
     refreshTimer.stop();
     chartPreferences.save();
   }
@@ -352,6 +371,7 @@ public final class RunPage extends Page {
     refreshTimer.stop();
     chartPreferences.save();
     charts.close();
+script.close();
     views.close();
     viewModel.close();
   }

@@ -97,7 +97,8 @@ public final class RunViewModel implements AutoCloseable {
     if (id != null) {
       snapshot
           .run(id)
-          .filter(now -> !now.equals(summary))
+          // A list has neither the files nor the settings of a script.
+.filter(now -> !now.equals(summary) || (now.script() != null && !now.state().isTerminal()))
           .ifPresent(
               now -> {
                 summary = now;
@@ -154,7 +155,7 @@ public final class RunViewModel implements AutoCloseable {
     title.set(RunTexts.name(next));
     flags.set(chartFlags.of(next, checkpoints));
     if (run.get() == null && !next.state().isTerminal()) {
-      RemainingTime.load(context, next.runId(), telemetry.get());
+      RemainingTime.load(context, next, telemetry.get());
     }
     run.set(next);
   }

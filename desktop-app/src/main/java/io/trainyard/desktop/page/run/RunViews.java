@@ -1,4 +1,7 @@
 package io.trainyard.desktop.page.run;
+import java.util.stream.Stream;
+import io.trainyard.contract.script.ScriptView;
+import io.trainyard.desktop.control.Nodes;
 
 import io.trainyard.contract.run.RunView;
 import io.trainyard.desktop.context.PageContext;
@@ -33,7 +36,7 @@ import org.kordamp.ikonli.material2.Material2MZ;
 
 /**
  * The tabs of a run's page: its training, its network and its log, and once it has succeeded, its
- * result and its model. Tabs keep their places, and only the user changes the selected one.
+ * result and its model. A script has its files instead. Tabs keep their places, and only the user changes the selected one.
  */
 final class RunViews extends VBox implements AutoCloseable {
   private final CardTabs tabs = new CardTabs();
@@ -51,7 +54,9 @@ final class RunViews extends VBox implements AutoCloseable {
   private final NetworkView network;
   private final ModelUseView use;
   private final ToggleButton useTab;
-  private final Button showResult;
+  private final ScriptFilesView kept;
+private final ToggleButton filesTab;
+private final Button showResult;
 
   RunViews(PageContext context, Node training, Node log, RunFiles files, NetworkViewModel layers) {
     Translations texts = context.texts();
@@ -66,7 +71,9 @@ final class RunViews extends VBox implements AutoCloseable {
     network = new NetworkView(context, layers);
     networkTab = add("run-network", texts.get("network.title"), network);
     logTab = add("run-log", texts.get("run.view.log"), log);
-    use = new ModelUseView(context, files.saveDialog(), files::saveReport);
+    kept = new ScriptFilesView(texts, files);
+filesTab = add("run-files", texts.get("script.files"), kept);
+use = new ModelUseView(context, files.saveDialog(), files::saveReport);
     useTab = add("run-use", texts.get("run.view.use"), use);
     tryTab.setGraphic(new FontIcon(Material2MZ.PLAY_ARROW));
     tryTab.setOnAction(event -> openTry());
@@ -163,7 +170,13 @@ final class RunViews extends VBox implements AutoCloseable {
     boolean answers =
         done || (now != null && now.checkpoint() != null && !now.state().isTerminal());
     // A run of an unknown kind has only its facts and its log.
-    boolean known = now == null || now.hasKnownKind();
+    ScriptView script = now == null ? null : now.script();
+boolean known = now == null || now.hasKnownKind() || script != null;
+Stream.of(resultTab, tryTab, addTab, useTab).forEach(tab -> Nodes.setShown(tab, script == null));
+Nodes.setShown(filesTab, script != null);
+if (script != null) {
+kept.show(script.files());
+}
     trainingTab.setDisable(!known);
     networkTab.setDisable(!known);
     useTab.setDisable(!done);

@@ -1,4 +1,7 @@
 package io.trainyard.desktop.page.runs;
+import io.trainyard.contract.script.ScriptSeries;
+import io.trainyard.contract.telemetry.Metric;
+import java.util.List;
 
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.telemetry.MetricHistory;
@@ -35,7 +38,8 @@ final class RunCurves {
   private static final Duration UPDATE_INTERVAL = Duration.ofSeconds(3);
 
   private final Function<String, MetricHistory> source;
-  private final TaskRunner tasks;
+  private final Function<String, ScriptSeries> series;
+private final TaskRunner tasks;
   private final Clock clock;
   private final Map<String, Curve> known =
       new LinkedHashMap<>(16, 0.75f, true) {
@@ -48,9 +52,10 @@ final class RunCurves {
   private final ReadOnlyIntegerWrapper loads = new ReadOnlyIntegerWrapper();
   private boolean loading;
 
-  /** Background threads call {@code source}, which loads a selection of a run's metrics. */
-  RunCurves(Function<String, MetricHistory> source, TaskRunner tasks, Clock clock) {
+  /** Background threads call the functions, which load a selection of a run's metrics. */
+  RunCurves(Function<String, MetricHistory> source, Function<String, ScriptSeries> series, TaskRunner tasks, Clock clock) {
     this.source = source;
+this.series = series;
     this.tasks = tasks;
     this.clock = clock;
   }
@@ -59,7 +64,11 @@ final class RunCurves {
     return runId -> context.client().runs().metrics(runId, POINTS);
   }
 
-  /** The curves that the page shows. It keeps no others, because it has hundreds of runs. */
+  static Function<String, ScriptSeries> ofScripts(PageContext context) {
+return runId -> context.client().scripts().series(runId, POINTS);
+}
+
+/** The curves that the page shows. It keeps no others, because it has hundreds of runs. */
   record Loaded(PointSeries trainingLoss, PointSeries validationScore) {}
 
   private static final class Curve {
@@ -131,7 +140,11 @@ final class RunCurves {
 
   private Loaded load(RunView run) {
     RunTelemetry telemetry = new RunTelemetry();
-    telemetry.metrics(source.apply(run.runId()).metrics());
+    List<Metric> history = source.apply(run.runId()).metrics();
+if (run.script() != null) {
+telemetry.series(series.apply(run.runId()), history);
+}
+telemetry.metrics(history);
     return new Loaded(telemetry.trainingLoss(), telemetry.validationScore());
   }
 }

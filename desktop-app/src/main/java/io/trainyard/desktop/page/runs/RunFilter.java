@@ -13,46 +13,52 @@ import org.jspecify.annotations.Nullable;
 /**
  * Selects the runs in the table. Null matches every run. Immutable.
  *
- * @param text part of a name, id, tag or note, ignoring case
+ * @param scripts true shows only scripts, in place of a model
+ * @param text part of a name, file, id, tag or note, ignoring case
  * @param archived true shows archived runs only, false all others
  */
 record RunFilter(
     @Nullable DisplayedState state,
     @Nullable ModelOption model,
+boolean scripts,
     @Nullable String dataset,
     @Nullable String tag,
     String text,
     boolean archived) {
-  static final RunFilter ALL = new RunFilter(null, null, null, null, "", false);
+  static final RunFilter ALL = new RunFilter(null, null, false, null, null, "", false);
 
   RunFilter withState(@Nullable DisplayedState other) {
-    return new RunFilter(other, model, dataset, tag, text, archived);
+    return new RunFilter(other, model, scripts, dataset, tag, text, archived);
   }
 
   RunFilter withModel(@Nullable ModelOption other) {
-    return new RunFilter(state, other, dataset, tag, text, archived);
+    return new RunFilter(state, other, false, dataset, tag, text, archived);
   }
 
-  RunFilter withDataset(@Nullable String other) {
-    return new RunFilter(state, model, other, tag, text, archived);
+  RunFilter withScripts() {
+return new RunFilter(state, null, true, dataset, tag, text, archived);
+}
+
+RunFilter withDataset(@Nullable String other) {
+    return new RunFilter(state, model, scripts, other, tag, text, archived);
   }
 
   RunFilter withTag(@Nullable String other) {
-    return new RunFilter(state, model, dataset, other, text, archived);
+    return new RunFilter(state, model, scripts, dataset, other, text, archived);
   }
 
   RunFilter withText(String other) {
-    return new RunFilter(state, model, dataset, tag, other, archived);
+    return new RunFilter(state, model, scripts, dataset, tag, other, archived);
   }
 
   RunFilter withArchived(boolean other) {
-    return new RunFilter(state, model, dataset, tag, text, other);
+    return new RunFilter(state, model, scripts, dataset, tag, text, other);
   }
 
   boolean matches(RunView run, DatasetNames datasets) {
     return (state == null || DisplayedState.of(run) == state)
-        && (model == null || model.equals(ModelOption.of(run.model(), run.hyperparameters())))
-        && (dataset == null || datasets.of(run).equals(dataset))
+        && (model == null || (run.hasKnownKind() && model.equals(ModelOption.of(run.model(), run.hyperparameters())))) && (!scripts || run.script() != null)
+        && (dataset == null || (run.script() == null && datasets.of(run).equals(dataset)))
         && (tag == null || run.tags().contains(tag))
         && run.archived() == archived
         && (text.isBlank() || containsText(run, text.strip().toLowerCase(Locale.ROOT)));
@@ -60,7 +66,7 @@ record RunFilter(
 
   private static boolean containsText(RunView run, String part) {
     return containsIgnoreCase(RunTexts.name(run), part)
-        || run.runId().contains(part)
+        || run.runId().contains(part) || (run.script() != null && containsIgnoreCase(run.script().spec().title(), part))
         || anyContains(run.tags(), part)
         || containsIgnoreCase(Objects.requireNonNullElse(run.notes(), ""), part);
   }

@@ -46,14 +46,13 @@ final class RunFilterBar extends FlowPane {
                 items(
                     Stream.of(DisplayedState.values()), runTexts::state, v -> filter.withState(v)));
     model =
-        chip(
-            () -> items(ModelOption.all().stream(), v -> v.title(texts), v -> filter.withModel(v)));
+        chip(this::modelItems);
     dataset =
         chip(
             () ->
                 items(
                     snapshot.get().runs().stream()
-                        .map(snapshot.get().datasets()::of)
+                        .map(snapshot.get()::datasetOf).filter(name -> !name.isEmpty())
                         .distinct()
                         .sorted(),
                     name -> name,
@@ -118,7 +117,13 @@ final class RunFilterBar extends FlowPane {
     return Buttons.menuItem(title, () -> set(next.get()));
   }
 
-  private List<MenuItem> archivedItems() {
+  private List<MenuItem> modelItems() {
+List<MenuItem> items = items(ModelOption.all().stream(), v -> v.title(texts), v -> filter.withModel(v));
+items.add(item(texts.get("script.kind"), () -> filter.withScripts()));
+return items;
+}
+
+private List<MenuItem> archivedItems() {
     return List.of(
         item(texts.get("runs.current"), () -> filter.withArchived(false)),
         item(texts.get("runs.away"), () -> filter.withArchived(true)));
@@ -129,7 +134,8 @@ final class RunFilterBar extends FlowPane {
     DisplayedState chosen = filter.state();
     ModelOption kind = filter.model();
     chip(state, "runs.chip.state", chosen == null ? null : runTexts.state(chosen), any);
-    chip(model, "runs.chip.model", kind == null ? null : kind.title(texts), any);
+    String scripts = filter.scripts() ? texts.get("script.kind") : null;
+chip(model, "runs.chip.model", kind == null ? scripts : kind.title(texts), any);
     chip(dataset, "runs.chip.dataset", filter.dataset(), any);
     chip(tag, "runs.chip.tag", filter.tag(), any);
     archived.setText(texts.get(filter.archived() ? "runs.away" : "runs.current"));

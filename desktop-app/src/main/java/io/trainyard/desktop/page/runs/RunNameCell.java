@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.TableCell;
@@ -26,6 +27,7 @@ final class RunNameCell extends TableCell<RunRow, RunEntry> {
   private final Button toggle = new Button("", arrow);
   private final Label title = LabelFactory.strong("");
   private final Label size = LabelFactory.caption("");
+  private final Label script = LabelFactory.caption("");
   private final HBox group = new HBox(4, toggle, title, size);
 
   RunNameCell(RunEntryTexts texts, Consumer<RunRow> toggleGroup) {
@@ -40,12 +42,15 @@ final class RunNameCell extends TableCell<RunRow, RunEntry> {
     size.setMinWidth(Label.USE_PREF_SIZE);
     group.setAlignment(Pos.CENTER_LEFT);
     group.setMinWidth(0);
+    setGraphicTextGap(8);
+    script.setMaxWidth(130);
   }
 
   @Override
   protected void updateItem(@Nullable RunEntry entry, boolean empty) {
     super.updateItem(entry, empty);
     setText(null);
+    setContentDisplay(ContentDisplay.LEFT);
     setGraphic(null);
     setTooltip(null);
     boolean listed = !empty && getIndex() < getTableView().getItems().size();
@@ -57,6 +62,12 @@ final class RunNameCell extends TableCell<RunRow, RunEntry> {
     RunGroup shown = entry.group();
     if (shown == null) {
       setText(texts.title(entry));
+      // A short list has no column for the model.
+      if (entry.run().script() != null) {
+        script.setText(texts.texts().modelNames().of(entry.run()));
+        setGraphic(script);
+        setContentDisplay(ContentDisplay.RIGHT);
+      }
       return;
     }
     arrow.setIconCode(shown.open() ? Material2AL.EXPAND_MORE : Material2AL.CHEVRON_RIGHT);

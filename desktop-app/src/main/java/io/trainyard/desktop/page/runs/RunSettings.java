@@ -28,7 +28,7 @@ final class RunSettings {
         new RunSetting(
             "dataset",
             texts.get("runs.column.dataset"),
-            run -> datasets.get().of(run),
+            run -> run.script() == null ? datasets.get().of(run) : null,
             Object::toString));
     for (HyperparameterDefinition<?> definition : HyperparameterCatalog.all()) {
       settings.add(

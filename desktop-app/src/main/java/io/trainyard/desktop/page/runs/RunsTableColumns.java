@@ -1,4 +1,8 @@
 package io.trainyard.desktop.page.runs;
+import io.trainyard.contract.script.ScriptView;
+import io.trainyard.desktop.text.ScriptTexts;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.run.Hyperparameters;
 
 import io.trainyard.contract.internal.facts.SentFacts;
 import io.trainyard.contract.run.RunResult;
@@ -76,7 +80,7 @@ final class RunsTableColumns {
     columns.add(state());
     columns.add(score());
     columns.add(lossCurve());
-    columns.add(number("progress", 78, entryTexts::progress, entryTexts::progressText));
+    columns.add(progress());
     columns.add(common("model", 160, texts.modelNames()::of, ""));
     columns.add(common("dataset", 140, this::dataset, ""));
     columns.add(
@@ -87,17 +91,10 @@ final class RunsTableColumns {
             ""));
     columns.add(hidden(testLoss()));
     columns.add(
-        number(
-            "rate",
-            106,
-            entry -> entry.run().hyperparameters().learningRate(),
-            entry ->
-                entry.run().hasKnownKind()
-                    ? formats.shortest(entry.run().hyperparameters().learningRate())
-                    : LocalFormats.NONE));
-    columns.add(hidden(setting("batch", 66, run -> run.hyperparameters().batchSize())));
-    columns.add(hidden(setting("epochs", 72, run -> run.hyperparameters().epochs())));
-    columns.add(hidden(setting("seed", 80, run -> run.hyperparameters().seed())));
+        setting("rate", 106, Hyperparameters::learningRate, rate -> formats.shortest(rate)));
+    columns.add(hidden(setting("batch", 66, Hyperparameters::batchSize, String::valueOf)));
+    columns.add(hidden(setting("epochs", 72, Hyperparameters::epochs, String::valueOf)));
+    columns.add(hidden(setting("seed", 80, Hyperparameters::seed, String::valueOf)));
     columns.add(hidden(common("worker", 84, run -> orDash(run.worker()), "")));
     columns.add(hidden(common("tags", 120, run -> String.join(", ", run.tags()), "muted")));
     columns.add(hidden(common("notes", 180, run -> orDash(run.notes()), "muted")));
@@ -115,7 +112,7 @@ final class RunsTableColumns {
 
   private TableColumn<RunRow, RunEntry> score() {
     EstimateTexts scores = new EstimateTexts(texts);
-    RunColumn column = new RunColumn(entry -> SortValue.ofScore(rows.shared().score(entry.run())));
+    RunColumn column = new RunColumn(entry -> SortValue.ofScore(scoreOf(entry.run())));
     return numeric(
         titled(column, SCORE, scores.heading(), 150),
         entry ->
@@ -123,7 +120,19 @@ final class RunsTableColumns {
                 .orElseGet(() -> scores.figure(entry.run(), entry.conclusion())));
   }
 
-  private TableColumn<RunRow, ?> duration() {
+  private @Nullable Score scoreOf(RunView run) {
+return run.script() == null ? rows.shared().score(run) : ScriptTexts.score(run.script().summary());
+}
+
+/** Steps are sorted after all percentages. */
+private TableColumn<RunRow, RunEntry> progress() {
+return number("progress", 104, entry -> {
+ScriptView script = entry.group() == null ? entry.run().script() : null;
+return script == null ? entryTexts.progress(entry) : 2.0 + script.summary().step();
+}, entryTexts::progressText);
+}
+
+private TableColumn<RunRow, ?> duration() {
     TableColumn<RunRow, ?> column = number("took", DURATION_WIDTH, this::millis, this::took);
     column.setMinWidth(DURATION_WIDTH);
     return column;
@@ -219,14 +228,11 @@ final class RunsTableColumns {
         entry -> value.apply(entry.run()).toString());
   }
 
-  private TableColumn<RunRow, RunEntry> setting(
-      String id, double width, Function<RunView, ? extends Number> value) {
-    return number(
-        id,
-        width,
-        entry -> value.apply(entry.run()).doubleValue(),
-        entry ->
-            entry.run().hasKnownKind() ? value.apply(entry.run()).toString() : LocalFormats.NONE);
+  private <T extends Number> TableColumn<RunRow, RunEntry> setting(
+String id, double width, Function<Hyperparameters, T> value, Function<T, String> format) {
+return number(id, width,
+entry -> entry.run().hasKnownKind() ? value.apply(entry.run().hyperparameters()).doubleValue() : Double.NEGATIVE_INFINITY,
+entry -> entry.run().hasKnownKind() ? format.apply(value.apply(entry.run().hyperparameters())) : LocalFormats.NONE);
   }
 
   private TableColumn<RunRow, RunEntry> testLoss() {
@@ -274,7 +280,7 @@ final class RunsTableColumns {
   }
 
   private String dataset(RunView run) {
-    return run.dataset().isEmpty() ? LocalFormats.NONE : context.snapshot().datasets().of(run);
+    return orDash(context.snapshot().datasetOf(run));
   }
 
   private String reason(RunEntry entry) {

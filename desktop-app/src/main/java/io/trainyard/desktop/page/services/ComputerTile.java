@@ -1,6 +1,8 @@
 package io.trainyard.desktop.page.services;
 
 import io.trainyard.contract.cluster.ComputerView;
+import io.trainyard.contract.cluster.ScriptOffer;
+import io.trainyard.contract.codec.Words;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClickableNode;
@@ -12,9 +14,12 @@ import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -40,6 +45,8 @@ final class ComputerTile extends VBox {
   private final StatePill state = new StatePill();
   private final Label activity = LabelFactory.wrapped("");
   private final Label facts = LabelFactory.wrapped("", "caption");
+  private final Label gpus = LabelFactory.optional("caption");
+  private final Label scripts = LabelFactory.optional("caption");
   private final Label contribution = LabelFactory.optional("caption");
   private final MenuButton cores = new MenuButton();
   private final Button pause;
@@ -74,6 +81,8 @@ final class ComputerTile extends VBox {
                 new FontIcon(Material2AL.CHEVRON_RIGHT)),
             activity,
             facts,
+            gpus,
+            scripts,
             contribution,
             buttons);
     getStyleClass().addAll("service-node", "pickable");
@@ -100,6 +109,7 @@ final class ComputerTile extends VBox {
             .orElse(""));
     Nodes.fixWidth(this, compact ? COMPACT_WIDTH : WIDTH);
     facts.setText(facts(computer));
+    showOffer(Objects.requireNonNullElse(computer.scripts(), ScriptOffer.NONE));
     contribution.setText(
         compact || computer.helpedRuns() == 0
             ? ""
@@ -130,6 +140,25 @@ final class ComputerTile extends VBox {
       all.add(texts.formats().millis(computer.roundTripMillis()));
     }
     return String.join(" · ", all);
+  }
+
+  private void showOffer(ScriptOffer offer) {
+    Map<String, Long> equal =
+        offer.gpus().stream()
+            .collect(Collectors.groupingBy(this::name, LinkedHashMap::new, Collectors.counting()));
+    gpus.setText(
+        equal.entrySet().stream()
+            .map(gpu -> texts.get("computers.gpus", gpu.getValue(), gpu.getKey()))
+            .collect(Collectors.joining("\n")));
+    scripts.setText(
+        offer.people().isEmpty()
+            ? texts.get("computers.scripts.off")
+            : texts.get("computers.scripts.for", Words.safe(String.join(", ", offer.people()))));
+  }
+
+  private String name(ScriptOffer.Gpu gpu) {
+    return Words.safe(gpu.name())
+        + (gpu.memoryBytes() == 0 ? "" : ", " + texts.formats().bytes(gpu.memoryBytes()));
   }
 
   private void showCores(ComputerView computer) {

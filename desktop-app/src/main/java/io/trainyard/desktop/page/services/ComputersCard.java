@@ -6,6 +6,7 @@ import io.trainyard.desktop.cluster.LocalComputer;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.ClipboardText;
+import io.trainyard.desktop.control.CodeLine;
 import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.TitledCard;
@@ -25,6 +26,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.material2.Material2OutlinedAL;
 
@@ -79,7 +81,13 @@ final class ComputersCard extends TitledCard {
     withAction(LabelFactory.line(8, stopSharing, leave, join, add, invite));
     tiles.managedProperty().bind(Bindings.isNotEmpty(tiles.getChildren()));
     Nodes.showWhile(openRows, Bindings.isNotEmpty(openRows.getChildren()));
-    getChildren().addAll(invitation, openRows, tiles, hint);
+    HBox allowing =
+        LabelFactory.line(
+            10,
+            LabelFactory.wrapped(texts.get("computers.scripts.hint"), "caption"),
+            new CodeLine(texts, "trainyard scripts allow NAME"));
+    Nodes.showWhile(allowing, tiles.managedProperty());
+    getChildren().addAll(invitation, openRows, tiles, hint, allowing);
     setMinHeight(USE_PREF_SIZE);
     showButtons();
   }

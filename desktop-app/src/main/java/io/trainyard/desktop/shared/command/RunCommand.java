@@ -1,4 +1,5 @@
 package io.trainyard.desktop.shared.command;
+import io.trainyard.contract.script.ScriptView;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.run.RunState;
@@ -59,7 +60,12 @@ public enum RunCommand {
       // Their forms would start from stand-ins.
       return false;
     }
-    boolean ended = run.state().isTerminal();
+    ScriptView script = run.script();
+if (script != null && (this == PAUSE || (this == RETRY && script.spec().job() == null))) {
+// Only the queue has a script's folder, and nobody has its state.
+return false;
+}
+boolean ended = run.state().isTerminal();
     return switch (this) {
       case OPEN, CLONE, EDIT -> true;
       case PAUSE -> !ended && run.state() != RunState.PAUSED && run.state() != RunState.PAUSING;

@@ -61,7 +61,11 @@ public final class RunCommandExecutor {
     return context.access().permits(refusal(command, runs));
   }
 
-  private String namingOwners(List<RunView> runs, String key) {
+  static boolean areScripts(List<RunView> runs) {
+return runs.stream().allMatch(run -> run.script() != null);
+}
+
+private String namingOwners(List<RunView> runs, String key) {
     return context.access().naming(runs.stream().map(RunView::submittedBy), texts.get(key));
   }
 
@@ -80,7 +84,7 @@ public final class RunCommandExecutor {
           dialogs.confirm(
               over,
               texts.get("runs.confirm.cancel", runs.size(), RunTexts.name(first)),
-              namingOwners(runs, "runs.confirm.cancelText"),
+              namingOwners(runs, areScripts(runs) ? "script.cancelText" : "runs.confirm.cancelText"),
               texts.get(command.key()),
               () -> callForEach(command, runs, RunsClient::cancel));
       case REMOVE -> remove(runs.stream().map(RunEntry::of).toList(), over);
@@ -223,7 +227,7 @@ public final class RunCommandExecutor {
       dialogs.confirm(
           over,
           texts.get("runs.confirm.remove", runs.size(), RunTexts.name(runs.get(0))),
-          namingOwners(runs, "runs.confirm.removeText"),
+          namingOwners(runs, areScripts(runs) ? "script.removeText" : "runs.confirm.removeText"),
           texts.get(RunCommand.REMOVE.key()),
           () -> removeConfirmed(entries));
     }

@@ -1,4 +1,5 @@
 package io.trainyard.desktop.shared.command;
+import io.trainyard.desktop.control.Nodes;
 
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
@@ -68,14 +69,16 @@ record RunDialogs(Translations texts) {
   /** Asks whether to include the datasets. */
   void export(@Nullable Window over, String title, List<RunView> runs, Consumer<Boolean> then) {
     boolean forecasts = runs.stream().anyMatch(EstimateTexts::isForecast);
-    CheckBox withDatasets = new CheckBox(texts.get("runs.withDatasets"));
+    boolean scripts = RunCommandExecutor.areScripts(runs);
+CheckBox withDatasets = new CheckBox(texts.get("runs.withDatasets"));
+Nodes.setShown(withDatasets, !scripts);
     Dialog<ButtonType> dialog = dialog(over, title, texts.get("runs.chooseFile"));
     dialog
         .getDialogPane()
         .setContent(
             new VBox(
                 12,
-                LabelFactory.wrapped(texts.get("runs.exportText"), "muted"),
+                LabelFactory.wrapped(texts.get(scripts ? "script.exportText" : "runs.exportText"), "muted"),
                 ForecastNotices.historyWarning(texts, forecasts),
                 withDatasets));
     show(dialog, () -> then.accept(withDatasets.isSelected()));

@@ -1,4 +1,7 @@
 package io.trainyard.desktop.shared.curves;
+import io.trainyard.contract.script.ScriptProbe;
+import io.trainyard.contract.script.ScriptData;
+import io.trainyard.contract.model.LayerView;
 
 import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.network.RunNetwork;
@@ -46,16 +49,20 @@ public final class LiveNetwork {
     Map<Long, NetworkSample> samples = new TreeMap<>();
     stored.samples().forEach(sample -> samples.put(sample.iteration(), sample));
     List<Finding> findings = stored.findings();
+List<LayerView> layers = stored.layers();
     for (Metric.Iteration point : points) {
-      if (point.iteration() > end && counting.metric(point.attempt(), point.iteration())) {
+      // The steps of a script start at 0 and may go back, but none of its batches is taken back.
+ScriptData script = point.script();
+ScriptProbe probe = script == null ? null : script.probe();
+layers = probe == null ? layers : Objects.requireNonNullElse(probe.layers(), layers);
+if (script != null || (point.iteration() > end && counting.metric(point.attempt(), point.iteration()))) {
         Optional.ofNullable(point.network()).ifPresent(it -> samples.put(it.iteration(), it));
         findings = Objects.requireNonNullElse(point.findings(), findings);
       }
     }
     return new RunNetwork(
         stored.runId(),
-        stored.inputShape(),
-        stored.layers(),
+        stored.inputShape(), layers,
         List.copyOf(samples.values()),
         findings);
   }

@@ -2,6 +2,8 @@ package io.trainyard.desktop.shared.curves;
 
 import io.trainyard.contract.run.AttemptView;
 import io.trainyard.contract.score.Score;
+import io.trainyard.contract.script.ScriptData;
+import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
@@ -28,9 +30,27 @@ public final class RunTelemetry implements FeedListener {
   private final PointSeries processor = new PointSeries();
   private final PointSeries memory = new PointSeries();
   private final LiveNetwork network = new LiveNetwork();
+  private final ScriptCurves script = new ScriptCurves();
   private final LogBuffer logs = new LogBuffer();
   private volatile Metric.@Nullable Iteration newest;
   private Duration expected = Duration.ZERO;
+  private volatile boolean ofScript;
+
+  @Override
+  public void series(ScriptSeries series, List<Metric> history) {
+    followScript();
+    script.set(series, history);
+  }
+
+  /** The metrics that are recognised fill the curves that other runs have, too. */
+  private void followScript() {
+    if (!ofScript) {
+      ofScript = true;
+      script.show(trainingLoss, script::loss, /* share= */ false);
+      script.show(validationLoss, script::validationLoss, /* share= */ false);
+      script.show(validationScore, script::validationAccuracy, /* share= */ true);
+    }
+  }
 
   @Override
   public void metrics(List<Metric> points) {
@@ -38,10 +58,7 @@ public final class RunTelemetry implements FeedListener {
     int next = 0;
     for (Metric point : points) {
       if (point instanceof Metric.Iteration iteration) {
-        trainingLoss.add(point(iteration, iteration.loss()), usualLosses[next++]);
-        add(trainingScore, iteration, iteration.trainingScore());
-        add(learningRate, iteration, iteration.learningRate());
-        add(throughput, iteration, iteration.imagesPerSecond());
+        addCurves(iteration, usualLosses[next++]);
         Metric.WorkerLoad load = iteration.load();
         if (load != null) {
           add(processor, iteration, processorPercent(load));
@@ -53,6 +70,19 @@ public final class RunTelemetry implements FeedListener {
         add(validationLoss, epoch, epoch.validationLoss());
         add(validationScore, epoch, epoch.validationScore());
       }
+    }
+  }
+
+  private void addCurves(Metric.Iteration iteration, double usualLoss) {
+    ScriptData batch = iteration.script();
+    if (batch != null) {
+      followScript();
+      script.add(iteration, batch);
+    } else if (!ofScript) {
+      trainingLoss.add(point(iteration, iteration.loss()), usualLoss);
+      add(trainingScore, iteration, iteration.trainingScore());
+      add(learningRate, iteration, iteration.learningRate());
+      add(throughput, iteration, iteration.imagesPerSecond());
     }
   }
 
@@ -86,6 +116,7 @@ public final class RunTelemetry implements FeedListener {
   @Override
   public void reset() {
     all().forEach(PointSeries::clear);
+    script.clear();
     network.clear();
     logs.clear();
     newest = null;
@@ -145,6 +176,11 @@ public final class RunTelemetry implements FeedListener {
   /** Items trained per second. */
   public PointSeries throughput() {
     return throughput;
+  }
+
+  /** Empty unless the run is that of a script. */
+  public ScriptCurves script() {
+    return script;
   }
 
   public LiveNetwork network() {

@@ -64,9 +64,7 @@ public record RunEntryTexts(Translations texts) {
   }
 
   public String progressText(RunEntry entry) {
-    return entry.group() != null || RunTexts.isProgressKnown(entry.run())
-        ? texts.formats().percent(progress(entry))
-        : LocalFormats.NONE;
+    return entry.group() == null ? new RunTexts(texts).progressText(entry.run()) : texts.formats().percent(progress(entry));
   }
 
   /** The time from the start to the end or until now; empty for runs with the same setting. */

@@ -1,4 +1,5 @@
 package io.trainyard.desktop.page.runs;
+import io.trainyard.contract.script.ScriptSeries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +25,7 @@ class RunCurvesTest {
   private final ManualTaskExecutor executor = new ManualTaskExecutor();
   private final List<String> requests = new ArrayList<>();
   private final MovedClock clock = new MovedClock();
-  private final RunCurves curves = new RunCurves(this::metrics, executor.tasks(), clock);
+  private final RunCurves curves = new RunCurves(this::metrics, id -> new ScriptSeries(0, List.of(), null, null), executor.tasks(), clock);
   private boolean isDown;
 
   private MetricHistory metrics(String runId) {

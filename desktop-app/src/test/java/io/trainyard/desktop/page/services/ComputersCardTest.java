@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.cluster.ComputerList;
 import io.trainyard.contract.cluster.ComputerView;
+import io.trainyard.contract.cluster.ScriptOffer;
 import io.trainyard.desktop.WindowThread;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.cluster.LocalClusterControl;
@@ -84,6 +85,16 @@ class ComputersCardTest {
         .isEmpty();
   }
 
+  @Test
+  void showsGpusAndWhoseScriptsAComputerRuns() throws Exception {
+    assertThat(cardWith("IDLE", "NO_RUN").lookupAll(".label"))
+        .extracting(label -> ((Label) label).getText())
+        .contains(
+            "2 GPUs: RTX 4090, 24.0 GB",
+            "Runs the queued scripts of alice, bob",
+            "Runs no queued scripts");
+  }
+
   private ComputersCard cardWith(String state, @Nullable String reason) throws Exception {
     master.on(
         Route.COMPUTERS.path(),
@@ -115,6 +126,13 @@ class ComputersCardTest {
         30.0,
         List.of(),
         3,
-        90);
+        90,
+        name.equals("desk")
+            ? new ScriptOffer(List.of("alice", "bob"), List.of(gpu("a"), gpu("b")))
+            : null);
+  }
+
+  private static ScriptOffer.Gpu gpu(String id) {
+    return new ScriptOffer.Gpu(id, "RTX 4090", 24_000_000_000L);
   }
 }

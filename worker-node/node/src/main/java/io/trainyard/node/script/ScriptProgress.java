@@ -108,7 +108,7 @@ final class ScriptProgress {
         probe == null ? null : probe.learningRate(),
         batch.network(),
         changed || batch.network() != null ? findings : null,
-        new ScriptData(points, probe));
+        new ScriptData(points, probe, losses.training(), losses.validation()));
   }
 
   private void measure(@Nullable NetworkSample sample, @Nullable ScriptProbe probe) {

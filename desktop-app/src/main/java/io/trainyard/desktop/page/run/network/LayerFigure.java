@@ -33,7 +33,7 @@ enum LayerFigure {
   private static final int MAX_DECADES = 12;
 
   static AxisRange usualUpdate(RunView run) {
-    return new AxisRange(
+    return !run.hasKnownKind() ? USUAL_UPDATE : new AxisRange(
         USUAL_UPDATE.from(),
         LayerStatistics.highestUsualUpdate(run.hyperparameters(), run.model()));
   }

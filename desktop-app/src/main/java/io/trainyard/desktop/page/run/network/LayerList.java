@@ -1,4 +1,6 @@
 package io.trainyard.desktop.page.run.network;
+import javafx.beans.property.SimpleDoubleProperty;
+import javafx.beans.property.DoubleProperty;
 
 import io.trainyard.desktop.chart.ItemAxis;
 import io.trainyard.desktop.control.LabelFactory;
@@ -35,7 +37,9 @@ import org.jspecify.annotations.Nullable;
 final class LayerList extends VBox {
   private static final double ROW_HEIGHT = 27;
   private static final double NAME_WIDTH = 190;
-  private static final double NUMBER_WIDTH = 86;
+  static final double MAX_NAME_WIDTH = 340;
+private static final double LETTER_WIDTH = 7;
+private static final double NUMBER_WIDTH = 86;
 
   /** The padding of a cell and the scroll bar. */
   static final double ROW_MARGINS = 26;
@@ -46,7 +50,8 @@ final class LayerList extends VBox {
   private final Translations texts;
   private final ListView<LayerGroup> list = new ListView<>();
   private final ObjectProperty<Overview> overview = new SimpleObjectProperty<>(Overview.EMPTY);
-  private final BooleanProperty open = new SimpleBooleanProperty();
+  private final DoubleProperty nameWidth = new SimpleDoubleProperty(NAME_WIDTH);
+private final BooleanProperty open = new SimpleBooleanProperty();
   private final BooleanBinding measured = overview.isNotEqualTo(Overview.EMPTY);
 
   LayerList(Translations texts) {
@@ -64,7 +69,7 @@ final class LayerList extends VBox {
     Nodes.showWhile(heading, open.not());
     buildList();
     getChildren().addAll(heading, list);
-    minWidthProperty().bind(Bindings.when(open).then(NAME_WIDTH + ROW_MARGINS).otherwise(0));
+    minWidthProperty().bind(Bindings.when(open).then(nameWidth.add(ROW_MARGINS)).otherwise(0));
     prefWidthProperty().bind(minWidthProperty());
   }
 
@@ -95,7 +100,7 @@ final class LayerList extends VBox {
 
   /** Lays out a row or the heading, so that their columns line up. */
   HBox columns(Region name, Region shape, Region parameters, List<? extends Region> figures) {
-    Nodes.fixWidth(name, NAME_WIDTH);
+    Stream.of(name.minWidthProperty(), name.prefWidthProperty(), name.maxWidthProperty()).forEach(width -> width.bind(nameWidth));
     HBox row = LabelFactory.line(0, name);
     for (Region number : List.of(shape, parameters)) {
       Nodes.fixWidth(number, NUMBER_WIDTH);
@@ -147,6 +152,9 @@ final class LayerList extends VBox {
   void show(List<LayerGroup> layers, Overview now) {
     Nodes.setIfChanged(list.getItems(), layers);
     overview.set(now);
+// The modules of a script have names such as "encoder.layers.0.self_attn.out_proj".
+int letters = layers.stream().mapToInt(layer -> layer.first().name().length()).max().orElse(0);
+nameWidth.set(Math.min(MAX_NAME_WIDTH, Math.max(NAME_WIDTH, NAME_WIDTH / 2 + LETTER_WIDTH * letters)));
   }
 
   /** Whether the selected layer is open. */

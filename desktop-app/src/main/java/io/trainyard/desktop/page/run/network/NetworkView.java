@@ -1,4 +1,5 @@
 package io.trainyard.desktop.page.run.network;
+import io.trainyard.desktop.control.CodeLine;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.LayerView;
@@ -57,6 +58,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
   private final FiltersView filters;
   private final KeyFigureLabel parameters;
   private final PanelCard card;
+private final Node unwatched;
   private @Nullable NetworkDiagram diagram;
   private @Nullable RunNetwork network;
   private int proposedIndex;
@@ -73,7 +75,8 @@ public final class NetworkView extends VBox implements AutoCloseable {
     this.parameters = new KeyFigureLabel(texts.get("layers.column.parameters"));
     this.filters = new FiltersView(context);
     this.card = new PanelCard(back, title, parts, note).tools(iteration, time);
-    Node table = table();
+    this.unwatched = new EmptyStatePanel(Material2AL.LAYERS, texts.get("script.unwatched"), texts.get("script.unwatched.hint"), new CodeLine(texts, "run.watch(model, optimizer)"));
+Node table = table();
     Node pictures = Nodes.scrolling(filters);
     parts.add(texts.get("network.layers"), () -> card.body(table)).setSelected(true);
     this.filtersTab = parts.add(texts.get("network.filters"), () -> card.body(pictures));
@@ -138,7 +141,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
     if (shown == null) {
       forget();
     } else if (seen.get() && (network == null || network.layers().isEmpty())) {
-      getChildren().setAll(withoutLayers(shown));
+      Nodes.setIfChanged(getChildren(), List.of(withoutLayers(shown)));
     } else if (seen.get() && network != null) {
       show(shown.run(), network);
     }
@@ -167,7 +170,10 @@ public final class NetworkView extends VBox implements AutoCloseable {
               : FailureMessage.of(texts, failure).happened(),
           Buttons.small(texts.get("models.retry"), viewModel::load));
     }
-    String key =
+    if (shown.network() != null && shown.run().script() != null) {
+return unwatched;
+}
+String key =
         shown.network() == null
             ? "network.loading"
             : shown.run().state().isTerminal() ? "network.unknown" : "network.notYet";
@@ -176,12 +182,18 @@ public final class NetworkView extends VBox implements AutoCloseable {
 
   private void show(RunView run, RunNetwork now) {
     Nodes.setIfChanged(getChildren(), List.of(card));
-    if (diagram == null) {
-      diagram = new NetworkDiagram(run.model(), Encoder.of(run.hyperparameters()).isPresent());
+    if (run.script() != null) {
+// The order in which modules are called does not tell how they are connected.
+Nodes.setIfChanged(picture.getChildren(), List.of(parameters));
+} else if (diagram == null) {
+diagram = new NetworkDiagram(run.model(), Encoder.of(run.hyperparameters()).isPresent());
       Nodes.fillWidth(diagram);
       picture.getChildren().setAll(parameters, diagram);
     }
-    diagram.show(now.inputShape(), now.layers());
+    if (diagram != null) {
+diagram.show(now.inputShape(), now.layers());
+}
+setVgrow(picture, diagram == null ? Priority.NEVER : Priority.ALWAYS);
     filters.show(run);
     usual = LayerFigure.usualUpdate(run);
     parameters.show(
@@ -234,11 +246,10 @@ public final class NetworkView extends VBox implements AutoCloseable {
 
   private void showSelected() {
     LayerGroup layer = layers.selected().get();
-    if (network == null || diagram == null) {
-      return;
-    }
-    diagram.mark(layer == null ? 0 : Objects.requireNonNullElse(layer.first().number(), 0));
-    if (layer != null && layers.open().get()) {
+    if (diagram != null) {
+diagram.mark(layer == null ? 0 : Objects.requireNonNullElse(layer.first().number(), 0));
+}
+if (network != null && layer != null && layers.open().get()) {
       title.setText(layer.name(network.findings()));
       note.setText(
           texts.get(

@@ -68,9 +68,10 @@ public final class NetworkViewModel {
     }
   }
 
-  /** A result brings its own findings, and a new attempt takes back samples. */
+  /** A result brings its own findings, and a new attempt takes back samples. Those of a script may have come before its feed began. */
   private static List<Object> stageOf(RunView run) {
-    return List.of(run.state(), Counting.of(run.attempts()));
+    List<Finding> findings = run.script() == null ? List.of() : run.script().summary().findings();
+return List.of(run.state(), Counting.of(run.attempts()), findings.stream().map(Finding::code).toList());
   }
 
   /** Takes what the feed has delivered. */
@@ -82,14 +83,20 @@ public final class NetworkViewModel {
 
   /** Each live sample repeats a failed request, since the warnings need its answer. */
   private void update() {
-    if (failure != null && live.version() != liveVersion) {
+    if (live.version() != liveVersion && (failure != null || lacksLayers())) {
       load();
     } else {
       publish();
     }
   }
 
-  void load() {
+  /** A script sends its layers once, which may be between the master's answer and the feed. */
+private boolean lacksLayers() {
+RunNetwork known = network();
+return known != null && known.layers().isEmpty() && !known.samples().isEmpty();
+}
+
+void load() {
     String id = Objects.requireNonNull(run).runId();
     boolean ended = run.state().isTerminal();
     question.changed();

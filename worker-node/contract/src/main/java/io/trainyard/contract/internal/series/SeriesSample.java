@@ -84,6 +84,10 @@ public final class SeriesSample {
     return Objects.requireNonNull(curves.get(name)).last();
   }
 
+  public ScriptSeries.Curve curve(String name) {
+    return Objects.requireNonNull(curves.get(name)).curve(name, MAX_POINTS);
+  }
+
   /** Returns the curves with at most so many points each. */
   public List<ScriptSeries.Curve> curves(int max) {
     return curves.entrySet().stream()

@@ -22,7 +22,10 @@ public record ModelNames(Sentences sentences) {
   public static final ModelNames PLAIN = new ModelNames(Sentences.PLAIN);
 
   public String of(RunView run) {
-    if (!run.hasKnownKind()) {
+    if (run.script() != null) {
+return sentences.get("model.script", run.script().spec().title());
+}
+if (!run.hasKnownKind()) {
       return run.modelName().isEmpty() ? "-" : run.modelName();
     }
     if (run.labelKind().hasBoxes()) {

@@ -1,0 +1,65 @@
+package io.trainyard.desktop.page.run;
+import javafx.scene.layout.VBox;
+import io.trainyard.desktop.text.Translations;
+import javafx.scene.layout.StackPane;
+import javafx.scene.control.ScrollPane;
+import io.trainyard.contract.script.ScriptFile;
+import javafx.scene.control.OverrunStyle;
+import org.jspecify.annotations.Nullable;
+import io.trainyard.desktop.control.Nodes;
+import javafx.scene.Node;
+import org.kordamp.ikonli.material2.Material2AL;
+import java.util.List;
+import io.trainyard.desktop.control.LabelFactory;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import io.trainyard.desktop.control.EmptyStatePanel;
+import io.trainyard.desktop.control.CodeLine;
+import io.trainyard.desktop.control.Buttons;
+import javafx.scene.control.Button;
+
+/** The tab Files of a script: what it has kept, each with a button that saves it. */
+final class ScriptFilesView extends StackPane {
+  private final Translations texts;
+  private final RunFiles saver;
+  private @Nullable List<ScriptFile> shown;
+
+  ScriptFilesView(Translations texts, RunFiles saver) {
+    this.texts = texts;
+    this.saver = saver;
+    getStyleClass().add("run-card");
+  }
+
+  void show(List<ScriptFile> files) {
+    if (!files.equals(shown)) {
+      shown = files;
+      getChildren().setAll(files.isEmpty() ? empty() : list(files));
+    }
+  }
+
+  private Node empty() {
+    return new EmptyStatePanel(
+        Material2AL.FOLDER_OPEN,
+        texts.get("script.noFiles"),
+        texts.get("script.noFiles.hint"),
+        new CodeLine(texts, "run.save(\"weights.pt\")"));
+  }
+
+  private Node list(List<ScriptFile> files) {
+    ScrollPane pane = Nodes.scrolling(new VBox(files.stream().map(this::row).toArray(Node[]::new)));
+    pane.getStyleClass().add("facts-pane");
+    return pane;
+  }
+
+  private Node row(ScriptFile file) {
+    Label name = LabelFactory.strong(file.name());
+    name.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
+    Label size = LabelFactory.muted(texts.formats().bytes(file.bytes()));
+    size.setMinWidth(USE_PREF_SIZE);
+    Button save = Buttons.small(texts.get("script.save"), () -> saver.save(file));
+    save.setAccessibleText(texts.get("script.saveFile", file.name()));
+    HBox row = LabelFactory.line(16, name, LabelFactory.spacer(), size, save);
+    row.getStyleClass().add("row");
+    return row;
+  }
+}

@@ -1,0 +1,63 @@
+package io.trainyard.desktop.text;
+
+import io.trainyard.contract.internal.series.LoggedNames;
+import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.contract.script.ScriptSummary;
+import io.trainyard.contract.script.ScriptView;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Texts about the runs of users' scripts. Immutable. */
+public record ScriptTexts(Translations texts) {
+  private static final int MAX_NAME_LENGTH = 30;
+  private static final double SMALLEST_PLAIN = 1e-4;
+  private static final double LARGEST_PLAIN = 1e9;
+
+  /** A value of any size. NaN and infinity are what the script has logged, so they are shown. */
+  public String value(double value) {
+    double size = Math.abs(value);
+    return value == 0 || (size >= SMALLEST_PLAIN && size < LARGEST_PLAIN)
+        ? texts.formats().amount(value)
+        : String.format(texts.locale(), "%.2e", value);
+  }
+
+  public String step(ScriptView script) {
+    return script.summary().latest().isEmpty()
+        ? LocalFormats.NONE
+        : texts.get("script.step", script.summary().step());
+  }
+
+  /** The latest validation accuracy, or else the loss, or else the first metric, with its name. */
+  public Optional<String> figure(RunView run) {
+    ScriptSummary summary = run.script() == null ? ScriptSummary.NONE : run.script().summary();
+    return summary.latest().entrySet().stream()
+        .filter(metric -> metric.getKey().equals(leading(summary)))
+        .findFirst()
+        .map(metric -> value(metric.getValue()) + " " + shortened(metric.getKey()));
+  }
+
+  private static String shortened(String name) {
+    return name.length() <= MAX_NAME_LENGTH ? name : name.substring(0, MAX_NAME_LENGTH) + "…";
+  }
+
+  /** What a list sorts that figure by; null if it is not known whether more is better. */
+  public static @Nullable Score score(ScriptSummary summary) {
+    Double accuracy =
+        summary.latest().get(LoggedNames.validationAccuracy(summary.latest().keySet()));
+    Double loss = summary.latest().get(summary.loss());
+    if (accuracy != null && Double.isFinite(accuracy)) {
+      return ScoreMetric.ACCURACY.of(accuracy > 1 ? accuracy / 100 : accuracy);
+    }
+    return loss == null ? null : ScoreMetric.LOSS.of(loss);
+  }
+
+  /** A summary has the loss first. */
+  private static @Nullable String leading(ScriptSummary summary) {
+    Set<String> names = summary.latest().keySet();
+    String accuracy = LoggedNames.validationAccuracy(names);
+    return accuracy != null ? accuracy : names.stream().findFirst().orElse(null);
+  }
+}

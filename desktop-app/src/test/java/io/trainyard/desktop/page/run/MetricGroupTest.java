@@ -1,0 +1,63 @@
+package io.trainyard.desktop.page.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class MetricGroupTest {
+
+  @Test
+  void trainingAndValidationShareAChartAndTheLossComesFirst() {
+    List<String> names =
+        List.of(
+            "lr",
+            "val/top1",
+            "val/top5",
+            "train/top1",
+            "val_loss",
+            "train_loss_step",
+            "epoch",
+            "损失",
+            "精度");
+
+    assertThat(MetricGroup.of(names, "train_loss_step"))
+        .map(MetricGroup::names)
+        .containsExactly(
+            List.of("train_loss_step", "val_loss"),
+            List.of("train/top1", "val/top1"),
+            List.of("val/top5"),
+            List.of("lr"),
+            List.of("epoch"),
+            List.of("损失"),
+            List.of("精度"));
+  }
+
+  @Test
+  void everyNameGetsOneCurveWithAColourOfTheLegend() {
+    Random random = new Random(1);
+    List<String> parts = List.of("val", "train", "loss", "/", "_", "step", "A", "1", " ");
+    List<String> names =
+        Stream.generate(
+                () ->
+                    random
+                        .ints(3, 0, parts.size())
+                        .mapToObj(parts::get)
+                        .collect(Collectors.joining()))
+            .distinct()
+            .limit(500)
+            .toList();
+
+    List<MetricGroup> groups = MetricGroup.of(names, null);
+
+    assertThat(groups).flatMap(MetricGroup::names).containsExactlyInAnyOrderElementsOf(names);
+    assertThat(groups)
+        .allMatch(
+            group ->
+                group.names().stream()
+                    .allMatch(name -> group.colour(name) <= MetricGroup.MAX_CURVES));
+  }
+}

@@ -1,0 +1,61 @@
+package io.trainyard.contract.internal.series;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the names of a script's metrics as words: "val/top1Accuracy" has val, top1 and accuracy.
+ */
+public final class LoggedNames {
+  private static final Pattern BETWEEN_WORDS =
+      Pattern.compile("[^\\p{L}\\p{N}]+|(?<=[\\p{Ll}\\p{N}])(?=\\p{Lu})");
+  public static final Set<String> HELD_OUT =
+      Set.of("val", "valid", "validation", "eval", "evaluation", "dev", "test", "testing");
+  private static final Set<String> TRAINING = Set.of("train", "training");
+
+  /** Lightning logs a metric twice, with these endings. */
+  private static final Set<String> INTERVALS = Set.of("step", "epoch");
+
+  private LoggedNames() {}
+
+  public static List<String> words(String name) {
+    return BETWEEN_WORDS
+        .splitAsStream(name)
+        .filter(word -> !word.isEmpty())
+        .map(word -> word.toLowerCase(Locale.ROOT))
+        .toList();
+  }
+
+  /** Whether it is measured on items that the script does not train on. */
+  public static boolean isHeldOut(String name) {
+    return words(name).stream().anyMatch(HELD_OUT::contains);
+  }
+
+  /** What is measured: "loss" for both "train/loss" and "val_loss_epoch". */
+  public static String quantity(String name) {
+    List<String> rest =
+        words(name).stream()
+            .filter(word -> !HELD_OUT.contains(word) && !TRAINING.contains(word))
+            .toList();
+    boolean interval = rest.size() > 1 && INTERVALS.contains(rest.get(rest.size() - 1));
+    return rest.isEmpty()
+        ? name
+        : String.join(" ", rest.subList(0, rest.size() - (interval ? 1 : 0)));
+  }
+
+  /** Of several, validation comes before test, and then the fewest words; null without any. */
+  public static @Nullable String validationAccuracy(Collection<String> names) {
+    return names.stream()
+        .filter(name -> words(name).contains("accuracy") || words(name).contains("acc"))
+        .filter(LoggedNames::isHeldOut)
+        .min(
+            Comparator.comparing((String name) -> words(name).contains("test"))
+                .thenComparingInt(name -> words(name).size()))
+        .orElse(null);
+  }
+}
