@@ -1,5 +1,6 @@
 package io.trainyard.desktop.text;
 
+import io.trainyard.contract.internal.facts.ScriptFacts;
 import io.trainyard.contract.internal.series.LoggedNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Score;
@@ -13,15 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** Texts about the runs of users' scripts. Immutable. */
 public record ScriptTexts(Translations texts) {
   private static final int MAX_NAME_LENGTH = 30;
-  private static final double SMALLEST_PLAIN = 1e-4;
-  private static final double LARGEST_PLAIN = 1e9;
 
-  /** A value of any size. NaN and infinity are what the script has logged, so they are shown. */
   public String value(double value) {
-    double size = Math.abs(value);
-    return value == 0 || (size >= SMALLEST_PLAIN && size < LARGEST_PLAIN)
-        ? texts.formats().amount(value)
-        : String.format(texts.locale(), "%.2e", value);
+    return ScriptFacts.value(value, texts.sentences());
   }
 
   public String step(ScriptView script) {

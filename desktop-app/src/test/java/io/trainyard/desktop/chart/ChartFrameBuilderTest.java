@@ -37,6 +37,16 @@ class ChartFrameBuilderTest {
   }
 
   @Test
+  void fitsTheAxisToAConstantAndLeavesOutWhatWouldOverflowIt() {
+    points.add(new Point(1, 0, 0, -Double.MAX_VALUE));
+    points.add(new Point(1, 1, 1, -200));
+    points.add(new Point(1, 2, 2, Double.MAX_VALUE));
+
+    assertThat(frame(ValueAxisRange.FITTING, request(0, null)).y())
+        .isEqualTo(new AxisRange(-201, -199));
+  }
+
+  @Test
   void limitsZoomToTheData() {
     fill(100);
 

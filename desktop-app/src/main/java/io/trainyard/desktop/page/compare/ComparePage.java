@@ -151,9 +151,16 @@ public final class ComparePage extends Page {
     curves.show(runs.stream().map(ComparedRun::curves).toList());
     validationLoss.setSeries(runs.stream().map(ComparedRun::validationLoss).toList());
     showComparison(viewModel.comparison().get());
+    // Trainyard cannot run the model of a script.
+    boolean onlyScripts = !runs.isEmpty() && runs.stream().allMatch(ComparedRun::isScript);
+    Nodes.setShown(trying, !onlyScripts);
+    trying.setSelected(trying.isSelected() && !onlyScripts);
     if (trying.isSelected()) {
       tryPane.show(
-          runs.stream().flatMap(run -> context.snapshot().run(run.runId()).stream()).toList());
+          runs.stream()
+              .filter(run -> !run.isScript())
+              .flatMap(run -> context.snapshot().run(run.runId()).stream())
+              .toList());
     }
   }
 

@@ -18,11 +18,13 @@ import io.trainyard.desktop.text.HyperparameterTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.ScoreTexts;
+import io.trainyard.desktop.text.ScriptTexts;
 import io.trainyard.desktop.text.Translations;
 import io.trainyard.desktop.theme.ActiveTheme;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
@@ -47,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CompareTable extends GridPane {
   private static final double DOT = 4;
+  private static final int MAX_METRICS = 30;
 
   /** What a comparison has for a setting that a run does not have. */
   private static final String NO_VALUE = "-";
@@ -107,6 +110,22 @@ final class CompareTable extends GridPane {
         o -> networks.parameters().get(o.runId()),
         texts.formats()::integer);
     results();
+    latest(comparison.latest());
+  }
+
+  private void latest(Map<String, Map<String, Double>> byName) {
+    byName.entrySet().stream()
+        .limit(MAX_METRICS)
+        .forEach(
+            metric ->
+                row(
+                    texts.get("compare.last", metric.getKey()),
+                    o -> metric.getValue().get(o.runId()),
+                    new ScriptTexts(texts)::value));
+    if (byName.size() > MAX_METRICS) {
+      String more = texts.get("script.moreMetrics", byName.size() - MAX_METRICS);
+      add(LabelFactory.of(more, "compare-name"), 0, row++, REMAINING, 1);
+    }
   }
 
   private void estimates(Comparison comparison, ClusterSnapshot cluster) {
@@ -162,6 +181,14 @@ final class CompareTable extends GridPane {
   private void setting(Setting setting, ClusterSnapshot cluster) {
     Optional<HyperparameterDefinition<?>> known =
         Optional.ofNullable(setting.hyperparameter()).flatMap(HyperparameterCatalog::find);
+    String own = setting.hyperparameter();
+    if (own != null && known.isEmpty()) {
+      // The settings of scripts stay in their own words.
+      cells(
+          own.startsWith("config.") ? own : texts.sentences().get("fact." + own),
+          setting.values().stream().map(value -> value.equals(NO_VALUE) ? NONE : value).toList());
+      return;
+    }
     String key = setting.key().name().toLowerCase(Locale.ROOT);
     HyperparameterTexts names = new HyperparameterTexts(texts);
     cells(

@@ -184,7 +184,7 @@ public final class CompareViewModel implements AutoCloseable {
       context.start(
           BackgroundTask.unlisted(
                   VIEW, progress -> NetworkComparison.of(context.client().runs(), ids))
-              .onSuccess(loaded -> networks.set(ids.equals(ids()) ? loaded : networks.get()))
+              .onSuccess(loaded -> networks.set(ids.equals(ids()) ? shown(loaded) : networks.get()))
               .onFailure(
                   failure -> {
                     // An older master has no layers to compare.
@@ -195,6 +195,13 @@ public final class CompareViewModel implements AutoCloseable {
                     }
                   }));
     }
+  }
+
+  /** The model of a script can differ from another in hundreds of layers. */
+  private NetworkComparison shown(NetworkComparison all) {
+    return runs.stream().anyMatch(ComparedRun::isScript)
+        ? new NetworkComparison(all.parameters(), List.of())
+        : all;
   }
 
   private Comparison compare(List<String> ids) {

@@ -20,6 +20,10 @@ record ComparedRun(RunView run, int colour, RunTelemetry data, Feed feed) {
     return run.runId();
   }
 
+  boolean isScript() {
+    return run.script() != null;
+  }
+
   String label() {
     return RunTexts.name(run);
   }

@@ -28,7 +28,8 @@ record SteeringTexts(Translations texts) {
                         ? new Setting(setting.key(), changes(comparison.outcomes(), find))
                         : setting)
             .toList();
-    return new Comparison(comparison.outcomes(), settings, comparison.rankings());
+    return new Comparison(
+        comparison.outcomes(), settings, comparison.rankings(), comparison.latest());
   }
 
   private List<String> changes(List<Outcome> outcomes, Function<String, RunView> find) {

@@ -55,6 +55,23 @@ class CompareTableTest {
   }
 
   @Test
+  void showsTheSettingsAndLatestValuesOfScripts() throws Exception {
+    Comparison comparison =
+        new Comparison(
+            List.of(outcome("a"), outcome("b")),
+            List.of(
+                new Setting(Setting.Key.HYPERPARAMETER, "command", List.of("python train.py", "-")),
+                new Setting(Setting.Key.HYPERPARAMETER, "config.torch", List.of("2.10", "-"))),
+            List.of(),
+            Map.of("reward", Map.of("a", 1.5)));
+
+    assertThat(texts(comparison))
+        .containsSequence("Befehl", "python train.py", "–")
+        .containsSequence("config.torch", "2.10", "–")
+        .containsSequence("1,5", "–");
+  }
+
+  @Test
   void showsWhichRunsStoppedEarly() throws Exception {
     RunView stopped =
         SampleRuns.run(
