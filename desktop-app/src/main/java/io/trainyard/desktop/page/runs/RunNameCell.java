@@ -4,6 +4,7 @@ import io.trainyard.desktop.control.LabelFactory;
 import io.trainyard.desktop.shared.runs.RunEntry;
 import io.trainyard.desktop.shared.runs.RunEntryTexts;
 import io.trainyard.desktop.shared.runs.RunGroup;
+import io.trainyard.desktop.text.LocalFormats;
 import java.util.function.Consumer;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
@@ -43,7 +44,7 @@ final class RunNameCell extends TableCell<RunRow, RunEntry> {
     group.setAlignment(Pos.CENTER_LEFT);
     group.setMinWidth(0);
     setGraphicTextGap(8);
-    script.setMaxWidth(130);
+    script.maxWidthProperty().bind(widthProperty().multiply(0.55));
   }
 
   @Override
@@ -62,9 +63,12 @@ final class RunNameCell extends TableCell<RunRow, RunEntry> {
     RunGroup shown = entry.group();
     if (shown == null) {
       setText(texts.title(entry));
-      // A short list has no column for the model.
+      // A short or narrow list has no columns for the model and the progress.
       if (entry.run().script() != null) {
-        script.setText(texts.texts().modelNames().of(entry.run()));
+        String step = texts.progressText(entry);
+        script.setText(
+            texts.texts().modelNames().of(entry.run())
+                + (step.equals(LocalFormats.NONE) ? "" : " · " + step));
         setGraphic(script);
         setContentDisplay(ContentDisplay.RIGHT);
       }

@@ -1,12 +1,11 @@
 package io.trainyard.desktop.page.runs;
-import io.trainyard.contract.script.ScriptView;
-import io.trainyard.desktop.text.ScriptTexts;
-import io.trainyard.contract.score.Score;
-import io.trainyard.contract.run.Hyperparameters;
 
 import io.trainyard.contract.internal.facts.SentFacts;
+import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.RunResult;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.score.Score;
+import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.team.Person;
 import io.trainyard.desktop.context.PageContext;
@@ -19,6 +18,7 @@ import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.LocalFormats;
 import io.trainyard.desktop.text.ReasonTexts;
+import io.trainyard.desktop.text.ScriptTexts;
 import io.trainyard.desktop.text.Translations;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,7 +86,7 @@ final class RunsTableColumns {
     columns.add(
         common(
             "labels",
-            120,
+            100,
             run -> String.join(", ", labels.getOrDefault(run.runId(), List.of())),
             ""));
     columns.add(hidden(testLoss()));
@@ -121,18 +121,24 @@ final class RunsTableColumns {
   }
 
   private @Nullable Score scoreOf(RunView run) {
-return run.script() == null ? rows.shared().score(run) : ScriptTexts.score(run.script().summary());
-}
+    return run.script() == null
+        ? rows.shared().score(run)
+        : ScriptTexts.score(run.script().summary());
+  }
 
-/** Steps are sorted after all percentages. */
-private TableColumn<RunRow, RunEntry> progress() {
-return number("progress", 104, entry -> {
-ScriptView script = entry.group() == null ? entry.run().script() : null;
-return script == null ? entryTexts.progress(entry) : 2.0 + script.summary().step();
-}, entryTexts::progressText);
-}
+  /** Steps are sorted after all percentages. */
+  private TableColumn<RunRow, RunEntry> progress() {
+    return number(
+        "progress",
+        98,
+        entry -> {
+          ScriptView script = entry.group() == null ? entry.run().script() : null;
+          return script == null ? entryTexts.progress(entry) : 2.0 + script.summary().step();
+        },
+        entryTexts::progressText);
+  }
 
-private TableColumn<RunRow, ?> duration() {
+  private TableColumn<RunRow, ?> duration() {
     TableColumn<RunRow, ?> column = number("took", DURATION_WIDTH, this::millis, this::took);
     column.setMinWidth(DURATION_WIDTH);
     return column;
@@ -229,10 +235,18 @@ private TableColumn<RunRow, ?> duration() {
   }
 
   private <T extends Number> TableColumn<RunRow, RunEntry> setting(
-String id, double width, Function<Hyperparameters, T> value, Function<T, String> format) {
-return number(id, width,
-entry -> entry.run().hasKnownKind() ? value.apply(entry.run().hyperparameters()).doubleValue() : Double.NEGATIVE_INFINITY,
-entry -> entry.run().hasKnownKind() ? format.apply(value.apply(entry.run().hyperparameters())) : LocalFormats.NONE);
+      String id, double width, Function<Hyperparameters, T> value, Function<T, String> format) {
+    return number(
+        id,
+        width,
+        entry ->
+            entry.run().hasKnownKind()
+                ? value.apply(entry.run().hyperparameters()).doubleValue()
+                : Double.NEGATIVE_INFINITY,
+        entry ->
+            entry.run().hasKnownKind()
+                ? format.apply(value.apply(entry.run().hyperparameters()))
+                : LocalFormats.NONE);
   }
 
   private TableColumn<RunRow, RunEntry> testLoss() {
