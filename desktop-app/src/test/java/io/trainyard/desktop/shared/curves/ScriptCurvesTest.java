@@ -82,7 +82,7 @@ class ScriptCurvesTest {
   @Test
   void layersArriveWithTheFirstProbeEvenAtStepZero() {
     LayerView layer = new LayerView("fc", "dense", "Linear", null, null, false, List.of(10), 50, 0);
-    ScriptProbe probe = new ScriptProbe(List.of(4), List.of(layer), null);
+    ScriptProbe probe = new ScriptProbe(List.of(4), List.of(layer), null, null);
     telemetry.metrics(
         List.of(batch(1, new NetworkSample(0, List.of()), new ScriptData(List.of(), probe))));
 

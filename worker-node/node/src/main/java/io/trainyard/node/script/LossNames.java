@@ -1,5 +1,6 @@
 package io.trainyard.node.script;
 
+import io.trainyard.contract.internal.series.LoggedNames;
 import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.script.ScriptSeries;
 import java.util.Collection;
@@ -20,8 +21,6 @@ public record LossNames(@Nullable String training, @Nullable String validation) 
   private static final String VALIDATION_KEY = "trainyard.validation_loss";
 
   private static final Pattern BETWEEN_WORDS = Pattern.compile("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])");
-  private static final Set<String> HELD_OUT =
-      Set.of("val", "valid", "validation", "eval", "evaluation", "dev", "test", "testing");
 
   /** These say how a loss was logged. Any other word makes it a part, such as "box_loss". */
   private static final Set<String> NEUTRAL =
@@ -60,7 +59,8 @@ public record LossNames(@Nullable String training, @Nullable String validation) 
                 name ->
                     words(name).contains("loss")
                         && words(name).stream().noneMatch(NO_LOSS::contains))
-            .filter(name -> words(name).stream().anyMatch(HELD_OUT::contains) == heldOut)
+            .filter(
+                name -> words(name).stream().anyMatch(LoggedNames.HELD_OUT::contains) == heldOut)
             .sorted(
                 Comparator.comparing((String name) -> !partOf(name).isEmpty())
                     .thenComparing(name -> words(name).contains("test"))
@@ -80,7 +80,9 @@ public record LossNames(@Nullable String training, @Nullable String validation) 
 
   private static List<String> partOf(String name) {
     return words(name).stream()
-        .filter(word -> !word.isEmpty() && !NEUTRAL.contains(word) && !HELD_OUT.contains(word))
+        .filter(
+            word ->
+                !word.isEmpty() && !NEUTRAL.contains(word) && !LoggedNames.HELD_OUT.contains(word))
         .toList();
   }
 
