@@ -15,10 +15,12 @@ import org.junit.jupiter.params.provider.EnumSource;
  * {@code FindingsTest} compares with real trainings.
  */
 class FindingTextsTest {
+  private static final String OF_SCRIPTS = "SCRIPT_.*";
+
   private record Example(List<Object> values, String german) {}
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = OF_SCRIPTS, mode = EnumSource.Mode.MATCH_NONE)
   void theEnglishTextSaysOnlyWhatTheMasterSays(FindingCode code) {
     Finding finding = finding(code);
 
@@ -30,10 +32,20 @@ class FindingTextsTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = OF_SCRIPTS, mode = EnumSource.Mode.MATCH_NONE)
   void theGermanTextHasEachFigureInItsPlace(FindingCode code) {
     assertThat(text(Language.GERMAN, finding(code)))
         .contains(example(code).german())
+        .doesNotContain("{");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = OF_SCRIPTS, mode = EnumSource.Mode.MATCH_ALL)
+  void theFindingOfAScriptHasAGermanText(FindingCode code) {
+    Finding finding = new Finding(code.name(), List.of(1, 1, 1, 1, 1), "Stored.", Remedy.none());
+
+    assertThat(text(Language.GERMAN, finding))
+        .isNotIn("Stored.", text(Language.ENGLISH, finding))
         .doesNotContain("{");
   }
 
@@ -136,6 +148,7 @@ class FindingTextsTest {
       case FORECAST_CHRISTMAS_WEEK -> of("über Weihnachten");
       case FORECAST_SHOCK -> of("von 2019-10-01 bis 2021-03-01", "2019-10-01", "2021-03-01");
       case WEAKER_MODEL -> of("das schwächere Modell: Der vortrainierte Encoder minilm", "minilm");
+      default -> throw new AssertionError(code + " needs an example");
     };
   }
 
