@@ -1,1 +1,1 @@
-"""Broken and healthy PyTorch scripts, in rounds."""
+"""Broken and healthy PyTorch scripts for script_diagnosis.py."""
