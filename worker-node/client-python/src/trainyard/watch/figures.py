@@ -1,5 +1,6 @@
 """The figures of tensors, as Trainyard's engine defines them for its own networks."""
 
+import functools
 import math
 from collections.abc import Callable, Mapping
 from typing import Any
@@ -8,7 +9,7 @@ import torch
 from torch import Tensor
 
 _MAX_WEIGHTS = 4096
-_MAX_OUTPUTS = 32_768
+_MAX_OUTPUTS = 8192
 _MAX_ITEMS = 32
 _MAX_LOSS_VALUES = 1_000_000
 _BINS = 20
@@ -57,8 +58,13 @@ def sample(tensor: Tensor, most: int) -> Tensor:
     flat = tensor.detach().reshape(-1)
     if len(flat) <= most:
         return flat.to(torch.float32, copy=True)
-    places = torch.arange(most, device=flat.device) * (_STRIDE % len(flat)) % len(flat)
-    return flat[places].float()
+    return flat.index_select(0, _places(len(flat), most, flat.device)).float()
+
+
+@functools.lru_cache(maxsize=128)
+def _places(size: int, most: int, device: torch.device) -> Tensor:
+    places = torch.arange(most, device="cpu") * (_STRIDE % size) % size
+    return places.sort().values.to(device)
 
 
 def sample_weights(weights: list[Tensor]) -> Tensor:

@@ -2,6 +2,7 @@
 
 import math
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Any
 
 import torch
@@ -34,14 +35,14 @@ class Row:
     module: nn.Module
     shape: list[int] = field(default_factory=list)
 
-    @property
+    @cached_property
     def kind(self) -> str:
         known = (kind for types, kind in _KINDS.items() if isinstance(self.module, types))
         return next(known, _short(type(self.module).__name__.lower()))
 
     @property
     def parameters(self) -> list[torch.Tensor]:
-        own = self.module.parameters(recurse=False)
+        own = (it for it in self.module._parameters.values() if it is not None)
         return [it for it in own if not nn.parameter.is_lazy(it) and it.numel()]
 
     @property

@@ -27,7 +27,7 @@ record LossLevel(double share, boolean ofGuessing, boolean settled) {
   /** Without {@code watch}, a step may be an epoch, so the values count. */
   private static final int MIN_VALUES = 10;
 
-  static LossLevel of(ScriptEvidence evidence, Optional<LossCurve> curve) {
+  static LossLevel of(ScriptEvidence evidence, Optional<CurveRules> curve) {
     // The lower one counts, because the earlier measurement may lie far back.
     OptionalDouble measured =
         evidence.recent().stream()
@@ -41,11 +41,11 @@ record LossLevel(double share, boolean ofGuessing, boolean settled) {
         evidence
             .latest()
             .map(Measurement::iteration)
-            .orElseGet(() -> curve.map(LossCurve::steps).orElse(0L));
+            .orElseGet(() -> curve.map(CurveRules::steps).orElse(0L));
     boolean watched = !evidence.measurements().isEmpty();
     boolean enough = watched ? steps >= MIN_STEPS : values >= MIN_VALUES;
     return new LossLevel(
-        measured.orElseGet(() -> curve.map(LossCurve::share).orElse(Double.NaN)),
+        measured.orElseGet(() -> curve.map(CurveRules::share).orElse(Double.NaN)),
         measured.isPresent(),
         enough && (evidence.ended() || steps >= SETTLING_ITERATIONS));
   }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public final class ScriptDiagnosis {
   private final ScriptEvidence evidence;
-  private final Optional<LossCurve> curve;
+  private final Optional<CurveRules> curve;
   private final LossLevel level;
   private final LoopRules loop;
   private final LayerRules layers;
@@ -23,7 +23,7 @@ public final class ScriptDiagnosis {
   private ScriptDiagnosis(ScriptEvidence evidence) {
     LayerEvidence figures = LayerRules.figures(evidence);
     this.evidence = evidence;
-    this.curve = LossCurve.of(evidence.series());
+    this.curve = CurveRules.of(evidence.series());
     this.level = LossLevel.of(evidence, curve);
     this.loop = new LoopRules(evidence);
     this.layers = new LayerRules(evidence, level, figures);

@@ -299,6 +299,7 @@ class ScriptDiagnosisTest {
     script(it -> it.validation = step -> 0.5 + Math.abs(step - 100) / 200.0)
         .unwatched()
         .gets(SCRIPT_OVERFITTING);
+    script(it -> it.validation = step -> step == 0 ? 2 : 1.3).gets(SCRIPT_OVERFITTING);
     script(it -> it.validation = step -> step == 400 ? 3 : 0.5).gets();
     script(it -> it.validation = step -> 0.3 + Math.abs(step - 100) / 2000.0).gets();
     script(it -> it.validation = step -> step < 100 ? 900 : 100).gets();

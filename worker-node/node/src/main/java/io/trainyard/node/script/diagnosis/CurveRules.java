@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The rules that need only the logged training loss, which has at least one value. */
-record LossCurve(Curve curve) {
+record CurveRules(Curve curve) {
   /** The start and the end are medians of a tenth of the values, but the start of few. */
   private static final int PARTS = 10;
 
@@ -32,8 +32,13 @@ record LossCurve(Curve curve) {
   /** A rise of a tiny validation loss is harmless below this share of the first training loss. */
   private static final double HARMFUL_RISE = 0.1;
 
-  static Optional<LossCurve> of(ScriptSeries series) {
-    return series.curve(series.loss()).filter(it -> !it.values().isEmpty()).map(LossCurve::new);
+  /**
+   * A mean validation loss has at some time been below this multiple of the first training loss.
+   */
+  private static final double SAME_SCALE = 2;
+
+  static Optional<CurveRules> of(ScriptSeries series) {
+    return series.curve(series.loss()).filter(it -> !it.values().isEmpty()).map(CurveRules::new);
   }
 
   /** The steps since the first value, as a resumed script does not start at 0. */
@@ -75,9 +80,9 @@ record LossCurve(Curve curve) {
     int epochs = Math.max(LASTING_EPOCHS, losses.recentEpochs());
     double lasting = losses.lowestOfLast(epochs);
     boolean rose = losses.staysRisen(epochs) && lasting - losses.lowest() >= HARMFUL_RISE * first();
-    // A validation loss that is a sum has a gap, too, but falls from its first value.
+    // A validation loss that is a sum over batches has a gap, too, but is on another scale.
     boolean gap =
-        lasting - recent() >= HARMFUL_GAP * first() && lasting >= validation.values().get(0);
+        lasting - recent() >= HARMFUL_GAP * first() && losses.lowest() <= SAME_SCALE * first();
     return share() < MEMORISED && lasting > 0 && recent() < MEMORISED * lasting && (rose || gap)
         ? Optional.of(
             FindingCode.SCRIPT_OVERFITTING.with(
