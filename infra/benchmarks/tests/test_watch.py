@@ -203,6 +203,14 @@ def test_the_gradient_shows_the_loss(
     assert tuple(map(output.get, ("function", "loss", "logProbabilities"))) == seen
 
 
+def test_only_a_batch_of_several_labels_is_compared_with_guessing(reports: Reports) -> None:
+    model, optimizer = watched(reports)
+    train(model, optimizer, 1)
+    train(model, optimizer, 1, criterion=lambda scores, y: functional.cross_entropy(scores, 0 * y))
+    shares = [it["step"]["output"].get("shareOfGuessing") for it in reports]
+    assert shares == [pytest.approx(1, abs=0.15), None]
+
+
 def test_a_validation_is_no_training_in_evaluation_mode(reports: Reports) -> None:
     model, optimizer = watched(reports)
     model.eval()(torch.full((32, 8), 99.0))

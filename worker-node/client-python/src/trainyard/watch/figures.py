@@ -158,5 +158,7 @@ def _loss(name: str, log_probabilities: Tensor, labels: Tensor) -> dict[str, Any
     chosen = labels.bool()
     guesses = (labels.sum(0) / (items - 1 + classes)).log().expand_as(labels)[chosen]
     guessing = min(math.log(classes), -float(guesses.mean()))
-    share = -log_probabilities[chosen].mean() / guessing if items >= MIN_VALUES else None
+    # A batch with a single label does not show how hard guessing is.
+    tells = items >= MIN_VALUES and int(chosen.any(0).sum()) > 1
+    share = -log_probabilities[chosen].mean() / guessing if tells else None
     return present({"loss": name, "shareOfGuessing": rounded(share)})

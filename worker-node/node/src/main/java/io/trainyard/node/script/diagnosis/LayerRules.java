@@ -36,6 +36,9 @@ record LayerRules(ScriptEvidence evidence, LossLevel level, LayerEvidence figure
   /** So many saturating activations explain a smaller factor. */
   private static final int MANY_SATURATING = 3;
 
+  /** A second optimizer is unknown until its first step, which a GAN takes only now and then. */
+  private static final int ALL_HAVE_STEPPED = 20;
+
   private static final Set<String> SATURATING = Set.of("sigmoid", "tanh");
   private static final Set<String> COMPARABLE = Set.of("dense", "conv", "output");
 
@@ -82,7 +85,7 @@ record LayerRules(ScriptEvidence evidence, LossLevel level, LayerEvidence figure
 
   /** Fine-tuning keeps layers fixed on purpose, but not those that have never been trained. */
   Optional<Finding> untrainedLayer() {
-    return idle(IdleLayer::initialWeights);
+    return idle(IdleLayer::initialWeights).filter(it -> it.citedIteration() >= ALL_HAVE_STEPPED);
   }
 
   Optional<Finding> idleLayerOfStuckNetwork() {

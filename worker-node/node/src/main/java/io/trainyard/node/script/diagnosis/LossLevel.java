@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * How much a script has still to learn.
  *
  * @param share its recent training loss, divided by that of guessing if {@code watch} knows it, and
- *     else by its first one; NaN if neither tells
+ *     else by its first one; NaN if neither tells, or if the run has no loss that must fall
  * @param settled whether it has trained for long enough that a high loss means something
  */
 record LossLevel(double share, boolean ofGuessing, boolean settled) {
@@ -45,7 +45,7 @@ record LossLevel(double share, boolean ofGuessing, boolean settled) {
     boolean watched = !evidence.measurements().isEmpty();
     boolean enough = watched ? steps >= MIN_STEPS : values >= MIN_VALUES;
     return new LossLevel(
-        measured.orElseGet(() -> curve.map(CurveRules::share).orElse(Double.NaN)),
+        curve.map(it -> measured.orElseGet(it::share)).orElse(Double.NaN),
         measured.isPresent(),
         enough && (evidence.ended() || steps >= SETTLING_ITERATIONS));
   }

@@ -56,6 +56,7 @@ class ScriptDiagnosisTest {
     @Nullable LongToDoubleFunction validation;
     LongToDoubleFunction rate = step -> 1e-3;
     boolean logsRate;
+    @Nullable String lossName = "loss";
     String optimizer = "Adam";
     boolean stepped = true;
     int backward = 1;
@@ -108,7 +109,7 @@ class ScriptDiagnosisTest {
               .toList();
       return ScriptDiagnosis.of(
           new ScriptEvidence(
-              new ScriptSeries(1, curves, "loss", "val"),
+              new ScriptSeries(1, curves, lossName, "val"),
               layers,
               measured.stream().map(this::measurement).toList(),
               ended));
@@ -207,6 +208,7 @@ class ScriptDiagnosisTest {
     script(idle("no_gradient", true)).gets(SCRIPT_LAYER_DETACHED);
     script(idle("frozen", false)).stuck().gets(SCRIPT_LAYER_FROZEN);
     script(idle("frozen", false)).gets();
+    script(idle("not_in_optimizer", true)).with(it -> it.measured = List.of(1L, 2L)).gets();
     script(idle("no_gradient", true)).with(it -> it.firstIsCalled = false).gets();
     script(idle("of a newer client", true)).gets();
   }
@@ -314,6 +316,9 @@ class ScriptDiagnosisTest {
     script(it -> it.output = new Output(null, "cross_entropy", null, 0.05)).stuck().gets();
     script(it -> it.output = new Output(null, "cross_entropy", null, 1.0))
         .gets(SCRIPT_NOT_LEARNING);
+    script(it -> it.output = new Output(null, "cross_entropy", null, 1.0))
+        .with(it -> it.lossName = null)
+        .gets();
   }
 
   @Test
