@@ -1,154 +1,171 @@
-"""Ten healthy scripts that were written after the rules."""
+"""Ten healthy scripts that were written after the present rules."""
 
 from typing import Any
 
 import torch
+import transformers
 from torch import Tensor, nn
 from torch.nn import functional
-from torch.optim import lr_scheduler
 
 from .data import batches, mnist, script
-from .models import SmallCnn, Transformer, fit, houses, sorted_digits
+from .models import Residual, SmallCnn, fit, houses, sorted_digits, waves
 
 
 @script()
-def transformer_with_warmup_and_cosine(run: Any) -> None:
-    model = Transformer()
+def gpt_with_linear_warmup(run: Any) -> None:
+    sizes = {"vocab_size": 10, "n_positions": 12, "n_embd": 32, "n_layer": 2, "n_head": 2}
+    model = transformers.GPT2LMHeadModel(transformers.GPT2Config(**sizes))
     optimizer = torch.optim.AdamW(model.parameters(), 3e-3)
-    parts = [
-        lr_scheduler.LinearLR(optimizer, 1e-4, total_iters=100),
-        lr_scheduler.CosineAnnealingLR(optimizer, 250),
-    ]
-    schedule = lr_scheduler.SequentialLR(optimizer, parts, [100])
-    fit(run, model, optimizer, batches(*sorted_digits(), 350), after_step=schedule.step)
-
-
-@script()
-def fine_tuning_with_frozen_layers(run: Any) -> None:
-    model = SmallCnn(norm=True)
-    x, y = mnist()
-    fit(None, model, torch.optim.Adam(model.parameters(), 3e-3), batches(x[y < 5], y[y < 5], 150))
-    model.requires_grad_(False)
-    model.head = nn.Linear(64, 5)
-    optimizer = torch.optim.Adam(model.head.parameters(), 5e-3)
-    fit(run, model, optimizer, batches(x[y >= 5], y[y >= 5] - 5, 200))
-
-
-@script()
-def accumulated_gradients_with_a_scaler(run: Any) -> None:
-    model = SmallCnn()
-    optimizer = torch.optim.Adam(model.parameters(), 3e-3)
-    scaler = torch.amp.GradScaler("cpu", init_scale=2.0**20)
+    schedule = transformers.get_linear_schedule_with_warmup(optimizer, 40, 320)
     run.watch(model, optimizer)
-    for number, (x, y) in enumerate(batches(*mnist(), 480, size=8), 1):
-        loss = functional.cross_entropy(model(x), y) / 4
-        scaled: Any = scaler.scale(loss)
-        scaled.backward()
-        if number % 4 == 0:
-            scaler.step(optimizer)
-            scaler.update()
-            optimizer.zero_grad(set_to_none=False)
-        run.log({"loss": loss, "loss_scale": scaler.get_scale()})
-
-
-@script()
-def noisy_regression_with_one_cycle(run: Any) -> None:
-    x, prices = houses()
-    model = nn.Sequential(
-        nn.Linear(12, 48), nn.Tanh(), nn.Linear(48, 48), nn.Tanh(), nn.Linear(48, 1)
-    )
-    optimizer = torch.optim.SGD(model.parameters(), 0.01, momentum=0.9)
-    schedule = lr_scheduler.OneCycleLR(optimizer, 0.03, total_steps=800)
-    noisy = prices + 0.7 * torch.randn_like(prices)
-    fit(run, model, optimizer, batches(x, noisy, 800), functional.huber_loss, schedule.step)
-
-
-@script()
-def gan(run: Any) -> None:
-    maker = nn.Sequential(nn.Linear(4, 32), nn.ReLU(), nn.Linear(32, 2))
-    critic = nn.Sequential(nn.Linear(2, 32), nn.LeakyReLU(0.2), nn.Linear(32, 1))
-    makes, judges = (torch.optim.Adam(it.parameters(), 2e-3, (0.5, 0.99)) for it in (maker, critic))
-    run.watch(nn.ModuleDict({"maker": maker, "critic": critic}), judges)
-    criterion, real = nn.BCEWithLogitsLoss(), torch.ones(64, 1)
-    for _ in range(500):
-        points, fakes = torch.randn(64, 2) * 0.5 + 2, maker(torch.randn(64, 4))
-        judges.zero_grad()
-        d_loss = criterion(critic(points), real) + criterion(critic(fakes.detach()), 1 - real)
-        d_loss.backward()
-        judges.step()
-        makes.zero_grad()
-        g_loss = criterion(critic(fakes), real)
-        g_loss.backward()
-        makes.step()
-        run.log({"d_loss": d_loss, "g_loss": g_loss})
-
-
-@script()
-def autoencoder_with_a_sigmoid(run: Any) -> None:
-    x = mnist()[0].flatten(1)
-    model = nn.Sequential(nn.Linear(784, 32), nn.ReLU(), nn.Linear(32, 784), nn.Sigmoid())
-    fit(run, model, torch.optim.Adam(model.parameters(), 2e-3), batches(x, x, 400), nn.BCELoss())
-
-
-class LastRow(nn.Module):
-    def __init__(self) -> None:
-        super().__init__()
-        self.lstm = nn.LSTM(56, 40, batch_first=True)
-        self.out = nn.Linear(40, 10)
-
-    def forward(self, pictures: Tensor) -> Tensor:
-        return functional.log_softmax(self.out(self.lstm(pictures.view(-1, 14, 56))[0][:, -1]), 1)
-
-
-@script()
-def lstm_with_log_softmax(run: Any) -> None:
-    model = LastRow()
-    optimizer = torch.optim.RMSprop(model.parameters(), 0.01)
-    fit(run, model, optimizer, batches(*mnist(), 320), functional.nll_loss)
-
-
-@script()
-def rare_class_in_a_table(run: Any) -> None:
-    x, prices = houses()
-    rare = (prices + 0.3 * torch.randn_like(prices) > 1.7).float()
-    model = nn.Sequential(nn.BatchNorm1d(12), nn.Linear(12, 32), nn.SiLU(), nn.Linear(32, 1))
-    optimizer = torch.optim.AdamW(model.parameters(), 3e-3)
-    fit(run, model, optimizer, batches(100 * x + 500, rare, 500, 64), nn.BCEWithLogitsLoss())
-
-
-@script()
-def epochs_with_validation_and_label_smoothing(run: Any) -> None:
-    model = SmallCnn(norm=True)
-    optimizer = torch.optim.SGD(model.parameters(), 0.05, 0.9, weight_decay=5e-4, nesterov=True)
-    schedule = lr_scheduler.MultiStepLR(optimizer, [5, 8])
-    criterion = nn.CrossEntropyLoss(label_smoothing=0.1)
-    test_x, test_y = mnist("t10k")
-    run.watch(model)
-    for epoch in range(10):
-        model.eval()
-        run.log({"val_loss": criterion(model(test_x[:200]), test_y[:200])}, step=epoch)
-        model.train()
-        total = 0.0
-        for x, y in batches(*mnist(), 32):
-            loss = criterion(model(x), y)
-            loss.backward()
-            optimizer.step()
-            model.zero_grad()
-            total += loss.item()
-        schedule.step()
-        run.log({"train_loss": total / 32, "lr": schedule.get_last_lr()[0]}, step=epoch)
-
-
-@script()
-def updates_its_weights_by_hand(run: Any) -> None:
-    model = nn.Sequential(nn.Flatten(), nn.Linear(784, 10))
-    run.watch(model)
-    for x, y in batches(*mnist(), 400):
-        model.zero_grad()
-        loss: Any = functional.cross_entropy(model(x), y)
+    for digits, ordered in batches(*sorted_digits(), 320, size=16):
+        text = torch.cat([digits, ordered], 1)
+        loss = model(input_ids=text, labels=text).loss
         loss.backward()
-        with torch.no_grad():
-            for parameter in model.parameters():
-                assert parameter.grad is not None
-                parameter -= 0.2 * parameter.grad
+        norm = nn.utils.clip_grad_norm_(model.parameters(), 1)
+        optimizer.step()
+        schedule.step()
+        optimizer.zero_grad()
+        run.log({"loss": loss, "grad_norm": norm, "learning_rate": schedule.get_last_lr()[0]})
+
+
+class Adapted(nn.Module):
+    def __init__(self, frozen: nn.Linear) -> None:
+        super().__init__()
+        self.frozen = frozen
+        self.down = nn.Linear(frozen.in_features, 4, bias=False)
+        self.up = nn.Linear(4, frozen.out_features, bias=False)
+        nn.init.zeros_(self.up.weight)
+
+    def forward(self, x: Tensor) -> Any:
+        return self.frozen(x) + self.up(self.down(x))
+
+
+@script()
+def lora_for_mirrored_digits(run: Any) -> None:
+    model: Any = SmallCnn()
+    x, y = mnist()
+    fit(None, model, torch.optim.Adam(model.parameters(), 2e-3), batches(x, y, 200))
+    model.requires_grad_(False)
+    model.hidden, model.head = Adapted(model.hidden), Adapted(model.head)
+    optimizer = torch.optim.AdamW([it for it in model.parameters() if it.requires_grad], 3e-3)
+    fit(run, model, optimizer, batches(x.flip(3), y, 250))
+
+
+@script()
+def head_first_and_then_all_layers(run: Any) -> None:
+    model = Residual()
+    x, y = mnist()
+    fit(None, model, torch.optim.SGD(model.parameters(), 0.05, 0.9), batches(x, y, 120))
+    model.head = nn.Linear(model.head.in_features, 3)
+    fit(run, model, torch.optim.Adam(model.head.parameters(), 3e-3), batches(x, y % 3, 80))
+    optimizer = torch.optim.Adam(model.parameters(), 1e-4)
+    for pictures, labels in batches(x, y % 3, 100):
+        optimizer.zero_grad()
+        loss: Any = functional.cross_entropy(model(pictures), labels)
+        loss.backward()
+        optimizer.step()
         run.log({"loss": loss})
+
+
+@script()
+def accumulates_fifty_small_batches(run: Any) -> None:
+    model = nn.Sequential(nn.Flatten(), nn.Linear(784, 24), nn.ReLU(), nn.Linear(24, 10))
+    optimizer = torch.optim.Adam(model.parameters(), 5e-3)
+    run.watch(model, optimizer)
+    for _ in range(60):
+        optimizer.zero_grad()
+        losses: list[Any] = []
+        for x, y in batches(*mnist(), 50, size=2):
+            losses.append(functional.cross_entropy(model(x), y) / 50)
+            losses[-1].backward()
+        optimizer.step()
+        run.log({"loss": sum(losses)})
+
+
+@script()
+def forecast_with_a_plateau_schedule(run: Any) -> None:
+    x, y = waves()
+    model = nn.Sequential(nn.Conv1d(1, 12, 7), nn.GELU(), nn.Flatten(), nn.Linear(216, 1))
+    optimizer = torch.optim.Adam(model.parameters(), 5e-3)
+    schedule = torch.optim.lr_scheduler.ReduceLROnPlateau(optimizer, patience=2)
+    run.watch(model, optimizer)
+    for step, (past, future) in enumerate(batches(x[500:], y[500:], 900)):
+        optimizer.zero_grad()
+        loss: Any = functional.mse_loss(model(past), future)
+        loss.backward()
+        optimizer.step()
+        run.log({"train/loss": loss}, step=step)
+        if step % 30 == 29:
+            with torch.no_grad():
+                held_out = functional.mse_loss(model(x[:500]), y[:500])
+            schedule.step(held_out)
+            run.log({"valid/loss": held_out}, step=step)
+
+
+@script()
+def variational_autoencoder(run: Any) -> None:
+    encoder = nn.Sequential(nn.Linear(784, 48), nn.ReLU(), nn.Linear(48, 8))
+    decoder = nn.Sequential(nn.Linear(4, 48), nn.ReLU(), nn.Linear(48, 784))
+    model = nn.ModuleList([encoder, decoder])
+    optimizer = torch.optim.Adam(model.parameters(), 2e-3)
+    run.watch(model, optimizer)
+    for x, _ in batches(*mnist(), 350):
+        pixels = x.flatten(1).round()
+        mean, log_variance = encoder(pixels).chunk(2, 1)
+        logits = decoder(mean + torch.randn_like(mean) * (log_variance / 2).exp())
+        wrong = functional.binary_cross_entropy_with_logits(logits, pixels, reduction="sum")
+        divergence = (mean.square() + log_variance.exp() - log_variance - 1).sum() / 2
+        optimizer.zero_grad()
+        (wrong + divergence).backward()
+        optimizer.step()
+        run.log({"kl_loss": divergence, "recon_loss": wrong, "total_loss": wrong + divergence})
+
+
+@script()
+def policy_gradient_for_a_bandit(run: Any) -> None:
+    policy = nn.Sequential(nn.Linear(12, 32), nn.Tanh(), nn.Linear(32, 3), nn.Softmax(1))
+    optimizer = torch.optim.Adam(policy.parameters(), 5e-3)
+    run.watch(policy, optimizer)
+    for states, _ in batches(*houses(), 400, size=64):
+        chances = policy(states)
+        actions = torch.multinomial(chances, 1)
+        rewards = states.gather(1, actions)
+        loss = -(chances.gather(1, actions).log() * (rewards - rewards.mean())).mean()
+        optimizer.zero_grad()
+        loss.backward()
+        optimizer.step()
+        run.log({"policy_loss": loss, "reward": rewards.mean()})
+
+
+@script()
+def contrastive_pairs_through_one_encoder(run: Any) -> None:
+    encoder = nn.Sequential(nn.Flatten(), nn.Linear(784, 40), nn.ReLU(), nn.Linear(40, 16))
+    optimizer = torch.optim.AdamW(encoder.parameters(), 2e-3)
+    run.watch(encoder, optimizer)
+    for x, _ in batches(*mnist(), 320):
+        one, other = (functional.normalize(encoder(functional.dropout(x, 0.5))) for _ in range(2))
+        loss: Any = functional.cross_entropy(10 * one @ other.T, torch.arange(len(x)))
+        optimizer.zero_grad()
+        loss.backward()
+        optimizer.step()
+        run.log({"contrastive_loss": loss})
+
+
+@script()
+def segmentation_of_noisy_digits(run: Any) -> None:
+    x = mnist()[0][:2000]
+    model = nn.Sequential(
+        nn.Conv2d(1, 6, 4, 2, 1), nn.GroupNorm(2, 6), nn.ReLU(), nn.ConvTranspose2d(6, 2, 4, 2, 1)
+    )
+    data = batches(x + 0.4 * torch.randn_like(x), (x[:, 0] > 0.5).long(), 300, size=8)
+    fit(run, model, torch.optim.Adam(model.parameters(), 0.01), data, functional.cross_entropy)
+
+
+@script()
+def resumes_a_trained_network(run: Any) -> None:
+    model = SmallCnn(norm=True)
+    optimizer = torch.optim.Adam(model.parameters(), 2e-3)
+    fit(None, model, optimizer, batches(*mnist(), 500))
+    optimizer.param_groups[0]["lr"] = 1e-4
+    fit(run, model, optimizer, batches(*mnist(), 320))

@@ -36,6 +36,29 @@ class Transformer(nn.Module):
         return self.head(self.blocks(self.tokens(tokens) + self.places))
 
 
+class Residual(nn.Module):
+    def __init__(self) -> None:
+        super().__init__()
+        self.stem = nn.Conv2d(1, 12, 4, 4)
+        self.relu = nn.ReLU(inplace=True)
+        self.convs = nn.ModuleList(nn.Conv2d(12, 12, 3, padding=1, bias=False) for _ in range(2))
+        self.norms = nn.ModuleList(nn.BatchNorm2d(12) for _ in range(2))
+        self.head = nn.Linear(12 * 49, 10)
+
+    def forward(self, x: Tensor) -> Any:
+        x = self.relu(self.stem(x))
+        for conv, norm in zip(self.convs, self.norms, strict=True):
+            x = self.relu(norm(conv(x)) + x)
+        return self.head(x.flatten(1))
+
+
+def waves() -> tuple[Tensor, Tensor]:
+    """24 values of a noisy sine, and the next one."""
+    angles = 6 * torch.rand(4000, 1) + (0.2 + 0.4 * torch.rand(4000, 1)) * torch.arange(25)
+    values = angles.sin() + 0.1 * torch.randn(4000, 25)
+    return values[:, None, :24], values[:, 24:]
+
+
 def sorted_digits() -> tuple[Tensor, Tensor]:
     digits = torch.randint(10, (5000, 6))
     return digits, digits.sort(1).values
