@@ -46,7 +46,7 @@ class MasterRoutesTest extends MasterRoutesFixture {
             : new String[] {"cnn", "production"};
     byte[] body = Golden.request(route).orElse(new byte[0]);
     return node.send(
-        node.request(route.with(words))
+        node.request(route.with(words) + (route == Route.SCRIPT_FILE_STORE ? "?name=a.pt" : ""))
             .header("Content-Type", "application/json")
             .method(route.method(), BodyPublishers.ofByteArray(body)));
   }
