@@ -44,6 +44,7 @@ class ScriptRunsIT {
     String id = script.end(RunState.SUCCEEDED);
     assertThat(cluster.get("/logs/stream?run=" + id).body())
         .containsOnlyOnce("event: metric")
+        .containsOnlyOnce("RUNNING")
         .containsOnlyOnce("SUCCEEDED")
         .contains("event: end");
     ScriptView before = client.runs().find(id).script();

@@ -35,6 +35,7 @@ record TrainyardCommand(Path home, Map<String, String> environment, List<String>
           "runs",
           "show",
           "report",
+          "files",
           "compare",
           "logs",
           "pause",

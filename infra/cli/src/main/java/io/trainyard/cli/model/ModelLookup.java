@@ -108,6 +108,10 @@ public final class ModelLookup {
             () ->
                 new TrainyardException(
                     ErrorCode.MODEL_NOT_FOUND,
-                    "Run " + run.runId() + " is " + run.stateName() + " and has no model."));
+                    "Run "
+                        + run.runId()
+                        + (run.script() == null
+                            ? " is " + run.stateName() + " and has no model."
+                            : " is that of a script; `trainyard files` downloads what it has saved.")));
   }
 }

@@ -75,6 +75,7 @@ public record JournalRunStates(Journal journal) {
         || event instanceof JournalEvent.ModelUnlabelled
         || event instanceof JournalEvent.Annotated
         || event instanceof JournalEvent.TrialReported
+        || event instanceof ScriptEvent.ScriptStarted
         || event instanceof ScriptEvent.ScriptUpdated;
   }
 
