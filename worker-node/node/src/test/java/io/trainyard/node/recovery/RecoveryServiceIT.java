@@ -7,7 +7,9 @@ import io.trainyard.contract.cluster.Leftovers;
 import io.trainyard.contract.cluster.RecoveryReport;
 import io.trainyard.contract.dataset.UploadOptions;
 import io.trainyard.contract.download.Downloader;
+import io.trainyard.contract.journal.JournalEvent;
 import io.trainyard.contract.journal.JournalEvent.ModelRemoved;
+import io.trainyard.contract.run.RunState;
 import io.trainyard.node.cache.BlobCache;
 import io.trainyard.node.dataset.DatasetCatalog;
 import io.trainyard.node.dataset.DatasetsService;
@@ -17,6 +19,7 @@ import io.trainyard.node.dataset.upload.StagingConfig;
 import io.trainyard.node.master.predict.SmallModel;
 import io.trainyard.node.messaging.LogJournal;
 import io.trainyard.node.run.RunBlobIds;
+import io.trainyard.node.run.RunScenario;
 import io.trainyard.node.service.DatasetUpload;
 import io.trainyard.node.service.Recovery;
 import io.trainyard.node.testing.IdxFixture;
@@ -30,6 +33,7 @@ import io.trainyard.store.testing.TestStores;
 import io.trainyard.store.testing.WithBothStores;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -148,6 +152,52 @@ class RecoveryServiceIT {
     datasets.remove("lost");
     collectForDays();
     assertThat(stores.blobs().all()).isEmpty();
+  }
+
+  @Test
+  void theFilesOfAScriptAreNoLeftoversAndGoWhenNoRunNamesThem() {
+    Leftovers before = recoveryAfter(1).leftovers();
+    journal.append(RunScenario.script("s", null)).join();
+    String replaced = storeFile("first weights");
+    String kept = storeFile("last weights");
+    journal.append(RunScenario.end("s", RunState.SUCCEEDED, 0)).join();
+    assertThat(recoveryAfter(1).leftovers()).isEqualTo(before);
+
+    collectForDays();
+    assertThat(stores.blobs().all())
+        .extracting(BlobRecord::id)
+        .contains(kept)
+        .doesNotContain(replaced);
+
+    journal.append(new JournalEvent.Removed("s")).join();
+    collectForDays();
+    assertThat(stores.blobs().find(kept)).isEmpty();
+  }
+
+  private String storeFile(String content) {
+    BlobRecord blob =
+        stores
+            .blobs()
+            .put(
+                BlobKind.MANIFEST,
+                StandardCharsets.UTF_8.encode(content),
+                Map.of(BlobRecord.RUN, "s"));
+    journal.append(RunScenario.file("s", "weights.pt", blob.id(), blob.rawBytes())).join();
+    return blob.id();
+  }
+
+  /** A record that was restored from its file does not name a run. */
+  @Test
+  void aUsersJsonIsNoDataset() {
+    for (String json :
+        List.of(
+            "null", "{}", "{\"itemShape\":[],\"labels\":[],\"classes\":2,\"synthetic\":false}")) {
+      stores.blobs().put(BlobKind.MANIFEST, StandardCharsets.UTF_8.encode(json), Map.of());
+    }
+
+    collectForDays();
+
+    assertThat(recoveryAfter(1).leftovers().datasets()).isOne();
   }
 
   @Test
