@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.script.ScriptLimits;
+import io.trainyard.contract.script.ScriptOutput;
 import io.trainyard.contract.script.ScriptView;
 import io.trainyard.contract.telemetry.LogLine;
 import java.io.IOException;
@@ -100,6 +102,28 @@ class ScriptRunsIT {
                 cluster.get("/api/v1/models/" + first + "/assessment")))
         .allSatisfy(answer -> assertThat(answer.body()).contains("\"detail\"", "script"));
     List.of(first, second).forEach(client.runs()::remove);
+  }
+
+  @Test
+  void aBatchThatCouldNotBeStoredOrExportedIsRefused() {
+    ReportedScript script = ReportedScript.begin(client, "0.1");
+    String path = "/api/v1/runs/" + script.id() + "/batches";
+    Map<String, Object> nameless = Map.of("iteration", 1, "layers", List.of(Map.of("gradient", 1)));
+    ScriptOutput large =
+        new ScriptOutput(2, 0, List.of("x".repeat(2 * ScriptLimits.MAX_BATCH_BYTES)));
+
+    assertThat(
+            cluster
+                .post(path, Map.of("batches", List.of(Map.of("sequence", 2, "network", nameless))))
+                .body())
+        .contains("lacks ScriptBatch.network.layers.layer");
+    assertThat(
+            cluster
+                .post(path, Map.of("batches", List.of(Map.of("sequence", 2, "output", large))))
+                .body())
+        .contains("A batch can have at most");
+    assertThat(client.scripts().series(script.id(), 10).sequence()).isOne();
+    client.runs().remove(script.end(RunState.CANCELLED));
   }
 
   private String csv(String path) {

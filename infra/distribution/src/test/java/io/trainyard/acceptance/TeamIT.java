@@ -378,7 +378,7 @@ class TeamIT {
             () -> new ReportedScript(other.client().scripts(), script.id()).end(RunState.FAILED))
         .isInstanceOfSatisfying(
             TrainyardException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.FORBIDDEN));
-    assertThat(host.client().people().list().people())
+    assertThat(host.client().people().listWithStorage().people())
         .filteredOn(person -> person.name().equals("scripter"))
         .extracting(Person::usedBytes)
         .containsExactly(fruits.toFile().length());

@@ -4,9 +4,11 @@ import static io.trainyard.node.transfer.TwoClusters.RUN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trainyard.contract.journal.Owner;
 import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptData;
+import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.run.RunScenario;
@@ -56,6 +58,23 @@ class ScriptTransferTest {
         .isEqualTo(clusters.there.scenario.run(RUN).script());
     assertThat(clusters.storeHere.metrics).isEqualTo(clusters.storeThere.metrics);
     assertThat(clusters.storeHere.blobs).containsOnlyKeys(file);
+  }
+
+  @Test
+  void aQueuedScriptArrivesEndedAndWithoutItsFolder() throws IOException {
+    RunScenario there = clusters.there.scenario;
+    Owner owner = there.worker("worker-1");
+    there
+        .then(RunScenario.script(RUN, new ScriptJob("1".repeat(64), null, 1)))
+        .opened(RUN, 1)
+        .claimed(RUN, owner)
+        .then(RunScenario.end(RUN, RunState.FAILED, 3));
+
+    clusters.importFile(clusters.export(folder.resolve("queued.zip"), RUN));
+
+    assertThat(clusters.here.scenario.run(RUN).state()).isEqualTo(RunState.FAILED);
+    assertThat(clusters.here.scenario.run(RUN).job()).isEmpty();
+    assertThat(clusters.storeHere.blobs).isEmpty();
   }
 
   @Test
