@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.internal.queue.ScriptPermission;
+import io.trainyard.contract.run.RunQuery;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptFile;
@@ -118,7 +119,7 @@ class QueuedScriptIT {
     assertThat(again.exitCode()).as(again.err()).isEqualTo(3);
     assertThat(again.out()).contains("a photo").doesNotContain("Fetching the data");
     assertThat(folder.resolve("result.txt")).hasContent("mine");
-    RunView run = host.client().runs().find("last");
+    RunView run = last();
     assertThat(folder.resolve("trainyard-results/" + run.runId() + "/result.txt"))
         .hasContent("theirs");
     assertThat(cluster.getJson("/api/v1/computers").at("/computers/0/scripts/gpus/1/name").asText())
@@ -143,6 +144,10 @@ class QueuedScriptIT {
 
     assertThat(awaitEnd(run).reason()).contains("no longer allows scripts of alice");
     assertThatThrownBy(() -> bob.client().runs().retry(run)).hasMessageContaining("only alice can");
+    Path text = Files.writeString(folder.resolve("text"), "no archive");
+    assertThatThrownBy(
+            () -> bob.client().scripts().storeArchive("unsent", text, TransferProgress.NONE))
+        .hasMessageContaining("must be a zip file");
     host.client().people().set("alice", new PersonRequest(null, 10L));
     assertThatThrownBy(() -> alice.client().scripts().begin(request, "more"))
         .hasMessageContaining("higher limit");
@@ -200,7 +205,7 @@ class QueuedScriptIT {
     assertThat(first.exitCode()).as(first.out() + first.err()).isZero();
     assertThat(first.out()).contains("Successfully installed helper-1\n");
     assertThat(second.out()).doesNotContain("Making an environment");
-    assertThat(Objects.requireNonNull(find("last").script()).summary().latest())
+    assertThat(Objects.requireNonNull(last().script()).summary().latest())
         .containsEntry("loss", 0.5);
 
     Files.writeString(folder.resolve("requirements.txt"), "greedy\n");
@@ -224,7 +229,8 @@ class QueuedScriptIT {
     Path zip = zip(folder.resolve("folder.zip"), Map.of("owner", person.name()));
     String id = person.client().scripts().storeArchive("unsent", zip, TransferProgress.NONE).id();
     return new ScriptRequest(
-        new ScriptSpec(List.of("sh", "-c", script), null, null, new ScriptJob(id, null, 0)),
+        new ScriptSpec(
+            List.of("sh", "-c", script), null, null, new ScriptJob(id, null, 0, null, null)),
         null,
         null);
   }
@@ -244,6 +250,10 @@ class QueuedScriptIT {
 
   private static RunView awaitEnd(String run) {
     return await().atMost(MINUTES).until(() -> find(run), view -> view.state().isTerminal());
+  }
+
+  private static RunView last() {
+    return host.client().runs().list(RunQuery.all(1)).runs().get(0);
   }
 
   private static RunView find(String run) {

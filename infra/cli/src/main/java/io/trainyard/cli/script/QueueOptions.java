@@ -44,7 +44,7 @@ final class QueueOptions {
     Map<String, String> environment = output.context().terminal().console().environment();
     SentFolder script = new SentFolder(folder, SentFolder.Rules.ofScript(environment, given));
     if (given == null) {
-      return new ScriptJob(upload(script, "the folder", output), null, gpus);
+      return new ScriptJob(upload(script, "the folder", output), null, gpus, null, null);
     }
     String path = dataPath(folder, given, script);
     SentFolder files = new SentFolder(given.toRealPath(), SentFolder.Rules.ofData());

@@ -36,10 +36,6 @@ public record ScriptJob(
     bytes = bytes == null ? null : Collections.unmodifiableMap(new TreeMap<>(bytes));
   }
 
-  public ScriptJob(String folder, @Nullable String data, int gpus) {
-    this(folder, data, gpus, null, null);
-  }
-
   private static boolean isHash(@Nullable String id) {
     return id != null && id.matches("[0-9a-f]{64}");
   }

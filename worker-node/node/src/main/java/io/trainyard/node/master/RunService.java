@@ -277,7 +277,9 @@ public record RunService(
   private RunView view(Run run, RunRegistry registry, Detail detail) {
     // After the loss of a worker, its last heartbeat is still known.
     RunProgress progress =
-        run.worker() == null ? null : workers.progress(run.id(), run.attemptNumber()).orElse(null);
+        run.worker() == null || run.isScript()
+            ? null
+            : workers.progress(run.id(), run.attemptNumber()).orElse(null);
     return RunViews.of(
         scripts.withProgress(run),
         run.isScript() ? null : progress,

@@ -5,6 +5,7 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.script.ScriptArchive;
 import io.trainyard.contract.script.ScriptJob;
+import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.team.Person;
@@ -13,6 +14,7 @@ import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobRecord;
 import io.trainyard.store.blob.BlobStore;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -50,6 +52,7 @@ public final class ScriptArchives {
   }
 
   ScriptArchive store(Path zip, Person person) throws IOException {
+    requireZip(zip);
     long bytes = Files.size(zip);
     Set<String> counted = named(person.submitter());
     long uncounted =
@@ -64,6 +67,15 @@ public final class ScriptArchives {
     ScriptArchive stored = new ScriptArchive(id, bytes);
     recent.put(new Upload(person.submitter(), stored), clock.instant());
     return stored;
+  }
+
+  /** Only a worker unpacks it, which checks the entries. */
+  private static void requireZip(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      if (in.read() != 'P' || in.read() != 'K') {
+        throw new TrainyardException(ErrorCode.INVALID_REQUEST, "The body must be a zip file.");
+      }
+    }
   }
 
   /** The answer is the same for an archive of somebody else as for none. */
@@ -89,6 +101,11 @@ public final class ScriptArchives {
     }
     Map<String, Long> bytes = new HashMap<>();
     job.archives().forEach(id -> bytes.put(id, require(id, person).bytes()));
+    // Names and headers can make a zip file larger than its content.
+    if (bytes.getOrDefault(job.folder(), 0L) > 2 * ScriptLimits.MAX_FOLDER_BYTES) {
+      throw new TrainyardException(
+          ErrorCode.BODY_TOO_LARGE, "The folder of a script can have at most 200 MB.");
+    }
     ScriptJob sized = new ScriptJob(job.folder(), job.data(), job.gpus(), job.dataPath(), bytes);
     return new ScriptRequest(
         new ScriptSpec(spec.command(), spec.computer(), spec.commit(), sized),

@@ -105,7 +105,7 @@ class ScriptRulesTest {
   @Test
   void anImportedScriptLosesItsJob() {
     scenario
-        .then(RunScenario.script("q", new ScriptJob(FIRST, SECOND, 1)))
+        .then(RunScenario.script("q", new ScriptJob(FIRST, SECOND, 1, null, null)))
         .then(new CancelRequested("q"));
     assertThat(RunBlobIds.of(scenario.registry())).containsOnly(FIRST, SECOND);
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -81,7 +82,7 @@ final class ScriptCache implements Closeable {
     try (Stream<Path> files = Files.walk(folder)) {
       long bytes =
           files
-              .filter(file -> !Files.isSymbolicLink(file))
+              .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
               .mapToLong(file -> file.toFile().length())
               .sum();
       Files.writeString(root.resolve(key + SIZE), Long.toString(bytes));

@@ -10,7 +10,7 @@ routes:
         {{> idempotency-key}}
     response:
       status: 202
-    errors: [IDEMPOTENCY_CONFLICT, OUTCOME_UNKNOWN, KAFKA_UNAVAILABLE]
+    errors: [NOT_FOUND, BODY_TOO_LARGE, IDEMPOTENCY_CONFLICT, OUTCOME_UNKNOWN, KAFKA_UNAVAILABLE]
 
   SCRIPT_ARCHIVE_STORE:
     summary: Upload the folder or the data of a script
