@@ -8,7 +8,6 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from types import SimpleNamespace
 
 import pytest
-from scripts import until
 
 import trainyard
 from trainyard.tracking import recorder, values
@@ -49,6 +48,12 @@ def relay(monkeypatch):
         server.shutdown()
 
 
+def plant(run, segment):
+    part = run._spool.folder / "planted"
+    part.write_bytes(segment)
+    part.replace(part.with_name(f"{1:012}.batches"))
+
+
 def steps(relay):
     return [point["step"] for batch in relay.batches.values() for point in batch.get("points", ())]
 
@@ -70,15 +75,15 @@ def test_each_point_arrives_once_and_in_order(relay, seed):
     }
 
 
-def test_a_refused_report_does_not_hold_up_later_ones(relay, capsys):
-    relay.faults.append(400)
+def test_only_the_refused_batch_of_a_report_is_lost(relay, capsys):
+    relay.faults += [400, 200, 400]
 
     with trainyard.init() as run:
-        run.log({"loss": 1})
-        until(lambda: not relay.faults)
-        run.log({"loss": 1})
+        plant(
+            run, b"".join(b'{"sequence":%d,"points":[{"step":%d}]}\n' % (n, n) for n in (1, 2, 3))
+        )
 
-    assert steps(relay) == [1]
+    assert steps(relay) == [1, 3]
     said = capsys.readouterr().err
     assert "A report is left out" in said
     assert "secret" not in said
@@ -120,9 +125,7 @@ def test_a_full_disk_keeps_a_bounded_number_of_points(relay, capsys, monkeypatch
 
 def test_a_batch_that_was_cut_off_is_not_sent(relay):
     with trainyard.init() as run:
-        part = run._spool.folder / "cut"
-        part.write_bytes(b'{"sequence":1,"points":[{"step":4}]}\n{"sequence":2,"poi')
-        part.replace(part.with_name(f"{1:012}.batches"))
+        plant(run, b'{"sequence":1,"points":[{"step":4}]}\n{"sequence":2,"poi')
 
     assert steps(relay) == [4]
 

@@ -13,7 +13,7 @@ PYTHON = os.environ.get("TRAINYARD_TEST_PYTHON") or CACHE / "trainyard/pytorch-b
 pytestmark = pytest.mark.skipif(not os.path.exists(PYTHON), reason="run infra/benchmarks/check")
 
 
-def test_tensors_and_the_workers_of_a_data_loader(cluster, tmp_path):
+def test_tensors_watch_and_the_workers_of_a_data_loader(cluster, tmp_path):
     source = """
         assert "torch" not in sys.modules or __name__ != "__main__"
         import torch, weakref
@@ -36,6 +36,11 @@ def test_tensors_and_the_workers_of_a_data_loader(cluster, tmp_path):
             reference = weakref.ref(loss)
             del loss
             assert reference() is None
+            model = torch.nn.Linear(2, 1)
+            optimizer = torch.optim.SGD(model.parameters(), 0.1)
+            run.watch(model, optimizer)
+            model(torch.ones(3, 2)).sum().backward()
+            optimizer.step()
             for way in ("fork", "spawn"):
                 list(DataLoader(Items(), num_workers=1, multiprocessing_context=way))
         """
@@ -45,6 +50,7 @@ def test_tensors_and_the_workers_of_a_data_loader(cluster, tmp_path):
     assert ended.returncode == 0, ended.stderr
     assert len(cluster.runs(q="tensors")) == 1
     assert logged(cluster.run("tensors")) == [(3, 2), (4, 3)]
+    assert list(cluster.run("tensors").network().statistics.iteration) == [1]
 
 
 def test_torchrun_makes_one_run(cluster, tmp_path):

@@ -21,8 +21,8 @@ _JSON = {"Content-Type": "application/json"}
 class Sender:
     """Removes from the spool what the master has stored, or will never store.
 
-    `report` and `upload` make one request each, return whether more can follow at once, and raise
-    if it must be repeated. Each can have a thread of its own.
+    `report` and `upload` make at most one request each, return whether more can follow at once,
+    and raise if it must be repeated. Each can have a thread of its own.
     """
 
     def __init__(self, spool: Spool, messages: Messages, heard: Callable[[Json], None]) -> None:
@@ -30,6 +30,7 @@ class Sender:
         self._messages = messages
         self._heard = heard
         self._stored = 0
+        self._faulty: Path | None = None
         self._heartbeat = 0.0
         self.run: Json = {}
         self.done = False
@@ -92,10 +93,17 @@ class Sender:
         # What follows the last line break is a batch that was never completed.
         batches = segment.read_bytes().split(b"\n")[:-1]
         first = int(segment.stem)
-        accepted = self._send_batches(rest, batches[max(0, self._stored + 1 - first) :])
-        if accepted and batches and self._stored < first + len(batches) - 1:
-            return False
-        segment.unlink()
+        start = max(first, self._stored + 1)
+        # After a refusal they go one by one, so that only the faulty batch is lost.
+        sent = batches[start - first :][: 1 if segment == self._faulty else None]
+        if not sent:
+            segment.unlink()
+        elif self._send_batches(rest, sent):
+            return self._stored >= start + len(sent) - 1
+        elif len(sent) == 1:
+            self._stored = start
+        else:
+            self._faulty = segment
         return True
 
     def _send_batches(self, rest: Rest, batches: list[bytes]) -> bool:
