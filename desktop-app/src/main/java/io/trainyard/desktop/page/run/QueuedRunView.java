@@ -104,8 +104,10 @@ final class QueuedRunView extends HBox {
     }
   }
 
+  /** A script that was started outside the queue takes no worker. */
   private static boolean isTraining(RunView run) {
-    return run.state() == RunState.RUNNING || run.state() == RunState.STARTING;
+    return (run.state() == RunState.RUNNING || run.state() == RunState.STARTING)
+        && (run.script() == null || run.script().spec().job() != null);
   }
 
   private Node line(RunView run) {

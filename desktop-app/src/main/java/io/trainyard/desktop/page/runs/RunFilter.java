@@ -13,33 +13,37 @@ import org.jspecify.annotations.Nullable;
 /**
  * Selects the runs in the table. Null matches every run. Immutable.
  *
- * @param scripts true shows only scripts, in place of a model
+ * @param scripts true shows only scripts, in place of a model; null in the settings of 0.6.0
  * @param text part of a name, file, id, tag or note, ignoring case
  * @param archived true shows archived runs only, false all others
  */
 record RunFilter(
     @Nullable DisplayedState state,
     @Nullable ModelOption model,
-boolean scripts,
+    @Nullable Boolean scripts,
     @Nullable String dataset,
     @Nullable String tag,
     String text,
     boolean archived) {
-  static final RunFilter ALL = new RunFilter(null, null, false, null, null, "", false);
+  static final RunFilter ALL = new RunFilter(null, null, null, null, null, "", false);
 
   RunFilter withState(@Nullable DisplayedState other) {
     return new RunFilter(other, model, scripts, dataset, tag, text, archived);
   }
 
   RunFilter withModel(@Nullable ModelOption other) {
-    return new RunFilter(state, other, false, dataset, tag, text, archived);
+    return new RunFilter(state, other, null, dataset, tag, text, archived);
+  }
+
+  boolean onlyScripts() {
+    return Boolean.TRUE.equals(scripts);
   }
 
   RunFilter withScripts() {
-return new RunFilter(state, null, true, dataset, tag, text, archived);
-}
+    return new RunFilter(state, null, true, dataset, tag, text, archived);
+  }
 
-RunFilter withDataset(@Nullable String other) {
+  RunFilter withDataset(@Nullable String other) {
     return new RunFilter(state, model, scripts, other, tag, text, archived);
   }
 
@@ -57,7 +61,10 @@ RunFilter withDataset(@Nullable String other) {
 
   boolean matches(RunView run, DatasetNames datasets) {
     return (state == null || DisplayedState.of(run) == state)
-        && (model == null || (run.hasKnownKind() && model.equals(ModelOption.of(run.model(), run.hyperparameters())))) && (!scripts || run.script() != null)
+        && (model == null
+            || (run.hasKnownKind()
+                && model.equals(ModelOption.of(run.model(), run.hyperparameters()))))
+        && (!onlyScripts() || run.script() != null)
         && (dataset == null || (run.script() == null && datasets.of(run).equals(dataset)))
         && (tag == null || run.tags().contains(tag))
         && run.archived() == archived
@@ -66,7 +73,8 @@ RunFilter withDataset(@Nullable String other) {
 
   private static boolean containsText(RunView run, String part) {
     return containsIgnoreCase(RunTexts.name(run), part)
-        || run.runId().contains(part) || (run.script() != null && containsIgnoreCase(run.script().spec().title(), part))
+        || run.runId().contains(part)
+        || (run.script() != null && containsIgnoreCase(run.script().spec().title(), part))
         || anyContains(run.tags(), part)
         || containsIgnoreCase(Objects.requireNonNullElse(run.notes(), ""), part);
   }

@@ -45,14 +45,14 @@ final class RunFilterBar extends FlowPane {
             () ->
                 items(
                     Stream.of(DisplayedState.values()), runTexts::state, v -> filter.withState(v)));
-    model =
-        chip(this::modelItems);
+    model = chip(this::modelItems);
     dataset =
         chip(
             () ->
                 items(
                     snapshot.get().runs().stream()
-                        .map(snapshot.get()::datasetOf).filter(name -> !name.isEmpty())
+                        .map(snapshot.get()::datasetOf)
+                        .filter(name -> !name.isEmpty())
                         .distinct()
                         .sorted(),
                     name -> name,
@@ -118,12 +118,13 @@ final class RunFilterBar extends FlowPane {
   }
 
   private List<MenuItem> modelItems() {
-List<MenuItem> items = items(ModelOption.all().stream(), v -> v.title(texts), v -> filter.withModel(v));
-items.add(item(texts.get("script.kind"), () -> filter.withScripts()));
-return items;
-}
+    List<MenuItem> items =
+        items(ModelOption.all().stream(), v -> v.title(texts), v -> filter.withModel(v));
+    items.add(item(texts.get("script.kind"), () -> filter.withScripts()));
+    return items;
+  }
 
-private List<MenuItem> archivedItems() {
+  private List<MenuItem> archivedItems() {
     return List.of(
         item(texts.get("runs.current"), () -> filter.withArchived(false)),
         item(texts.get("runs.away"), () -> filter.withArchived(true)));
@@ -134,8 +135,8 @@ private List<MenuItem> archivedItems() {
     DisplayedState chosen = filter.state();
     ModelOption kind = filter.model();
     chip(state, "runs.chip.state", chosen == null ? null : runTexts.state(chosen), any);
-    String scripts = filter.scripts() ? texts.get("script.kind") : null;
-chip(model, "runs.chip.model", kind == null ? scripts : kind.title(texts), any);
+    String scripts = filter.onlyScripts() ? texts.get("script.kind") : null;
+    chip(model, "runs.chip.model", kind == null ? scripts : kind.title(texts), any);
     chip(dataset, "runs.chip.dataset", filter.dataset(), any);
     chip(tag, "runs.chip.tag", filter.tag(), any);
     archived.setText(texts.get(filter.archived() ? "runs.away" : "runs.current"));

@@ -3,6 +3,7 @@ package io.trainyard.desktop.page.runs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.client.DatasetNames;
+import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.script.ScriptJob;
@@ -16,6 +17,8 @@ import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.Language;
 import io.trainyard.desktop.text.RunTexts;
 import io.trainyard.desktop.text.Translations;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -47,6 +50,13 @@ class ListedScriptsTest {
                 SCRIPT))
         .isFalse();
     assertThat(finds(RunFilter.ALL.withDataset(SCRIPT.dataset()), SCRIPT)).isFalse();
+  }
+
+  @Test
+  void aFilterThatWasSavedBeforeThereWereScriptsIsRead() throws IOException {
+    byte[] saved = "{\"text\": \"a\", \"archived\": false}".getBytes(StandardCharsets.UTF_8);
+
+    assertThat(Json.read(saved, RunFilter.class)).isEqualTo(RunFilter.ALL.withText("a"));
   }
 
   @Test

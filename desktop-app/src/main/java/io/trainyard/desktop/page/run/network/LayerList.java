@@ -1,6 +1,4 @@
 package io.trainyard.desktop.page.run.network;
-import javafx.beans.property.SimpleDoubleProperty;
-import javafx.beans.property.DoubleProperty;
 
 import io.trainyard.desktop.chart.ItemAxis;
 import io.trainyard.desktop.control.LabelFactory;
@@ -12,9 +10,11 @@ import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleDoubleProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
@@ -38,8 +38,8 @@ final class LayerList extends VBox {
   private static final double ROW_HEIGHT = 27;
   private static final double NAME_WIDTH = 190;
   static final double MAX_NAME_WIDTH = 340;
-private static final double LETTER_WIDTH = 7;
-private static final double NUMBER_WIDTH = 86;
+  private static final double LETTER_WIDTH = 7;
+  private static final double NUMBER_WIDTH = 86;
 
   /** The padding of a cell and the scroll bar. */
   static final double ROW_MARGINS = 26;
@@ -51,7 +51,7 @@ private static final double NUMBER_WIDTH = 86;
   private final ListView<LayerGroup> list = new ListView<>();
   private final ObjectProperty<Overview> overview = new SimpleObjectProperty<>(Overview.EMPTY);
   private final DoubleProperty nameWidth = new SimpleDoubleProperty(NAME_WIDTH);
-private final BooleanProperty open = new SimpleBooleanProperty();
+  private final BooleanProperty open = new SimpleBooleanProperty();
   private final BooleanBinding measured = overview.isNotEqualTo(Overview.EMPTY);
 
   LayerList(Translations texts) {
@@ -100,12 +100,18 @@ private final BooleanProperty open = new SimpleBooleanProperty();
 
   /** Lays out a row or the heading, so that their columns line up. */
   HBox columns(Region name, Region shape, Region parameters, List<? extends Region> figures) {
-    Stream.of(name.minWidthProperty(), name.prefWidthProperty(), name.maxWidthProperty()).forEach(width -> width.bind(nameWidth));
+    Stream.of(name.minWidthProperty(), name.prefWidthProperty(), name.maxWidthProperty())
+        .forEach(width -> width.bind(nameWidth));
     HBox row = LabelFactory.line(0, name);
     for (Region number : List.of(shape, parameters)) {
       Nodes.fixWidth(number, NUMBER_WIDTH);
       Nodes.showWhile(
-          number, open.not().and(widthProperty().greaterThan(NARROW).or(measured.not())));
+          number,
+          open.not()
+              .and(
+                  widthProperty()
+                      .greaterThan(nameWidth.add(NARROW - NAME_WIDTH))
+                      .or(measured.not())));
       row.getChildren().add(number);
     }
     HBox bars = new HBox(18, figures.toArray(Node[]::new));
@@ -152,9 +158,10 @@ private final BooleanProperty open = new SimpleBooleanProperty();
   void show(List<LayerGroup> layers, Overview now) {
     Nodes.setIfChanged(list.getItems(), layers);
     overview.set(now);
-// The modules of a script have names such as "encoder.layers.0.self_attn.out_proj".
-int letters = layers.stream().mapToInt(layer -> layer.first().name().length()).max().orElse(0);
-nameWidth.set(Math.min(MAX_NAME_WIDTH, Math.max(NAME_WIDTH, NAME_WIDTH / 2 + LETTER_WIDTH * letters)));
+    // The modules of a script have names such as "encoder.layers.0.self_attn.out_proj".
+    int letters = layers.stream().mapToInt(layer -> layer.first().name().length()).max().orElse(0);
+    nameWidth.set(
+        Math.min(MAX_NAME_WIDTH, Math.max(NAME_WIDTH, NAME_WIDTH / 2 + LETTER_WIDTH * letters)));
   }
 
   /** Whether the selected layer is open. */
