@@ -85,8 +85,9 @@ class Delivery:
     def _report(self, rest: Rest) -> bool:
         more = self.sender.report(rest)
         if not self._begun.is_set():
-            run = self.sender.run
-            self._messages.say(f"This is run {run.get('name') or run['runId']}.")
+            # The relay of `trainyard run` gives no name, because that command has named its run.
+            if name := self.sender.run.get("name"):
+                self._messages.say(f"This is run {name}.")
             self._hear({})
             self._begun.set()
         return more

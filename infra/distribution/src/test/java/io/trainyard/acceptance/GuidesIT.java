@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trainyard.acceptance.Guide.Step;
 import io.trainyard.contract.encoder.Encoder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +66,50 @@ class GuidesIT {
 
     assertHasForm(printed, guide.find("(?m)^((?:Expect|Finds) .+)").findFirst().orElseThrow());
     assertExported(guide);
+  }
+
+  @Test
+  void aPyTorchScriptTakesTheThreeSteps() throws IOException {
+    String python = RealWeights.python("pytorch-benchmark", "infra/benchmarks");
+    String guide = Files.readString(Path.of("../../docs/guide/own-code.md"));
+    List<String> code = blocks(guide, "python");
+    List<String> sessions = blocks(guide, "");
+    String watched = code.get(0).substring(0, code.get(0).indexOf("for step")) + code.get(1);
+    String mended = watched.replace("loss.backward()", "optimizer.zero_grad(); loss.backward()");
+    List<String> scripts = List.of(code.get(0), watched, mended, mended);
+
+    assertThat(sessions).hasSameSizeAs(scripts);
+    try {
+      for (int i = 0; i < sessions.size(); i++) {
+        Files.deleteIfExists(folder.resolve("model.pt"));
+        Files.writeString(folder.resolve("train.py"), scripts.get(i));
+        type(sessions.get(i).replace("python train.py", python + " train.py"));
+      }
+    } finally {
+      run("sh", "-ec", "trainyard scripts deny");
+    }
+  }
+
+  private static List<String> blocks(String guide, String language) {
+    return Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$")
+        .matcher(guide)
+        .results()
+        .filter(block -> block.group(1).equals(language))
+        .map(block -> block.group(2))
+        .toList();
+  }
+
+  /** Each line is checked by itself, because the two streams of a script have no common order. */
+  private void type(String session) {
+    for (String step : session.substring(2).split("(?m)^\\$ ", -1)) {
+      String printed =
+          withoutIds(run("sh", "-ec", step.lines().findFirst().orElseThrow() + " 2>&1"));
+      step.lines().skip(1).forEach(line -> assertHasForm(printed, withoutIds(line)));
+    }
+  }
+
+  private static String withoutIds(String text) {
+    return text.replaceAll("\\b[0-9a-f]{16}\\b", "ID");
   }
 
   /** Sentences also name options, which no step uses. */
