@@ -1,8 +1,10 @@
 package io.trainyard.cli.script;
 
-import io.trainyard.contract.internal.script.ProgramOutput;
+import io.trainyard.contract.internal.queue.Programs;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,16 +23,14 @@ final class GitCommit {
         .noneMatch(parent -> Files.exists(parent.resolve(".git")))) {
       return Optional.empty();
     }
-    String status =
-        ProgramOutput.of(
-            "git",
-            "--no-optional-locks",
-            "-C",
-            folder.toString(),
-            "status",
-            "--porcelain=v2",
-            "-buno");
-    String dirty = status.lines().allMatch(line -> line.startsWith("#")) ? "" : "-dirty";
-    return HEAD.matcher(status).results().findFirst().map(head -> head.group(1) + dirty);
+    var git = new ProcessBuilder("git", "--no-optional-locks", "status", "--porcelain=v2", "-buno");
+    try {
+      String status = Programs.output(git.directory(folder.toFile()), Duration.ofSeconds(3));
+      String dirty = status.lines().allMatch(line -> line.startsWith("#")) ? "" : "-dirty";
+      return HEAD.matcher(status).results().findFirst().map(head -> head.group(1) + dirty);
+    } catch (IOException e) {
+      // Without git, a run has no commit.
+      return Optional.empty();
+    }
   }
 }

@@ -1,6 +1,9 @@
 package io.trainyard.contract.internal.script;
 
+import io.trainyard.contract.internal.queue.Programs;
 import io.trainyard.contract.telemetry.Metric;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,13 +25,13 @@ final class TreeLoad {
     List<String> ids = processes.stream().map(process -> "" + process.pid()).toList();
     if (SYSTEM.startsWith("Mac")) {
       // There, Java knows the processor time only of its own process.
-      String ps = ProgramOutput.of("/bin/ps", "-o", "%cpu=,rss=", "-p", String.join(",", ids));
+      String ps = ask("/bin/ps", "-o", "%cpu=,rss=", "-p", String.join(",", ids));
       return load(sum(PS, ps, 1) / 100.0, sum(PS, ps, 2));
     }
     return load(
         cores(processes),
         SYSTEM.startsWith("Windows")
-            ? kilobytes(ProgramOutput.of("tasklist", "/FO", "CSV", "/NH"), ids)
+            ? kilobytes(ask("tasklist", "/FO", "CSV", "/NH"), ids)
             : processes.stream()
                 .mapToLong(process -> sum(RESIDENT, ProcessTree.proc(process, "status"), 1))
                 .sum());
@@ -63,5 +66,14 @@ final class TreeLoad {
   private static Metric.WorkerLoad load(double cores, long kilobytes) {
     double share = cores / Runtime.getRuntime().availableProcessors();
     return new Metric.WorkerLoad(Math.max(0, Math.min(1, share)), 1024 * kilobytes);
+  }
+
+  /** Without an answer, the load lacks that part, and the script goes on. */
+  private static String ask(String... command) {
+    try {
+      return Programs.output(new ProcessBuilder(command), Duration.ofSeconds(1));
+    } catch (IOException e) {
+      return "";
+    }
   }
 }
