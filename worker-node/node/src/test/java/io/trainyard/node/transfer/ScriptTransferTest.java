@@ -65,7 +65,7 @@ class ScriptTransferTest {
     RunScenario there = clusters.there.scenario;
     Owner owner = there.worker("worker-1");
     there
-        .then(RunScenario.script(RUN, new ScriptJob("1".repeat(64), null, 1)))
+        .then(RunScenario.script(RUN, new ScriptJob("1".repeat(64), null, 1, null, null)))
         .opened(RUN, 1)
         .claimed(RUN, owner)
         .then(RunScenario.end(RUN, RunState.FAILED, 3));
