@@ -1,12 +1,11 @@
-"""Measures the share of a training of ResNet-18 that `watch` takes, and compares the weights.
+"""Measures the processor time that `watch` adds to a training of ResNet-18.
 
-The share is the processor time inside its hooks within one run, so other programs hardly change
-it. PyTorch's own time for calling the hooks is not in it.
+Two equal networks take their steps in turns, so that other programs slow both alike.
 """
 
 import argparse
+import copy
 import time
-from collections.abc import Callable
 from typing import Any
 
 import torch
@@ -14,54 +13,44 @@ import torchvision
 from trainyard.watch import Watcher
 
 
-class TimedWatcher(Watcher):  # type: ignore[misc]
-    seconds = 0.0
+class Training:
+    def __init__(self, model: torch.nn.Module) -> None:
+        self.model = model
+        self.optimizer = torch.optim.SGD(model.parameters(), 0.01, momentum=0.9)
+        self.seconds = 0.0
 
-    def _guarded(self, action: Callable[..., None]) -> Callable[..., None]:
-        hook = super()._guarded(action)
-
-        def timed(*arguments: Any) -> None:
-            start = time.process_time()
-            hook(*arguments)
-            self.seconds += time.process_time() - start
-
-        return timed
-
-
-def train(options: argparse.Namespace, watches: bool) -> list[torch.Tensor]:
-    torch.manual_seed(1)
-    model = torchvision.models.resnet18(num_classes=10)
-    optimizer = torch.optim.SGD(model.parameters(), 0.01, momentum=0.9)
-    samples: list[Any] = []
-    start = time.process_time()
-    watcher = TimedWatcher(model, optimizer, lambda *it: samples.append(it)) if watches else None
-    for _ in range(options.steps):
-        pictures = torch.randn(options.batch_size, 3, options.size, options.size)
-        labels = torch.randint(10, (options.batch_size,))
-        optimizer.zero_grad()
-        loss: Any = torch.nn.functional.cross_entropy(model(pictures), labels)
+    def step(self, pictures: torch.Tensor, labels: torch.Tensor) -> None:
+        start = time.process_time()
+        self.optimizer.zero_grad()
+        loss: Any = torch.nn.functional.cross_entropy(self.model(pictures), labels)
         loss.backward()
-        optimizer.step()
-    seconds = time.process_time() - start
-    print(f"{'with' if watches else 'without'} watch: {seconds:.1f} s")
-    if watcher:
-        watcher.close()
-        each = 1000 * watcher.seconds / len(samples)
-        print(
-            f"{len(samples)} samples of {each:.0f} ms: {watcher.seconds / seconds:.2%} of the time"
-        )
-    return list(model.state_dict().values())
+        self.optimizer.step()
+        self.seconds += time.process_time() - start
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--steps", type=int, default=200)
+    parser.add_argument("--steps", type=int, default=1000)
     parser.add_argument("--batch-size", type=int, default=32)
     parser.add_argument("--size", type=int, default=32, help="the side of a picture")
     options = parser.parse_args()
     torch.set_num_threads(1)
-    same = all(map(torch.equal, train(options, True), train(options, False)))
-    print("The weights are", "identical." if same else "DIFFERENT.")
+    torch.manual_seed(1)
+    plain = Training(torchvision.models.resnet18(num_classes=10))
+    watched = Training(copy.deepcopy(plain.model))
+    samples: list[Any] = []
+    watcher = Watcher(watched.model, watched.optimizer, lambda *report: samples.append(report))
+    for step in range(1, options.steps + 1):
+        pictures = torch.randn(options.batch_size, 3, options.size, options.size)
+        labels = torch.randint(10, (options.batch_size,))
+        for training in (plain, watched) if step % 2 else (watched, plain):
+            training.step(pictures, labels)
+        if step in (100, 300, options.steps):
+            added = watched.seconds / plain.seconds - 1
+            print(f"{step} steps, {plain.seconds:.1f} s: {len(samples)} samples add {added:.1%}")
+    watcher.close()
+    states = (it.model.state_dict().values() for it in (plain, watched))
+    print("The weights are", "identical." if all(map(torch.equal, *states)) else "DIFFERENT.")
 
 
 if __name__ == "__main__":

@@ -150,5 +150,5 @@ def updates_its_weights_by_hand(run: Any) -> None:
         with torch.no_grad():
             for parameter in model.parameters():
                 assert parameter.grad is not None
-                parameter -= 0.2 * parameter.grad
+                parameter.sub_(0.2 * parameter.grad)
         run.log({"loss": loss})

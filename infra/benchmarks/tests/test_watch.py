@@ -142,9 +142,14 @@ def test_it_counts_what_a_loop_does(reports: Reports, loop: str, seen: tuple[Any
 def test_it_finds_the_optimizer_and_follows_closures_and_a_successor(reports: Reports) -> None:
     model = Net()
     reports.watch(model)
+
+    def closure() -> Any:
+        model.zero_grad()
+        loss_of(model).backward()
+
     for optimizer in (torch.optim.SGD(model.parameters()), torch.optim.Adam(model.parameters())):
         for _ in range(20):
-            optimizer.step(lambda: (model.zero_grad(), loss_of(model).backward())[1])
+            optimizer.step(closure)
     train(model, optimizer, 1)
     assert [reports[it]["step"]["optimizer"] for it in (0, -1)] == ["SGD", "Adam"]
     assert reports[1]["figures"]["first"]["gradient"] > 0

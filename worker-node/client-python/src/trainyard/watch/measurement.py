@@ -82,7 +82,7 @@ class Measurement:
         if self._counter is None and counts:
             self._counter = parameter
             self._end_forward()
-        if parameter is self._counter:
+        if id(parameter) == id(self._counter):
             self._backward += 1
             self._fresh += _is_empty(parameter.grad)
             self._had_gradient = not _is_empty(gradient)

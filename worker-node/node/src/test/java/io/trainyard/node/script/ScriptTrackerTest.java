@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
+import io.trainyard.contract.network.LayerStatistics;
+import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.run.RunState;
+import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.script.ScriptBatch;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptPoint;
+import io.trainyard.contract.script.ScriptProbe;
 import io.trainyard.contract.script.ScriptReceipt;
+import io.trainyard.contract.script.ScriptStep;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.node.master.InMemoryJournal;
 import io.trainyard.node.run.Run;
@@ -171,5 +176,38 @@ class ScriptTrackerTest {
 
     assertThat(send(master, batch(1)).state()).isEqualTo(RunState.CANCELLED);
     assertStored(1L);
+  }
+
+  @Test
+  void aNewMasterJudgesWithTheMeasurementsOfTheOldOne() {
+    assertThat(send(master, withoutZeroGrad(1)).findings()).isEmpty();
+
+    assertThat(send(newMaster(), withoutZeroGrad(2)).findings())
+        .extracting(Finding::code)
+        .containsExactly("SCRIPT_NO_ZERO_GRAD");
+  }
+
+  private static ScriptBatch withoutZeroGrad(long sequence) {
+    LayerStatistics layer = new LayerStatistics("fc", 0.1, 0.01, null, null, null, null);
+    ScriptStep step = new ScriptStep("SGD", true, 1, 1, 0, false, null, List.of(), null, null);
+    return new ScriptBatch(
+        sequence,
+        List.of(),
+        null,
+        null,
+        new NetworkSample(sequence, List.of(layer)),
+        new ScriptProbe(null, null, 0.1, step),
+        null);
+  }
+
+  @Test
+  void aLaterSettingNamesTheLoss() {
+    send(
+        master,
+        new ScriptBatch(1, List.of(), null, Map.of("trainyard.loss", "mse"), null, null, null));
+
+    send(master, batch(2, 1, Map.of("loss", 1.0, "mse", 7.0)));
+
+    assertThat(telemetry.metrics.get(1).loss()).isEqualTo(7);
   }
 }
