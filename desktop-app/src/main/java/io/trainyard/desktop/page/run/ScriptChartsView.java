@@ -9,6 +9,7 @@ import io.trainyard.desktop.shared.curves.ChartFactory;
 import io.trainyard.desktop.shared.curves.ChartPreferences;
 import io.trainyard.desktop.shared.curves.ScriptCurves;
 import io.trainyard.desktop.text.Translations;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.geometry.HPos;
@@ -16,6 +17,7 @@ import javafx.geometry.VPos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -63,6 +65,9 @@ final class ScriptChartsView extends VBox implements AutoCloseable {
     filter.setPromptText(texts.get("script.filter"));
     filter.setAccessibleText(texts.get("script.filter"));
     filter.textProperty().addListener(any -> turnTo(0));
+    ColumnConstraints even = new ColumnConstraints();
+    even.setPercentWidth(100.0 / COLUMNS);
+    grid.getColumnConstraints().addAll(Collections.nCopies(COLUMNS, even));
     setVgrow(grid, Priority.ALWAYS);
     getChildren().addAll(grid, factory.toolBar(pager));
   }
@@ -112,7 +117,7 @@ final class ScriptChartsView extends VBox implements AutoCloseable {
         grid.getChildren(), cards.stream().limit(count).map(MetricCard::node).toList());
     for (int i = 0; i < count; i++) {
       Region card = cards.get(i).node();
-      card.setPrefWidth(0);
+
       int span = i == count - 1 ? COLUMNS - i % COLUMNS : 1;
       GridPane.setConstraints(
           card,

@@ -170,4 +170,24 @@ class ScriptPageTest {
     assertThat(seen.get(0)).contains("5–8 of 500", "m4  NaN", "m7  7").doesNotContain("m0  0");
     assertThat(seen.get(1)).contains("1–1 of 1", "m499  499").doesNotContain("m7  7");
   }
+
+  @Test
+  void theOnlyMetricGetsTheWholeWidth() throws Exception {
+    RunTelemetry telemetry = new RunTelemetry();
+    telemetry.metrics(List.of(SampleScripts.batch(1, 0, Map.of("loss", 1.0))));
+
+    double width =
+        WindowThread.get(
+            () -> {
+              try (ScriptChartsView charts =
+                  new ScriptChartsView(window.context(cluster, folder))) {
+                charts.show(telemetry.script(), 0);
+                charts.resize(1_000, 500);
+                charts.layout();
+                return charts.lookup(".metric-card").getLayoutBounds().getWidth();
+              }
+            });
+
+    assertThat(width).isEqualTo(1_000);
+  }
 }
