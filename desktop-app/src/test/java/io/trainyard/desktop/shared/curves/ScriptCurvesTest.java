@@ -84,7 +84,9 @@ class ScriptCurvesTest {
     LayerView layer = new LayerView("fc", "dense", "Linear", null, null, false, List.of(10), 50, 0);
     ScriptProbe probe = new ScriptProbe(List.of(4), List.of(layer), null, null);
     telemetry.metrics(
-        List.of(batch(1, new NetworkSample(0, List.of()), new ScriptData(List.of(), probe))));
+        List.of(
+            batch(
+                1, new NetworkSample(0, List.of()), new ScriptData(List.of(), probe, null, null))));
 
     RunNetwork network =
         telemetry

@@ -19,9 +19,4 @@ public record ScriptData(
   public ScriptData {
     points = List.copyOf(points);
   }
-
-  /** A batch without a recognised loss. */
-  public ScriptData(List<ScriptPoint> points, @Nullable ScriptProbe probe) {
-    this(points, probe, null, null);
-  }
 }

@@ -112,7 +112,7 @@ final class MetricSample {
                   point,
                   point.network(),
                   point.findings(),
-                  new ScriptData(List.of(), script.probe()));
+                  new ScriptData(List.of(), script.probe(), null, null));
       reports.add(report);
       reportBytes += Json.bytes(report).length;
     }

@@ -29,7 +29,7 @@ class ScriptTransferTest {
   void anImportedScriptHasItsSettingsPointsAndFiles() throws IOException {
     String file = clusters.storeThere.put(new byte[] {1, 2, 3});
     ScriptPoint point = new ScriptPoint(0, 5, Map.of("loss", Double.NaN));
-    ScriptData large = new ScriptData(Collections.nCopies(8_000, point), null);
+    ScriptData large = new ScriptData(Collections.nCopies(8_000, point), null, "loss", null);
     clusters.storeThere.metrics.add(
         new Metric.Iteration(
             RUN,
