@@ -3,6 +3,7 @@
 import copy
 import json
 import pickle
+import sys
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
@@ -11,7 +12,7 @@ import pytest
 import torch
 from torch import Tensor, nn
 from torch.nn import functional
-from trainyard.watch import Watcher
+from trainyard.watch import Watcher, figures
 
 Json = dict[str, Any]
 
@@ -27,8 +28,8 @@ class Reports(list[Json]):
 
     def _add(self, network: Json, probe: Json) -> None:
         size = len(json.dumps([network, probe], allow_nan=False))
-        figures = {layer["layer"]: layer for layer in network["layers"]}
-        self.append({**probe, "at": network["iteration"], "figures": figures, "bytes": size})
+        layers = {layer["layer"]: layer for layer in network["layers"]}
+        self.append({**probe, "at": network["iteration"], "figures": layers, "bytes": size})
 
 
 @pytest.fixture
@@ -296,3 +297,37 @@ def test_a_failure_ends_only_the_watching(caplog: pytest.LogCaptureFixture) -> N
     train(model, torch.optim.SGD(model.parameters()))
     watcher.close()
     assert ["ZeroDivisionError" in it for it in caplog.messages] == [True]
+
+
+def test_an_older_pytorch_is_left_without_hooks(monkeypatch: pytest.MonkeyPatch) -> None:
+    model = Net()
+    optimizer = torch.optim.SGD(model.parameters())
+    hooks = sys.modules["torch.optim.optimizer"]._global_optimizer_pre_hooks
+    monkeypatch.delattr(torch.compiler, "is_compiling")
+    with pytest.raises(AttributeError):
+        Watcher(model, optimizer, print)
+    assert not hooks
+
+
+def test_nothing_is_measured_while_a_cuda_graph_is_captured(
+    reports: Reports, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    model, optimizer = watched(reports)
+    with monkeypatch.context() as cuda:
+        cuda.setattr(torch.cuda, "is_initialized", lambda: True)
+        cuda.setattr(torch.cuda, "is_current_stream_capturing", lambda: True)
+        loss_of(model).backward()
+    train(model, optimizer, 1)
+    assert reports[0]["step"]["backwardPasses"] == 1
+
+
+def test_large_tensors_are_not_copied() -> None:
+    plain = torch.randn(16, 32, 48, 40).bfloat16()
+    plain[:4] = 0
+    tensor = plain.contiguous(memory_format=torch.channels_last)
+    with torch.autograd.profiler.profile(profile_memory=True) as profile:
+        sample = figures.sample(tensor, 1000)
+        size, silent = figures.root_mean_square([tensor]), figures.silent_share([tensor])
+    assert 0 < max(it.cpu_memory_usage for it in profile.function_events) < tensor.nbytes / 10
+    assert torch.equal(sample, figures.sample(plain, 1000))
+    assert (float(size), float(silent)) == pytest.approx((0.75**0.5, 0.25), rel=0.01)

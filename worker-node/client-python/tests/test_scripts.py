@@ -112,6 +112,21 @@ def test_the_run_ends_as_the_script_does(cluster, tmp_path, ending, code, state,
     assert logged(stored) == [(0, 1)]
 
 
+def test_a_disk_that_stays_full_does_not_keep_the_script(cluster, tmp_path):
+    source = """
+        import resource
+        with trainyard.init("full-disk", patience=1) as run:
+            resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))
+            for _ in range(3):
+                run.log({"loss": 1})
+        """
+
+    ended = scripts.run(tmp_path, source, PYTHONDONTWRITEBYTECODE="1")
+
+    assert "lacks up to 3 of its last points" in ended.stderr
+    assert (ended.returncode, cluster.run("full-disk").details()["state"]) == (0, "SUCCEEDED")
+
+
 def test_the_commit_is_kept(cluster, tmp_path):
     (tmp_path / "train.py").touch()
     git = ["git", "-C", tmp_path, "-c", "user.name=a", "-c", "user.email=a@example.org"]

@@ -3,11 +3,13 @@
 import json
 import random
 import sys
+import tempfile
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from types import SimpleNamespace
 
 import pytest
+import scripts
 
 import trainyard
 from trainyard.tracking import recorder, values
@@ -90,10 +92,11 @@ def test_only_the_refused_batch_of_a_report_is_lost(relay, capsys):
 
 
 def test_findings_are_said_once_and_probes_have_batches_of_their_own(relay, capsys, monkeypatch):
-    def watcher(_model, _optimizer, report):
+    def watcher(_model, _optimizer, report, _earlier):
         return SimpleNamespace(close=lambda: report({"gradient": float("nan")}, {"a": 1}))
 
     monkeypatch.setitem(sys.modules, "trainyard.watch", SimpleNamespace(Watcher=watcher))
+    monkeypatch.setitem(sys.modules, "torch.nn", SimpleNamespace(Module=object))
     relay.extra = {"findings": [{"code": "DEAD_UNITS", "text": "Units are dead."}]}
 
     with trainyard.init() as run:
@@ -121,6 +124,64 @@ def test_a_full_disk_keeps_a_bounded_number_of_points(relay, capsys, monkeypatch
 
     assert steps(relay) == list(range(6))
     assert "some are left out" in capsys.readouterr().err
+
+
+def test_a_disk_that_gets_room_at_the_end_loses_nothing(relay, capsys, monkeypatch):
+    append, refusals = Spool.append, [OSError("No space left on device")] * 5
+
+    def crowded(spool, fields):
+        if refusals:
+            raise refusals.pop()
+        append(spool, fields)
+
+    monkeypatch.setattr(Spool, "append", crowded)
+    with trainyard.init() as run:
+        run.log({"loss": 1})
+
+    assert steps(relay) == [0]
+    assert "lacks" not in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("extra", [{}, {"id": "real"}])
+def test_the_id_is_never_that_of_the_relay(relay, capsys, extra):
+    relay.extra = extra
+
+    with trainyard.init() as run:
+        pass
+
+    assert run.id == extra.get("id")
+    assert "This is run" not in capsys.readouterr().err
+
+
+def test_only_the_temporary_spools_of_dead_scripts_are_removed(relay, tmp_path, monkeypatch):
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
+    monkeypatch.setenv("TMPDIR", str(tmp_path))
+    other = tmp_path / "trainyard-notes"
+    other.mkdir()
+    for name in ("lock", "begin.json"):
+        (other / name).touch()
+    source = "print(trainyard.init()._spool.folder, flush=True); input()"
+    with scripts.start(tmp_path, source) as script:
+        spool = tmp_path / script.stdout.readline().strip()
+        trainyard.init().finish()
+        assert spool.exists()
+        script.kill()
+
+    trainyard.init().finish()
+
+    assert list(tmp_path.glob("trainyard-*")) == [other]
+
+
+def test_watch_raises_only_for_what_is_no_module(relay, capsys, monkeypatch):
+    monkeypatch.setitem(sys.modules, "torch.nn", SimpleNamespace(Module=dict))
+    monkeypatch.setitem(sys.modules, "trainyard.watch", None)
+
+    with trainyard.init() as run:
+        run.watch({})
+        with pytest.raises(TypeError, match="not list"):
+            run.watch([])
+
+    assert "The model is not watched" in capsys.readouterr().err
 
 
 def test_a_batch_that_was_cut_off_is_not_sent(relay):

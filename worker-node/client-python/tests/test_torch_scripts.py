@@ -38,9 +38,11 @@ def test_tensors_watch_and_the_workers_of_a_data_loader(cluster, tmp_path):
             assert reference() is None
             model = torch.nn.Linear(2, 1)
             optimizer = torch.optim.SGD(model.parameters(), 0.1)
-            run.watch(model, optimizer)
-            model(torch.ones(3, 2)).sum().backward()
-            optimizer.step()
+            for _ in range(2):
+                run.watch(model, optimizer)
+                model(torch.ones(3, 2)).sum().backward()
+                optimizer.step()
+            assert len(sys.modules["torch.optim.optimizer"]._global_optimizer_pre_hooks) == 1
             for way in ("fork", "spawn"):
                 list(DataLoader(Items(), num_workers=1, multiprocessing_context=way))
         """
@@ -50,7 +52,7 @@ def test_tensors_watch_and_the_workers_of_a_data_loader(cluster, tmp_path):
     assert ended.returncode == 0, ended.stderr
     assert len(cluster.runs(q="tensors")) == 1
     assert logged(cluster.run("tensors")) == [(3, 2), (4, 3)]
-    assert list(cluster.run("tensors").network().statistics.iteration) == [1]
+    assert list(cluster.run("tensors").network().statistics.iteration) == [1, 2]
 
 
 def test_torchrun_makes_one_run(cluster, tmp_path):

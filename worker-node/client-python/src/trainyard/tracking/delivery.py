@@ -1,5 +1,6 @@
 """Keeps sending, whatever happens to the cluster."""
 
+import tempfile
 import threading
 import time
 from collections.abc import Callable
@@ -122,6 +123,7 @@ class Delivery:
         self._messages.say(f"{reason} Points are kept, and sent later.", topic)
 
     def _deliver_earlier(self) -> None:
+        self._remove_stale()
         self._begun.wait()
         with closing(self._connect()) as rest:
             for spool in Spool.abandoned(self._spools) if self._spools else ():
@@ -133,6 +135,14 @@ class Delivery:
                         spool.remove()
                     else:
                         self._messages.say(f"An earlier run stays in {spool.folder}: {error}")
+
+    def _remove_stale(self) -> None:
+        """Nobody can send a spool in the temporary folder once its script is gone."""
+        try:
+            for spool in Spool.abandoned(Path(tempfile.gettempdir())):
+                spool.remove()
+        except OSError as error:
+            self._messages.say(f"What an earlier script has left cannot be removed: {error}.")
 
     def _deliver(self, spool: Spool, rest: Rest) -> None:
         def hear(_answer: Json) -> None:

@@ -2,6 +2,7 @@
 
 import json
 import threading
+import time
 from collections import deque
 from collections.abc import Callable, Iterator
 from itertools import islice
@@ -37,6 +38,8 @@ class Recorder:
         self._unwritten: deque[str] = deque()
         self._closing = threading.Event()
         self._end: Json = {}
+        self._deadline = 0.0
+        self._taken = 0
         self._thread = background("recorder", self._record)
 
     def add(self, item: Point | Json) -> None:
@@ -54,11 +57,16 @@ class Recorder:
         while some := dict(islice(rest, _SETTINGS_AT_ONCE)):
             self.add({"config": some})
 
-    def close(self, end: Json, seconds: float) -> None:
-        """The end is written after the last batch."""
-        self._end = end
+    def close(self, end: Json, patience: float, seconds: float) -> None:
+        """The end follows the last batch, unless the disk stays full for `patience` seconds."""
+        self._end, self._deadline = end, time.monotonic() + min(patience, seconds / 2)
         self._closing.set()
         self._thread.join(seconds)
+        if lost := self._taken + len(self._waiting):
+            what = f"up to {lost} of its last points, settings and samples of the network"
+            self._messages.say(f"The run lacks {what}, which could not be written.", "lost")
+        self._spool.end = end
+        self._written()
 
     def _record(self) -> None:
         while True:
@@ -69,6 +77,9 @@ class Recorder:
                     self._spool.write("end", self._end)
             except OSError as error:
                 self._messages.say(f"Points cannot be written to the disk: {error}", "disk")
+                if closing and time.monotonic() < self._deadline:
+                    time.sleep(_INTERVAL_SECONDS)
+                    continue
             self._written()
             if closing:
                 return
@@ -83,12 +94,14 @@ class Recorder:
         while self._unwritten:
             self._spool.append(self._unwritten[0])
             self._unwritten.popleft()
+        self._taken = 0
 
     def _batches(self) -> Iterator[str]:
         points: list[str] = []
         size = 0
         for _ in range(len(self._waiting)):
             item = self._waiting.popleft()
+            self._taken += 1
             alone = isinstance(item, dict)
             for part in self._encoded(item):
                 if points and (alone or size + len(part) > _BATCH_BYTES):

@@ -49,6 +49,8 @@ def init(
         ],
     }
     if relay := os.environ.get("TRAINYARD_RUN_URL", "").rstrip("/"):
+        # The relay's `runId` only tells the senders of one run apart.
+        run._id_field = "id"
         # The address has the secret, and is gone with this process.
         run._begin(request, settings, lambda: Rest(lambda: (relay, "none"), 0), None, patience)
     else:
@@ -65,7 +67,8 @@ class ScriptRun:
         self._process: int | None = None
         self._delivery: Delivery | None = None
         self._messages = Messages()
-        self._watchers: list[Any] = []
+        self._watcher: Any = None
+        self._id_field = "runId"
         self._step = -1
 
     def __enter__(self) -> "ScriptRun":
@@ -81,7 +84,7 @@ class ScriptRun:
     @property
     def id(self) -> str | None:
         """None until the cluster has answered."""
-        return self._delivery.sender.run.get("runId") if self._delivery else None
+        return self._delivery.sender.run.get(self._id_field) if self._delivery else None
 
     @property
     def cancelled(self) -> bool:
@@ -105,11 +108,22 @@ class ScriptRun:
             self._messages.say(f"log needs a dict of numbers and a step: {error}.", "log")
 
     def watch(self, model: Any, optimizer: Any = None) -> None:
-        """Measures the layers of a `torch.nn.Module` now and then, for the diagnosis."""
-        if self._is_active():
+        """Measures the layers of a `torch.nn.Module` now and then, for the diagnosis.
+
+        It takes the place of an earlier call, and raises only if `model` is no module.
+        """
+        if not self._is_active():
+            return
+        if not isinstance(model, getattr(sys.modules.get("torch.nn"), "Module", ())):
+            raise TypeError(f"watch needs a torch.nn.Module, not {type(model).__name__}.")
+        try:
             from ..watch import Watcher
 
-            self._watchers.append(Watcher(model, optimizer, self._report))
+            if self._watcher:
+                self._watcher.close()
+            self._watcher = Watcher(model, optimizer, self._report, self._watcher)
+        except Exception as error:
+            self._messages.say(f"The model is not watched, and the training goes on: {error!r}.")
 
     def save(self, path: str | os.PathLike[str], name: str | None = None) -> None:
         """Keeps a copy of the file as it is now, in place of an earlier one with the same name.
@@ -186,12 +200,13 @@ class ScriptRun:
         if self._process != os.getpid() or self._delivery is None:
             return
         try:
-            while self._watchers:
-                self._watchers.pop().close()
+            watcher, self._watcher = self._watcher, None
+            if watcher:
+                watcher.close()
         except Exception as error:
             self._messages.say(f"The last statistics of the network are left out: {error!r}.")
         finally:
             self._process = 0
-            self._recorder.close(end, min(seconds, _WRITING_SECONDS))
+            self._recorder.close(end, self._patience, min(seconds, _WRITING_SECONDS))
             endings.remove(self._finish)
             self._delivery.wait(self._patience, seconds)

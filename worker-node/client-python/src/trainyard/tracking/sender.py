@@ -40,7 +40,7 @@ class Sender:
             self.run = self._begin(rest)
             return True
         # It is read first, because nothing is added after it.
-        end = self._spool.read("end")
+        end = self._spool.end or self._spool.read("end")
         if segment := self._spool.oldest_segment():
             return self._send_segment(rest, segment)
         if end and not self._spool.oldest_file():

@@ -30,6 +30,8 @@ class Spool:
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
+        # It stands in for `end.json`, for which a full disk has no room.
+        self.end: Json | None = None
         self._lock_file = -1
         self._guard = threading.Lock()
         self._sequence = self._copies = 0
@@ -48,14 +50,14 @@ class Spool:
     @classmethod
     def abandoned(cls, parent: Path) -> Iterator["Spool"]:
         """Locks, one after the other, the spools whose scripts have exited."""
-        for begin in sorted(parent.glob("*/begin.json")):
+        for begin in sorted(parent.glob(f"trainyard-{'[0-9a-f]' * 32}/begin.json")):
             spool = cls(begin.parent)
             try:
                 spool._lock()
             except OSError:
                 continue
             try:
-                if begin.exists():
+                if begin.exists() and not spool.folder.is_symlink():
                     yield spool
             finally:
                 spool._unlock()

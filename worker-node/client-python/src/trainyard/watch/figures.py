@@ -55,10 +55,16 @@ def first_tensor(value: Any) -> Tensor | None:
 
 def sample(tensor: Tensor, most: int) -> Tensor:
     """Copies the same places in each call."""
-    flat = tensor.detach().reshape(-1)
-    if len(flat) <= most:
-        return flat.to(torch.float32, copy=True)
-    return flat.index_select(0, _places(len(flat), most, flat.device)).float()
+    tensor = tensor.detach()
+    if tensor.numel() <= most:
+        return tensor.reshape(-1).to(torch.float32, copy=True)
+    places = _places(tensor.numel(), most, tensor.device)
+    if tensor.is_contiguous():
+        return tensor.view(-1).index_select(0, places).float()
+    # Flattening would copy all of it, for example with the channels last.
+    shape = tensor.shape
+    index = tuple(places // math.prod(shape[i + 1 :]) % size for i, size in enumerate(shape))
+    return tensor[index].float()
 
 
 @functools.lru_cache(maxsize=128)
@@ -78,9 +84,11 @@ def mean_and_deviation(tensor: Tensor) -> Tensor:
 
 def root_mean_square(gradients: list[Tensor]) -> Tensor:
     stored = [it.coalesce().values() if it.is_sparse else it for it in gradients]
-    norms = [torch.linalg.vector_norm(it.detach().float()) for it in stored]
+    # PyTorch adds up in float32 anyway, but the result may not fit into a float16.
+    wider = {torch.float16: torch.float32}
+    norms = [torch.linalg.vector_norm(it.detach(), dtype=wider.get(it.dtype)) for it in stored]
     size = sum(it.numel() for it in gradients)
-    norm: Tensor = torch.linalg.vector_norm(torch.stack(norms))
+    norm: Tensor = torch.linalg.vector_norm(torch.stack(norms).float())
     return norm / math.sqrt(size)
 
 
@@ -105,8 +113,8 @@ def flat_share(kind: str, output: Tensor) -> Tensor:
 
 def silent_share(gradients: list[Tensor]) -> Tensor:
     """The share of the units, in dimension 0, whose parameters all have no gradient."""
-    units = [it.detach().reshape(len(it), -1) for it in gradients]
-    silent = [(it.amax(1) == 0) & (it.amin(1) == 0) for it in units]
+    units = [(it.detach()[..., None], list(range(1, it.dim() + 1))) for it in gradients]
+    silent = [(it.amax(others) == 0) & (it.amin(others) == 0) for it, others in units]
     return torch.stack(silent).all(0).float().mean()
 
 

@@ -34,13 +34,18 @@ class Watcher:
     """Calls `report(network, probe)` with the figures of single optimizer steps.
 
     Without `optimizer`, it follows the first one that steps a parameter of the model.
+    It counts on from `earlier`, a closed watcher of the same run.
     """
 
     def __init__(
-        self, model: torch.nn.Module, optimizer: Any, report: Callable[[Json, Json], None]
+        self,
+        model: torch.nn.Module,
+        optimizer: Any,
+        report: Callable[[Json, Json], None],
+        earlier: "Watcher | None" = None,
     ) -> None:
-        if not isinstance(model, torch.nn.Module):
-            raise TypeError(f"watch needs a torch.nn.Module, not {type(model).__name__}.")
+        # An older PyTorch must fail here, before there is a hook that would fail in each step.
+        _is_recording()
         # Accelerate and Lightning wrap the optimizer that takes the steps.
         while isinstance(getattr(optimizer, "optimizer", None), torch.optim.Optimizer):
             optimizer = optimizer.optimizer
@@ -50,6 +55,9 @@ class Watcher:
         self._is_ours: weakref.WeakKeyDictionary[Any, bool] = weakref.WeakKeyDictionary()
         self._measurement: Measurement | None = None
         self._steps = self._other_steps = self._iteration = self._bytes = 0
+        if earlier:
+            self._steps, self._iteration = earlier._steps, earlier._iteration
+            self._bytes = earlier._bytes
         self._due = 1
         self._patience = _FIRST_PATIENCE
         self._described: list[str] = []
@@ -76,7 +84,7 @@ class Watcher:
         """Makes a hook that changes nothing, never raises, and is left out of compiled code."""
 
         def hook(*arguments: Any) -> None:
-            if torch.compiler.is_compiling() or not self._hooks:
+            if _is_recording() or not self._hooks:
                 return
             try:
                 action(*arguments)
@@ -97,7 +105,7 @@ class Watcher:
 
     def _begin(self) -> None:
         self._measurement = Measurement(self._rows, self._guarded, self._patience, self._no_step)
-        self._measurement.attach(self._clock, first=self._iteration == 0)
+        self._measurement.attach(self._clock, first=not self._described)
 
     def _concerns(self, optimizer: Any) -> bool:
         if optimizer not in self._is_ours:
@@ -157,3 +165,11 @@ class Watcher:
         if self._bytes > _SPARING_BYTES:
             return self._steps
         return math.ceil(min(self._steps / 2, max(50, self._steps / 10)))
+
+
+def _is_recording() -> bool:
+    """Reading a value would break the graph that torch.compile or a CUDA stream records."""
+    return bool(
+        torch.compiler.is_compiling()
+        or (torch.cuda.is_initialized() and torch.cuda.is_current_stream_capturing())
+    )
