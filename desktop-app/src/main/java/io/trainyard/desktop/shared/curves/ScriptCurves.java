@@ -11,7 +11,6 @@ import io.trainyard.desktop.chart.PointSeries.Axis;
 import io.trainyard.desktop.chart.PointSeries.Point;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScriptCurves {
   private static final double PERCENT = 100;
 
-  private final Map<PointSeries, Shown> shown = new IdentityHashMap<>();
+  private final IdentityHashMap<PointSeries, Shown> shown = new IdentityHashMap<>();
 
   /** When the batches arrived, because the sample has no times. */
   private final PointSeries batches = new PointSeries();

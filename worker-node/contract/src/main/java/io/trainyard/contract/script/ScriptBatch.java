@@ -2,7 +2,7 @@ package io.trainyard.contract.script;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.contract.network.NetworkSample;
-import io.trainyard.contract.telemetry.Metric;
+import io.trainyard.contract.telemetry.Metric.WorkerLoad;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ public record ScriptBatch(
     @Nullable Map<String, String> config,
     @Nullable NetworkSample network,
     @Nullable ScriptProbe probe,
-    Metric.@Nullable WorkerLoad load) {
+    @Nullable WorkerLoad load) {
   public ScriptBatch {
     ScriptLimits.require(sequence >= 1, "sequence", "Batches are numbered from 1.");
     points = points == null ? List.of() : List.copyOf(points);

@@ -88,6 +88,12 @@ final class MetricSample {
     return end;
   }
 
+  boolean isNextBatch(Metric metric) {
+    return metric instanceof Metric.Iteration point
+        && point.script() != null
+        && point.sequence() == series.sequence() + 1;
+  }
+
   void add(Metric metric) {
     end = MetricPosition.of(metric);
     if (metric instanceof Metric.Epoch epoch) {

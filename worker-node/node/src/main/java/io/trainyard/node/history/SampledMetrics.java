@@ -66,9 +66,10 @@ public record SampledMetrics(
         current,
         metric -> {
           latest.add(metric);
-          if (latest.size() > HistorySink.MAX_BATCH) {
+          // The batches of a script are large, and their numbers show that none is missing.
+          if (latest.size() > HistorySink.MAX_BATCH || sample.isNextBatch(latest.element())) {
+            added[0] += weight(latest.element());
             sample.add(latest.remove());
-            added[0]++;
           }
         });
     if (added[0] >= UPDATE_INTERVAL / 2) {
@@ -76,6 +77,13 @@ public record SampledMetrics(
     }
     latest.forEach(sample::add);
     return sample;
+  }
+
+  /** How many ordinary metrics take as long to read. */
+  private static int weight(Metric metric) {
+    return metric instanceof Metric.Iteration point && point.script() != null
+        ? 1 + point.script().points().size() / 10
+        : 1;
   }
 
   private MetricSample readStored(String runId) {

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** The runs of users' scripts, by their ids. Blocking; failures are TrainyardExceptions. */
 public interface Scripts {
   /**
+   * Begins the run of a script, or queues it.
+   *
    * @param person null for the host
    * @param idempotencyKey the same key and request always give the same run
    */

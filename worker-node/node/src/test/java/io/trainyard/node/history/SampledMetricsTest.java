@@ -3,11 +3,15 @@ package io.trainyard.node.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.network.NetworkSample;
+import io.trainyard.contract.script.ScriptData;
+import io.trainyard.contract.script.ScriptPoint;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.store.table.MetricPosition;
 import io.trainyard.store.table.MetricStore;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,6 +53,46 @@ class SampledMetricsTest {
     assertThat(curve).hasSizeBetween(POINTS / 8, POINTS);
     assertThat(curve).startsWith(store.metrics.get(0)).endsWith(store.metrics.get(99_999));
     assertThat(store.samples.get("run")).hasSizeLessThan(1_000_000);
+  }
+
+  @Test
+  void readsTheLargeBatchesOfAScriptOnceButWaitsAtAGap() {
+    LongStream.rangeClosed(1, 30).forEach(this::storeBatch);
+    storeBatch(32);
+    assertThat(sampled.series("run").sequence()).isEqualTo(32);
+    store.metrics.remove(30);
+    storeBatch(31);
+    storeBatch(32);
+    store.read = 0;
+
+    assertThat(sampled.series("run").curves(10).get(0).count()).isEqualTo(32_000);
+    assertThat(store.read).isEqualTo(2);
+  }
+
+  private void storeBatch(long number) {
+    List<ScriptPoint> points =
+        Collections.nCopies(1_000, new ScriptPoint(number, 0, Map.of("loss", 1.0)));
+    store.metrics.add(
+        new Metric.Iteration(
+            "run",
+            1,
+            number,
+            "laptop",
+            1,
+            1,
+            number,
+            number,
+            1,
+            0,
+            Instant.EPOCH,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            new ScriptData(points, null, "loss", null)));
   }
 
   @Test
