@@ -11,6 +11,7 @@ import io.trainyard.localcluster.home.ClusterKind;
 import io.trainyard.localcluster.home.TrainyardHome;
 import io.trainyard.localcluster.join.Inviter;
 import io.trainyard.localcluster.join.RemoteCluster;
+import io.trainyard.localcluster.sharing.JoinedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,6 +115,20 @@ public final class ChosenCluster implements ClusterAccess {
   @Override
   public String token() {
     return access().token();
+  }
+
+  @Override
+  public String identity() {
+    Path joined = console.home().joinedClusterFile();
+    try {
+      return isCompose()
+          ? "compose"
+          : Files.exists(joined)
+              ? JoinedCluster.read(joined).fingerprint()
+              : remote().map(it -> it.fingerprint() + it.person()).orElse("own");
+    } catch (IOException e) {
+      throw new LocalClusterException("The file " + joined + " cannot be read.", e);
+    }
   }
 
   @Override

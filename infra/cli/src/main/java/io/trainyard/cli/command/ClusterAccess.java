@@ -30,6 +30,11 @@ public interface ClusterAccess {
 
   String token();
 
+  /** Differs between the clusters that a home can use, and outlasts a new token. */
+  default String identity() {
+    return "own";
+  }
+
   /** The file with the authorization header, for {@code curl -H @file}. */
   Path headerFile();
 

@@ -13,20 +13,30 @@ import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.contract.script.ScriptView;
+import io.trainyard.localcluster.install.SystemRequirements;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code trainyard files}: lists or downloads the files that the run of a script keeps. */
 @Command(name = "files", mixinStandardHelpOptions = true)
 public final class FilesCommand extends ClusterCommand {
+  private static final Pattern WINDOWS_DEVICE =
+      Pattern.compile("(?i)(^|/)(con|prn|aux|nul|com\\d|lpt\\d) *([./]|$)");
+
   @Parameters(index = "0", paramLabel = "RUN", descriptionKey = "reference.run")
   private String run = "";
 
@@ -69,13 +79,18 @@ public final class FilesCommand extends ClusterCommand {
       return answer(new RunFiles(id, files, null), table, "The run has no files.");
     }
     Path folder = Objects.requireNonNullElse(output, Path.of("."));
-    files.forEach(file -> NewFileCheck.check(target(folder, file), force));
-    save(context, id, files, folder, !json);
-    return answer(
-        new RunFiles(id, files, folder.toString()),
-        "Saved %s in %s."
-            .formatted(
-                QuantityFormat.count(files.size(), "file"), folder.toAbsolutePath().normalize()));
+    files.forEach(
+        file ->
+            target(folder, file.name(), List.of()).ifPresent(it -> NewFileCheck.check(it, force)));
+    List<ScriptFile> saved = save(context, id, files, folder, !json);
+    int code =
+        answer(
+            new RunFiles(id, saved, folder.toString()),
+            "Saved %s in %s."
+                .formatted(
+                    QuantityFormat.count(saved.size(), "file"),
+                    folder.toAbsolutePath().normalize()));
+    return saved.size() < files.size() ? ExitCode.SOFTWARE : code;
   }
 
   private static ScriptFile find(ScriptView script, String name) {
@@ -86,20 +101,42 @@ public final class FilesCommand extends ClusterCommand {
             () -> new UsageException("The run has no file \"" + Words.printable(name) + "\"."));
   }
 
-  private static Path target(Path folder, ScriptFile file) {
+  /** Returns empty for a name that this system refuses, or takes for that of a saved file. */
+  static Optional<Path> target(Path folder, String name, Collection<Path> saved) {
     try {
-      return folder.resolve(file.name());
-    } catch (InvalidPathException e) {
-      throw new UsageException(
-          "This system does not allow the name \"%s\" (%s); name the other files."
-              .formatted(file.name(), e.getReason()));
+      Path target = folder.resolve(name);
+      for (Path other : saved) {
+        if (Files.exists(target) && Files.isSameFile(target, other)) {
+          return Optional.empty();
+        }
+      }
+      boolean device = SystemRequirements.isWindows() && WINDOWS_DEVICE.matcher(name).find();
+      return device ? Optional.empty() : Optional.of(target);
+    } catch (InvalidPathException | IOException refused) {
+      return Optional.empty();
     }
   }
 
-  /** Downloads files of a run, in place of any with the same names. */
-  public static void save(
+  /**
+   * Downloads files in place of earlier ones, names those that it skips, and returns the others.
+   */
+  public static List<ScriptFile> save(
       CommandContext context, String id, List<ScriptFile> files, Path folder, boolean shown) {
-    files.forEach(file -> download(context, id, file, target(folder, file), shown));
+    Map<ScriptFile, Path> saved = new LinkedHashMap<>();
+    for (ScriptFile file : files) {
+      Path target = target(folder, file.name(), saved.values()).orElse(null);
+      if (target == null) {
+        context
+            .terminal()
+            .notice(
+                "Not saved, because this system refuses the name or takes it for another: "
+                    + file.name());
+      } else {
+        download(context, id, file, target, shown);
+        saved.put(file, target);
+      }
+    }
+    return List.copyOf(saved.keySet());
   }
 
   private static void download(

@@ -1,25 +1,21 @@
 package io.trainyard.cli.script;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.terminal.Console;
-import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.error.ErrorCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.file.Digests;
 import io.trainyard.contract.internal.script.ScriptHost;
 import io.trainyard.contract.internal.script.ScriptLaunch;
-import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.localcluster.install.SystemRequirements;
+import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -30,19 +26,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a script on this computer. Its own words go to the error stream. */
-record LocalScript(CommandContext context, boolean json) {
+/** Runs a script on this computer. */
+record LocalScript(CommandContext context, boolean json, ScriptMessages messages) {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final int NOT_STARTED = 127;
-
-  /** The result with {@code --json}. Only a run that has never reached the master has no id. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Result(
-      @Nullable String runId,
-      RunState state,
-      @Nullable String reason,
-      int exitCode,
-      boolean delivered) {}
 
   /** Returns the script's exit code. */
   int run(ScriptRequest request) throws IOException, InterruptedException {
@@ -54,7 +41,7 @@ record LocalScript(CommandContext context, boolean json) {
         throw e;
       }
     }
-    return track(ScriptRun.begin(context::client, request, this::say), request);
+    return track(ScriptRun.begin(context::client, request, messages), request);
   }
 
   private int track(ScriptRun run, ScriptRequest request) throws IOException, InterruptedException {
@@ -74,7 +61,7 @@ record LocalScript(CommandContext context, boolean json) {
       int code = Objects.requireNonNullElse(end.exitCode(), NOT_STARTED);
       interruption.exitWith(code);
       boolean delivered = finish(host, end);
-      conclude(new Result(run.id().orElse(null), end.state(), end.reason(), code, delivered));
+      conclude(run.id().orElse(null), end, code, delivered);
       if (delivered) {
         earlier.join(PATIENCE.toMillis());
       }
@@ -84,15 +71,16 @@ record LocalScript(CommandContext context, boolean json) {
 
   /** Each cluster has a folder of its own, so that no run is delivered to another one. */
   private Path spools() {
-    byte[] token = context.cluster().token().getBytes(StandardCharsets.UTF_8);
-    String cluster = HexFormat.of().formatHex(Digests.sha256().digest(token), 0, 8);
+    byte[] identity = context.cluster().identity().getBytes(StandardCharsets.UTF_8);
+    String cluster = HexFormat.of().formatHex(Digests.sha256().digest(identity), 0, 8);
     return context.terminal().console().ownHome().folder().resolve("run-spool").resolve(cluster);
   }
 
   private boolean finish(ScriptHost host, ScriptEnd end) throws InterruptedException {
     CompletableFuture<Boolean> slow =
         new CompletableFuture<Boolean>().completeOnTimeout(true, 3, TimeUnit.SECONDS);
-    var unused = slow.thenRun(() -> say("The script has ended. Sending the rest of its run ..."));
+    var unused =
+        slow.thenRun(() -> messages.say("The script has ended. Sending the rest of its run ..."));
     try {
       return host.finish(end, PATIENCE);
     } finally {
@@ -100,37 +88,37 @@ record LocalScript(CommandContext context, boolean json) {
     }
   }
 
-  private void conclude(Result result) {
-    String run = result.runId() == null ? "The run" : "Run " + result.runId();
-    String reason = result.reason() == null ? "." : ": " + result.reason();
-    say(
-        switch (result.state()) {
-          case SUCCEEDED -> run + " succeeded.";
-          case CANCELLED -> run + " was stopped" + reason;
-          default -> run + " failed" + reason;
-        });
-    if (!result.delivered()) {
-      say("A part of it waits on this computer. The next `trainyard run` sends it.");
+  private void conclude(@Nullable String id, ScriptEnd end, int code, boolean delivered) {
+    messages.ended(id, end.state(), end.reason());
+    if (!delivered) {
+      messages.say("A part of it waits on this computer. The next `trainyard run` sends it.");
     }
     if (json) {
-      context.terminal().printJson(result);
+      context
+          .terminal()
+          .printJson(
+              new ScriptMessages.Result(
+                  id, end.state().name(), end.reason(), code, delivered, null));
     }
   }
 
   private void deliverEarlier(Path spools, Path own) {
-    try (DirectoryStream<Path> all = Files.newDirectoryStream(spools, it -> !it.equals(own))) {
-      for (Path spool : all) {
+    for (File spool : Objects.requireNonNullElse(spools.toFile().listFiles(), new File[0])) {
+      var earlier = new ScriptMessages(context.terminal(), "An earlier run: ");
+      try {
         ScriptRun run =
-            ScriptRun.savedIn(spool, context::client, text -> say("An earlier run: " + text))
-                .orElse(null);
-        if (run != null && ScriptHost.deliver(spool, run, PATIENCE)) {
-          run.id().ifPresent(id -> say("The rest of the earlier run " + id + " is sent."));
+            own.toFile().equals(spool)
+                ? null
+                : ScriptRun.savedIn(spool.toPath(), context::client, earlier).orElse(null);
+        if (run != null && ScriptHost.deliver(spool.toPath(), run, PATIENCE)) {
+          run.id().ifPresent(id -> messages.say("The rest of the earlier run " + id + " is sent."));
         }
+      } catch (IOException | RuntimeException e) {
+        earlier.say(spool + " cannot be sent; delete it to discard it. " + e.getMessage());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return;
       }
-    } catch (IOException e) {
-      say("An earlier run in " + spools + " cannot be sent: " + e.getMessage());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 
@@ -143,9 +131,5 @@ record LocalScript(CommandContext context, boolean json) {
     OutputStream out =
         wide ? new DecodedOutput(console.writer()) : new FileOutputStream(FileDescriptor.out);
     return new ScriptLaunch.Echo(json ? err : out, err);
-  }
-
-  private void say(String sentence) {
-    context.terminal().notice("trainyard: " + Words.safe(sentence));
   }
 }

@@ -47,16 +47,11 @@ final class QueueOptions {
       return new ScriptJob(upload(script, "the folder", output), null, gpus, null, null);
     }
     String path = dataPath(folder, given, script);
-    SentFolder files = new SentFolder(given.toRealPath(), SentFolder.Rules.ofData());
-    ScriptJob job =
-        new ScriptJob(
-            upload(script, "the folder", output),
-            upload(files, "the data", output),
-            gpus,
-            path,
-            null);
-    output.say("The script finds the data in " + path + ".");
-    return job;
+    SentFolder files = new SentFolder(given, SentFolder.Rules.ofData());
+    // The master forgets an unused archive after an hour, so the slow one goes first.
+    String sentData = upload(files, "the data", output);
+    output.messages().say("The script finds the data in " + path + ".");
+    return new ScriptJob(upload(script, "the folder", output), sentData, gpus, path, null);
   }
 
   /** Data keeps its place in the folder. From elsewhere, it gets there under its own name. */
@@ -79,7 +74,7 @@ final class QueueOptions {
 
   private static String upload(SentFolder folder, String what, QueuedScript output)
       throws IOException {
-    folder.sentences().forEach(output::say);
+    folder.sentences().forEach(output.messages()::say);
     TrainyardClient client = output.context().ensureUp(true);
     Path zip =
         Files.createTempFile(

@@ -1,6 +1,5 @@
 package io.trainyard.cli.script;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.trainyard.cli.command.CommandContext;
 import io.trainyard.cli.run.FilesCommand;
 import io.trainyard.cli.terminal.InterruptionNotice;
@@ -20,31 +19,18 @@ import io.trainyard.contract.telemetry.Metric;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ExitCode;
 
-/**
- * Queues a script, follows its output and fetches its results. Its own words go to the error
- * stream.
- */
-public record QueuedScript(CommandContext context, boolean json, boolean detach) {
-  /**
-   * The result with {@code --json}.
-   *
-   * @param results the folder with the files of the run; omitted if it has none
-   */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Result(
-      String runId,
-      String state,
-      @Nullable String reason,
-      @Nullable Integer exitCode,
-      @Nullable String results) {}
+/** Queues a script, follows its output and fetches its results. */
+public record QueuedScript(
+    CommandContext context, boolean json, boolean detach, ScriptMessages messages) {
+  public QueuedScript(CommandContext context, boolean json, boolean detach) {
+    this(context, json, detach, new ScriptMessages(context.terminal(), ""));
+  }
 
   /** Puts a script into the queue. */
   public interface Submitter {
@@ -61,10 +47,10 @@ public record QueuedScript(CommandContext context, boolean json, boolean detach)
               "To cancel it: trainyard cancel " + run.runId(),
               "For its results: trainyard files " + run.runId() + " --output FOLDER");
       notice.submitted("Run " + run.runId() + " continues.", hints);
-      say("This is run " + run.runId() + ".");
+      messages.say("This is run " + run.runId() + ".");
       if (detach) {
-        hints.forEach(this::say);
-        printJson(new Result(run.runId(), run.stateName(), run.reason(), null, null));
+        hints.forEach(messages::say);
+        printJson(run, null, null);
         return ExitCode.OK;
       }
       return conclude(follow(run));
@@ -82,40 +68,33 @@ public record QueuedScript(CommandContext context, boolean json, boolean detach)
 
   private int conclude(RunView run) {
     ScriptView script = Objects.requireNonNull(run.script());
-    String reason = run.reason() == null ? "" : ": " + run.reason();
-    say(
-        "Run "
-            + run.runId()
-            + switch (run.state()) {
-              case SUCCEEDED -> " succeeded.";
-              case CANCELLED -> " was cancelled.";
-              default -> " failed" + reason;
-            });
+    messages.ended(run.runId(), run.state(), run.reason());
     String results = null;
     if (!script.files().isEmpty()) {
       // A folder of their own, so that another computer can replace none of the user's files.
       Path folder = Path.of(SentFolder.RESULTS, run.runId());
-      FilesCommand.save(context, run.runId(), script.files(), folder, !json);
+      List<ScriptFile> saved =
+          FilesCommand.save(context, run.runId(), script.files(), folder, !json);
       results = folder.toString();
-      say(
+      messages.say(
           "Saved in "
               + results
               + ": "
-              + FileList.of(script.files().stream().map(ScriptFile::name).toList()));
+              + FileList.of(saved.stream().map(ScriptFile::name).toList()));
     }
-    printJson(new Result(run.runId(), run.stateName(), run.reason(), script.exitCode(), results));
+    printJson(run, script.exitCode(), results);
     int code = Objects.requireNonNullElse(script.exitCode(), 0);
     return code == 0 && run.state() != RunState.SUCCEEDED ? ExitCode.SOFTWARE : code;
   }
 
-  private void printJson(Result result) {
+  private void printJson(RunView run, @Nullable Integer code, @Nullable String results) {
     if (json) {
-      context.terminal().printJson(result);
+      context
+          .terminal()
+          .printJson(
+              new ScriptMessages.Result(
+                  run.runId(), run.stateName(), run.reason(), code, null, results));
     }
-  }
-
-  void say(String sentence) {
-    context.terminal().notice("trainyard: " + Words.safe(sentence));
   }
 
   TransferProgressLine progress(String activity) {
@@ -124,7 +103,6 @@ public record QueuedScript(CommandContext context, boolean json, boolean detach)
 
   /** Shows the script's lines as they are, and why the run waits. */
   private static final class Output implements StreamListener {
-    private final Set<String> warned = new HashSet<>();
     private final QueuedScript script;
     private boolean lost;
 
@@ -143,24 +121,26 @@ public record QueuedScript(CommandContext context, boolean json, boolean detach)
       } else if (event instanceof StreamEvent.Point point
           && point.metric() instanceof Metric.Iteration batch
           && batch.findings() != null) {
-        batch.findings().stream()
-            .filter(finding -> warned.add(finding.code()))
-            .forEach(finding -> script.say("Warning: " + finding.text()));
+        script.messages().warn(batch.findings());
       } else if (event instanceof StreamEvent.Gap || event instanceof StreamEvent.Reset) {
-        script.say("Some lines may be missing here; `trainyard logs` has them.");
+        script.messages().say("Some lines may be missing here; `trainyard logs` has them.");
       } else if (lost
           ? event instanceof StreamEvent.Connected
           : event instanceof StreamEvent.Disconnected) {
         lost = !lost;
-        script.say(
-            lost ? "The connection is lost. The run continues; reconnecting ..." : "Reconnected.");
+        script
+            .messages()
+            .say(
+                lost
+                    ? "The connection is lost. The run continues; reconnecting ..."
+                    : "Reconnected.");
       }
     }
 
     private void show(RunChange change) {
       if ((change.state() == RunState.QUEUED || change.state() == RunState.RUNNING)
           && change.reason() != null) {
-        script.say("It " + change.reason() + ".");
+        script.messages().say("It " + change.reason() + ".");
       }
     }
   }

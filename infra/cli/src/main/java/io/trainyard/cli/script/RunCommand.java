@@ -55,7 +55,7 @@ public final class RunCommand extends ClusterCommand {
     queue.check();
     ScriptRequest local = request(null);
     if (!queue.wanted) {
-      return new LocalScript(context, json).run(local);
+      return new LocalScript(context, json, new ScriptMessages(context.terminal(), "")).run(local);
     }
     QueuedScript queued = new QueuedScript(context, json, queue.detach);
     return queued.run(
@@ -67,7 +67,7 @@ public final class RunCommand extends ClusterCommand {
 
   private ScriptRequest request(@Nullable ScriptJob job) {
     String computer = ComputerName.ofThisComputer(context.terminal().console().environment());
-    String commit = GitCommit.of(Path.of("").toAbsolutePath()).orElse(null);
+    String commit = Git.commit(Path.of("").toAbsolutePath()).orElse(null);
     return UsageException.ifRefused(
         () -> new ScriptRequest(new ScriptSpec(command, computer, commit, job), name, tags));
   }

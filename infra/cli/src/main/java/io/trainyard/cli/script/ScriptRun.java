@@ -6,7 +6,6 @@ import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.script.ScriptSink;
 import io.trainyard.contract.run.AnnotateRequest;
-import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.script.ScriptEnd;
 import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
@@ -17,19 +16,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The run of a local script at the master. If that is away at first, the run begins with the first
- * request that arrives. Prints each kind of finding once. Thread-safe.
+ * request that arrives. Thread-safe.
  */
 final class ScriptRun implements ScriptSink {
   private static final String FILE = "run.json";
@@ -37,24 +33,23 @@ final class ScriptRun implements ScriptSink {
   /** With this, a later command can deliver the spool. */
   record Saved(ScriptRequest request, String key, @Nullable String runId) {}
 
-  private final Set<String> shown = ConcurrentHashMap.newKeySet();
   private final Supplier<TrainyardClient> clients;
-  private final Consumer<String> say;
+  private final ScriptMessages messages;
   private volatile Saved saved;
   private @Nullable TrainyardClient client;
   private volatile long answeredAt;
 
-  private ScriptRun(Supplier<TrainyardClient> clients, Saved saved, Consumer<String> say) {
+  private ScriptRun(Supplier<TrainyardClient> clients, Saved saved, ScriptMessages messages) {
     this.clients = clients;
     this.saved = saved;
-    this.say = say;
+    this.messages = messages;
   }
 
   /** Throws a refusal, so that the script does not start. An outage does not keep it waiting. */
   static ScriptRun begin(
-      Supplier<TrainyardClient> clients, ScriptRequest request, Consumer<String> say) {
+      Supplier<TrainyardClient> clients, ScriptRequest request, ScriptMessages messages) {
     ScriptRun run =
-        new ScriptRun(clients, new Saved(request, UUID.randomUUID().toString(), null), say);
+        new ScriptRun(clients, new Saved(request, UUID.randomUUID().toString(), null), messages);
     try {
       var unused =
           CompletableFuture.supplyAsync(run::begun)
@@ -71,19 +66,20 @@ final class ScriptRun implements ScriptSink {
   }
 
   static Optional<ScriptRun> savedIn(
-      Path spool, Supplier<TrainyardClient> clients, Consumer<String> say) throws IOException {
+      Path spool, Supplier<TrainyardClient> clients, ScriptMessages messages) throws IOException {
     Path file = spool.resolve(FILE);
     return file.toFile().length() == 0
         ? Optional.empty()
         : Optional.of(
-            new ScriptRun(clients, Json.read(Files.readAllBytes(file), Saved.class), say));
+            new ScriptRun(clients, Json.read(Files.readAllBytes(file), Saved.class), messages));
   }
 
   void saveIn(Path spool) throws IOException {
     Files.write(spool.resolve(FILE), Json.bytes(saved));
   }
 
-  Optional<String> id() {
+  @Override
+  public Optional<String> id() {
     return Optional.ofNullable(saved.runId());
   }
 
@@ -101,7 +97,7 @@ final class ScriptRun implements ScriptSink {
     if (id == null) {
       id = client().scripts().begin(saved.request(), saved.key()).runId();
       saved = new Saved(saved.request(), saved.key(), id);
-      say.accept("This is run " + id + ".");
+      messages.say("This is run " + id + ".");
     }
     return id;
   }
@@ -110,7 +106,7 @@ final class ScriptRun implements ScriptSink {
   public ScriptReceipt report(ScriptReport report) {
     ScriptReceipt receipt = client().scripts().report(begun(), report);
     answeredAt = System.nanoTime();
-    show(receipt.findings());
+    messages.warn(receipt.findings());
     return receipt;
   }
 
@@ -132,18 +128,12 @@ final class ScriptRun implements ScriptSink {
 
   @Override
   public void notice(String sentence) {
-    say.accept(sentence);
+    messages.say(sentence);
   }
 
   @Override
   public void end(ScriptEnd end) {
     ScriptView script = client().scripts().end(begun(), end).script();
-    show(script == null ? List.of() : script.summary().findings());
-  }
-
-  private void show(List<Finding> findings) {
-    findings.stream()
-        .filter(finding -> shown.add(finding.code()))
-        .forEach(finding -> say.accept("Warning: " + finding.text()));
+    messages.warn(script == null ? List.of() : script.summary().findings());
   }
 }

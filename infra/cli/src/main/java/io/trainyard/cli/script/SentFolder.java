@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.StreamSupport;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -61,48 +62,60 @@ final class SentFolder {
    * What is sent.
    *
    * @param advice what to do about a folder beyond the limits
-   * @param git lists what git ignores in a folder
+   * @param git the environment in which to find git; null to send also what it ignores
    * @param apart what is sent separately
    */
-  record Rules(long maxBytes, String advice, Ignoring git, @Nullable Path apart) {
+  record Rules(
+      long maxBytes, String advice, @Nullable Map<String, String> git, @Nullable Path apart) {
     static Rules ofScript(Map<String, String> environment, @Nullable Path data) {
       return new Rules(
           ScriptLimits.MAX_FOLDER_BYTES,
           "Send data with --data, or name it in .gitignore.",
-          folder -> GitIgnored.below(folder, environment),
+          environment,
           data);
     }
 
     /** Data is what git usually ignores. */
     static Rules ofData() {
       return new Rules(
-          ScriptLimits.MAX_DATA_BYTES,
-          "Let the script download larger data itself.",
-          folder -> Set.of(),
-          null);
+          ScriptLimits.MAX_DATA_BYTES, "Let the script download larger data itself.", null, null);
     }
-  }
-
-  interface Ignoring {
-    Set<Path> below(Path folder) throws IOException;
   }
 
   SentFolder(Path root, Rules rules) throws IOException {
     this.root = root;
     this.rules = rules;
-    addContent(root);
+    if (holdsKeys(root) || holdsKeys(root.toRealPath())) {
+      throw new UsageException("Nothing was sent, because " + root + " is a place for keys.");
+    }
+    addContent(root, false);
   }
 
-  private void addContent(Path folder) throws IOException {
-    if (folder.equals(root) || Files.exists(folder.resolve(".git"))) {
-      ignored.addAll(rules.git().below(folder));
+  private static boolean holdsKeys(Path root) {
+    return isKey(root)
+        || StreamSupport.stream(root.spliterator(), false)
+            .map(Path::toString)
+            .anyMatch(name -> name.startsWith(".") && KEYS.matcher(name).matches());
+  }
+
+  private static boolean isKey(Path path) {
+    return KEYS.matcher(path.toFile().getName()).matches()
+        || Files.exists(new TrainyardHome(path).authHeaderFile());
+  }
+
+  /** One answer of git covers all below a folder, except other repositories. */
+  private void addContent(Path folder, boolean covered) throws IOException {
+    boolean ask =
+        covered
+            ? Files.exists(folder.resolve(".git"))
+            : Files.exists(folder.resolve(".gitignore")) || Git.repository(folder).isPresent();
+    if (ask && rules.git() != null) {
+      ignored.addAll(Git.ignored(folder, rules.git()));
     }
     try (DirectoryStream<Path> content = Files.newDirectoryStream(folder)) {
       for (Path path : content) {
         if (!UNMENTIONED.contains(path.getFileName().toString()) && !path.equals(rules.apart())) {
-          add(
-              path,
-              Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS));
+          add(path, covered || ask);
         }
       }
     } catch (AccessDeniedException e) {
@@ -110,7 +123,8 @@ final class SentFolder {
     }
   }
 
-  private void add(Path path, BasicFileAttributes file) throws IOException {
+  private void add(Path path, boolean covered) throws IOException {
+    var file = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
     String name =
         root.relativize(path).toString().replace(File.separatorChar, '/')
             + (file.isDirectory() ? "/" : "");
@@ -132,7 +146,7 @@ final class SentFolder {
               Words.printable(name),
               rules.advice()));
     } else if (file.isDirectory()) {
-      addContent(path);
+      addContent(path, covered);
     }
   }
 
@@ -143,8 +157,7 @@ final class SentFolder {
     } else if (Files.exists(path.resolve("pyvenv.cfg"))
         || Files.exists(path.resolve("conda-meta"))) {
       return Optional.of("environments");
-    } else if (KEYS.matcher(path.getFileName().toString()).matches()
-        || Files.exists(new TrainyardHome(path).authHeaderFile())) {
+    } else if (isKey(path)) {
       return Optional.of("keys");
     }
     return ignored.contains(path) ? Optional.of("what git ignores") : Optional.empty();
@@ -161,6 +174,9 @@ final class SentFolder {
     all.add(
         "%s has %s to send (%s)."
             .formatted(root, QuantityFormat.count(files, "file"), QuantityFormat.bytes(bytes)));
+    if (ignored.contains(root)) {
+      all.add("Git ignores this whole folder. It is sent, without what other patterns name.");
+    }
     leftOut.forEach((why, names) -> all.add("Left out, as " + why + ": " + FileList.of(names)));
     return all;
   }

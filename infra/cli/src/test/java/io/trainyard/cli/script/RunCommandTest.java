@@ -36,7 +36,7 @@ class RunCommandTest {
 
   @Test
   void theCommitTellsOfChangedFiles(@TempDir Path folder) throws Exception {
-    assertThat(GitCommit.of(folder)).isEmpty();
+    assertThat(Git.commit(folder)).isEmpty();
     Path file = Files.writeString(folder.resolve("train.py"), "1");
     for (String step :
         List.of(
@@ -47,11 +47,11 @@ class RunCommandTest {
           new ProcessBuilder(("git " + step).split(" ")).directory(folder.toFile()).start();
       assertThat(git.waitFor()).isZero();
     }
-    String commit = GitCommit.of(folder).orElseThrow();
+    String commit = Git.commit(folder).orElseThrow();
 
     Files.writeString(file, "22");
 
     assertThat(commit).matches("[0-9a-f]{40,64}");
-    assertThat(GitCommit.of(folder)).contains(commit + "-dirty");
+    assertThat(Git.commit(folder)).contains(commit + "-dirty");
   }
 }

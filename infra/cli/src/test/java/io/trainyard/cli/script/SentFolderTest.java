@@ -5,16 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trainyard.client.TransferProgress;
 import io.trainyard.contract.internal.queue.Programs;
+import io.trainyard.localcluster.home.TrainyardHome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SentFolderTest {
@@ -72,7 +74,7 @@ class SentFolderTest {
   @Test
   void aFolderBeyondTheLimitIsRefusedWithAdvice() throws IOException {
     write("weights.bin");
-    SentFolder.Rules small = new SentFolder.Rules(5, "Advice.", any -> Set.of(), null);
+    SentFolder.Rules small = new SentFolder.Rules(5, "Advice.", null, null);
 
     assertThatThrownBy(() -> new SentFolder(folder, small))
         .hasMessageEndingWith("reached at weights.bin. Advice.");
@@ -90,6 +92,43 @@ class SentFolderTest {
         .hasMessageContaining("take the place of photos");
     assertThatThrownBy(() -> QueueOptions.dataPath(folder, folder, script()))
         .hasMessageContaining("must not contain");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"tries/, tries", "tries/, tries/one", "*, tries/one", "/tries/*, tries/one"})
+  void inAnIgnoredFolderTheOtherPatternsOfTheRepositoryCount(String pattern, String place)
+      throws IOException {
+    write(place + "/train.py", place + "/secrets.yaml", place + "/own.txt");
+    Files.write(
+        folder.resolve(".gitignore"),
+        List.of(pattern, "secrets.yaml", "/train.py", place + "/own.txt"));
+    var unused =
+        Programs.output(
+            new ProcessBuilder("git", "init", folder.toString()), Duration.ofMinutes(1));
+
+    assertThat(
+            new SentFolder(folder.resolve(place), SentFolder.Rules.ofScript(System.getenv(), null))
+                .sentences())
+        .contains("Left out, as what git ignores: own.txt, secrets.yaml")
+        .anyMatch(sentence -> sentence.startsWith("Git ignores this whole folder"));
+  }
+
+  @Test
+  void withoutARepositoryASubfolderHasItsOwnPatterns() throws IOException {
+    write("a.pt", "lib/a.pt");
+    Files.writeString(folder.resolve("lib/.gitignore"), "*.pt");
+
+    assertThat(script().sentences()).contains("Left out, as what git ignores: lib/a.pt");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {".aws", ".aws/sso", "home"})
+  void aPlaceForKeysIsRefused(String name) throws IOException {
+    write(".aws/sso/a", "home/a");
+    Files.createFile(new TrainyardHome(folder.resolve("home")).authHeaderFile());
+
+    assertThatThrownBy(() -> new SentFolder(folder.resolve(name), SentFolder.Rules.ofData()))
+        .hasMessageContaining("place for keys");
   }
 
   private String hash() throws IOException {

@@ -54,6 +54,13 @@ public final class ScriptLimits {
         && name.codePoints().allMatch(Words::isPrintable);
   }
 
+  /** Cuts a text to at most so many characters, the last of which is then "…". */
+  public static String shortened(String text, int most) {
+    return text.length() <= most
+        ? text
+        : text.substring(0, text.offsetByCodePoints(most, -1)) + "…";
+  }
+
   static void require(boolean holds, String field, String message) {
     if (!holds) {
       throw TrainyardException.ofField(ErrorCode.INVALID_REQUEST, field, message);

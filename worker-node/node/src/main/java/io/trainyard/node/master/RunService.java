@@ -281,11 +281,7 @@ public record RunService(
             ? null
             : workers.progress(run.id(), run.attemptNumber()).orElse(null);
     return RunViews.of(
-        scripts.withProgress(run),
-        run.isScript() ? null : progress,
-        explanation(run, registry),
-        run.error(),
-        detail);
+        scripts.withProgress(run), progress, explanation(run, registry), run.error(), detail);
   }
 
   public StateExplanation explanation(Run run, RunRegistry registry) {

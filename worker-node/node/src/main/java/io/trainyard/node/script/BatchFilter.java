@@ -48,7 +48,9 @@ final class BatchFilter {
     Map<String, String> changed =
         new TreeMap<>(Objects.requireNonNullElse(batch.config(), Map.of()));
     Set<String> keys = new HashSet<>(config.keySet());
-    changed.replaceAll((key, value) -> shortened(value, ScriptLimits.MAX_SETTING_LENGTH));
+    changed.replaceAll(
+        (key, value) ->
+            ScriptLimits.shortened(Secrets.masked(key, value), ScriptLimits.MAX_SETTING_LENGTH));
     changed
         .entrySet()
         .removeIf(
@@ -57,14 +59,6 @@ final class BatchFilter {
                     || !admits("setting", setting.getKey(), keys, ScriptLimits.MAX_SETTINGS));
     config.putAll(changed);
     return changed;
-  }
-
-  static String shortened(String text, int most) {
-    if (text.length() <= most) {
-      return text;
-    }
-    return text.substring(0, Character.isHighSurrogate(text.charAt(most - 2)) ? most - 2 : most - 1)
-        + "…";
   }
 
   private boolean admits(String what, String name, Set<String> known, int most) {

@@ -9,6 +9,7 @@ import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptRequest;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.team.Person;
+import io.trainyard.node.run.Run;
 import io.trainyard.node.team.StorageLimit;
 import io.trainyard.store.blob.BlobKind;
 import io.trainyard.store.blob.BlobRecord;
@@ -67,6 +68,10 @@ public final class ScriptArchives {
     ScriptArchive stored = new ScriptArchive(id, bytes);
     recent.put(new Upload(person.submitter(), stored), clock.instant());
     return stored;
+  }
+
+  void checkRoomFor(Run run, String name, long bytes) {
+    storage.checkRoomFor(run, name, bytes);
   }
 
   /** Only a worker unpacks it, which checks the entries. */

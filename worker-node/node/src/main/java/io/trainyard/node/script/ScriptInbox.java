@@ -130,7 +130,7 @@ final class ScriptInbox {
               output.first() + i,
               "INFO",
               "script",
-              BatchFilter.shortened(output.lines().get(i), ScriptLimits.MAX_LINE_LENGTH),
+              ScriptLimits.shortened(output.lines().get(i), ScriptLimits.MAX_LINE_LENGTH),
               Instant.ofEpochMilli(output.at())));
     }
   }

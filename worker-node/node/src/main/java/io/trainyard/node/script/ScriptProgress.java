@@ -22,9 +22,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What the master knows of one script from its batches, in bounded memory. Not thread-safe. */
 final class ScriptProgress {
+  private static final Logger LOG = LoggerFactory.getLogger(ScriptProgress.class);
+
   /**
    * {@code watch} sends fewer in a billion steps. Beyond this, the middle is left out, because the
    * largest steps come early, and the other rules read the latest.
@@ -145,13 +149,18 @@ final class ScriptProgress {
   /** Returns whether the kinds of finding have changed. */
   boolean diagnose(boolean ended) {
     List<String> before = findings.stream().map(Finding::code).toList();
-    findings =
-        ScriptDiagnosis.of(
-            new ScriptEvidence(
-                losses.series(series, SeriesSample.MAX_POINTS),
-                layers,
-                List.copyOf(measurements),
-                ended));
+    try {
+      findings =
+          ScriptDiagnosis.of(
+              new ScriptEvidence(
+                  losses.series(series, SeriesSample.MAX_POINTS),
+                  layers,
+                  List.copyOf(measurements),
+                  ended));
+    } catch (RuntimeException e) {
+      // A faulty rule must not hold up the run's batches and its end.
+      LOG.warn("A script keeps its earlier findings, because a rule has failed", e);
+    }
     return !before.equals(findings.stream().map(Finding::code).toList());
   }
 

@@ -49,7 +49,7 @@ public record ScriptService(
     implements Scripts {
   @Override
   public RunView begin(ScriptRequest request, @Nullable String person, @Nullable String key) {
-    Run run = submissions.as(person).submit(archives.checked(request, person), key);
+    Run run = submissions.as(person).submit(archives.checked(Secrets.masked(request), person), key);
     if (run.phase() instanceof RunPhase.Tracked
         && run.lastAttempt().orElseThrow().started() == null) {
       tracker.append(telemetry.start(run.id()));
@@ -113,6 +113,7 @@ public record ScriptService(
       throw new TrainyardException(
           ErrorCode.BODY_TOO_LARGE, "A file of a run can have at most 2 GB.");
     }
+    archives.checkRoomFor(run, name, Files.size(content));
     BlobRecord blob =
         blobs.putVerified(
             BlobKind.MANIFEST,

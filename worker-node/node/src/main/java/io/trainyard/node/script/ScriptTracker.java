@@ -2,7 +2,6 @@ package io.trainyard.node.script;
 
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
-import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.journal.ScriptEvent;
 import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.run.RunState;
@@ -81,10 +80,10 @@ public final class ScriptTracker {
         if (run.phase() instanceof RunPhase.Tracked || inboxes.containsKey(run.id())) {
           check(run, inbox(run));
         }
-      } catch (TrainyardException e) {
+      } catch (RuntimeException e) {
         LOG.atWarn()
             .addKeyValue("runId", run.id())
-            .log("A script will be checked again later: {}", e.getMessage());
+            .log("A script will be checked again later: {}", e.toString());
       }
     }
   }

@@ -56,6 +56,18 @@ public record StorageLimit(
     check(person, Stream.empty(), bytes);
   }
 
+  /** The same for a file of a run, which takes the room of the one that it replaces. */
+  public void checkRoomFor(Run run, String name, long bytes) {
+    long replaced =
+        run.files().stream()
+            .filter(it -> it.name().equals(name))
+            .mapToLong(ScriptFile::bytes)
+            .sum();
+    Optional.ofNullable(run.spec().submittedBy())
+        .flatMap(people::find)
+        .ifPresent(owner -> checkRoomFor(owner, bytes - replaced));
+  }
+
   /** Throws INSUFFICIENT_STORAGE if a member would be beyond the limit with these datasets. */
   void check(Person person, Stream<DatasetView> added) {
     check(person, added, 0);

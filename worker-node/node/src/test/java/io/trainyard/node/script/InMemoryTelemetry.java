@@ -35,7 +35,11 @@ public final class InMemoryTelemetry implements ScriptTelemetry {
   }
 
   @Override
-  public void awaitHistory(String runId) {}
+  public void awaitHistory(String runId) {
+    if (runId.equals("broken")) {
+      throw new IllegalStateException("The history is broken.");
+    }
+  }
 
   @Override
   public SeriesSample series(String runId) {

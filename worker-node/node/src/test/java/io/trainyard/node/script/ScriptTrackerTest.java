@@ -210,4 +210,22 @@ class ScriptTrackerTest {
 
     assertThat(telemetry.metrics.get(1).loss()).isEqualTo(7);
   }
+
+  @Test
+  void aFaultWithOneScriptDoesNotEndTheCheck() {
+    journal.scenario.tracked("broken");
+    master.check();
+    time.advance(ScriptLimits.FAILURE_WITHOUT_CONTACT);
+
+    master.check();
+
+    assertThat(run().state()).isEqualTo(RunState.FAILED);
+  }
+
+  @Test
+  void aSecretSettingIsMasked() {
+    send(master, new ScriptBatch(1, List.of(), null, Map.of("hub.token", "x"), null, null, null));
+
+    assertThat(Objects.requireNonNull(run().script()).config()).containsEntry("hub.token", "***");
+  }
 }

@@ -32,11 +32,13 @@ final class BatchCutter {
   private static final int CHARACTERS_IN_WINDOW = 1_000_000;
   private static final int COST_OF_LINE = 100;
   private static final int LAST_LINES = 100;
+  private static final int MAX_UNWRITTEN = 200;
 
   private final List<ScriptPoint> points = new ArrayList<>();
   private final List<String> lines = new ArrayList<>();
   private final Map<String, String> config = new HashMap<>();
   private final Deque<String> flood = new ArrayDeque<>();
+  private final Deque<ScriptBatch> unwritten = new ArrayDeque<>();
   private final Spool spool;
   private final String secret;
   private final Consumer<String> notices;
@@ -66,7 +68,7 @@ final class BatchCutter {
   }
 
   private void addLine(String line) {
-    String text = Words.safe(shortened(line, ScriptLimits.MAX_LINE_LENGTH));
+    String text = Words.safe(ScriptLimits.shortened(hidden(line), ScriptLimits.MAX_LINE_LENGTH));
     makeRoom(text);
     lines.add(text);
   }
@@ -77,7 +79,7 @@ final class BatchCutter {
   }
 
   synchronized void set(String name, String value) {
-    String text = shortened(value, ScriptLimits.MAX_SETTING_LENGTH);
+    String text = ScriptLimits.shortened(hidden(value), ScriptLimits.MAX_SETTING_LENGTH);
     makeRoom(List.of(name, text));
     config.put(name, text);
   }
@@ -102,14 +104,19 @@ final class BatchCutter {
 
   synchronized void tick() {
     if (System.nanoTime() - windowStart >= WINDOW_NANOS) {
-      finish();
-    } else {
-      cut(null, null);
+      endWindow();
     }
+    cut(null, null);
   }
 
   /** Spools all that is held back. */
   synchronized void finish() {
+    endWindow();
+    cut(null, null);
+    write(0);
+  }
+
+  private void endWindow() {
     if (leftOut > 0) {
       addLine(String.format(Locale.ROOT, "trainyard: %,d lines are left out here.", leftOut));
     }
@@ -119,18 +126,10 @@ final class BatchCutter {
     leftOut = 0;
     characters = 0;
     windowStart = System.nanoTime();
-    cut(null, null);
   }
 
   String hidden(String text) {
     return text.replace(secret, "***");
-  }
-
-  private String shortened(String given, int most) {
-    String text = hidden(given);
-    return text.length() <= most
-        ? text
-        : text.substring(0, text.offsetByCodePoints(most, -1)) + "…";
   }
 
   private void makeRoom(Object part) {
@@ -144,6 +143,7 @@ final class BatchCutter {
 
   private void cut(@Nullable NetworkSample network, @Nullable ScriptProbe probe) {
     if (!due) {
+      write(MAX_UNWRITTEN);
       return;
     }
     ScriptOutput output =
@@ -157,10 +157,21 @@ final class BatchCutter {
     config.clear();
     bytes = 0;
     due = false;
+    unwritten.add(batch);
+    write(MAX_UNWRITTEN);
+  }
+
+  /** The script has been told that its batches are stored, so some may wait for a failing disk. */
+  private void write(int mayWait) {
     try {
-      spool.add(batch);
+      for (; !unwritten.isEmpty(); unwritten.removeFirst()) {
+        spool.add(unwritten.getFirst());
+      }
     } catch (IOException e) {
-      notices.accept(Spool.failure(e));
+      if (unwritten.size() > mayWait) {
+        unwritten.removeLast();
+        notices.accept(Spool.failure(e));
+      }
     }
   }
 }

@@ -41,13 +41,18 @@ final class RelayedRun {
     this.input = input;
   }
 
-  /** Each sender gets an id of its own, because each numbers its batches from 1. */
+  /**
+   * Each sender gets an id of its own, because each numbers its batches from 1. The run's is "id".
+   */
   Object begin(ScriptRequest request) {
     label(old -> old.named(request.name()));
     for (String tag : Objects.requireNonNullElse(request.tags(), List.<String>of())) {
       label(old -> old.hasRoomFor(tag) ? old.with(tag) : old);
     }
-    return Map.of("runId", UUID.randomUUID().toString(), "state", RunState.RUNNING);
+    Map<String, Object> answer =
+        new HashMap<>(Map.of("runId", UUID.randomUUID().toString(), "state", RunState.RUNNING));
+    input.runId().get().ifPresent(id -> answer.put("id", id));
+    return answer;
   }
 
   synchronized ScriptReceipt report(String sender, ScriptReport report) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * The one sender of a script's run, from {@link #open} to {@link #finish}. In between it can run
@@ -17,11 +18,13 @@ public final class ScriptHost implements AutoCloseable {
   private final CompletableFuture<ScriptEnd> stopped = new CompletableFuture<>();
   private final String secret = ScriptRelay.newSecret();
   private final Spool spool;
+  private final ScriptSink sink;
   private final SpoolSender sender;
   private final BatchCutter batches;
 
   private ScriptHost(Spool spool, ScriptSink sink) {
     this.spool = spool;
+    this.sink = sink;
     this.sender = new SpoolSender(spool, sink);
     this.batches = new BatchCutter(spool, secret, sender::notice);
   }
@@ -57,7 +60,7 @@ public final class ScriptHost implements AutoCloseable {
       sender.start(() -> {}, line -> {}, () -> {});
       String killed = "The process that ran the script was killed, or its computer went down.";
       return sender.finish(
-          spool.end().orElse(new ScriptEnd(RunState.FAILED, killed, null)), patience);
+          spool.end().orElse(new ScriptEnd(RunState.FAILED, killed, null)), () -> patience);
     }
   }
 
@@ -67,7 +70,7 @@ public final class ScriptHost implements AutoCloseable {
       return stopped.join();
     }
     ExitReason exit = new ExitReason();
-    ScriptInput input = new ScriptInput(batches, spool, exit, sender::notice);
+    ScriptInput input = new ScriptInput(batches, spool, exit, sender::notice, sink::id);
     try (ScriptRelay relay = new ScriptRelay(secret, input, launch.command())) {
       int code = new ScriptProcess(launch, relay.url(), input).run(stopped);
       ScriptEnd end = stopped.getNow(exit.of(code));
@@ -95,7 +98,11 @@ public final class ScriptHost implements AutoCloseable {
 
   /** Has the run keep a file, which must stay until {@link #finish}. A refusal is printed. */
   public void keep(String name, Path file) {
-    sender.spooling(() -> spool.addFile(name, file));
+    try {
+      spool.addFile(name, file);
+    } catch (IOException e) {
+      sender.notice(Spool.failure(e));
+    }
   }
 
   /**
@@ -105,6 +112,11 @@ public final class ScriptHost implements AutoCloseable {
    * @return false if the rest stays in the spool
    */
   public boolean finish(ScriptEnd end, Duration patience) throws InterruptedException {
+    return finish(end, () -> patience);
+  }
+
+  /** The same, with a patience that can change meanwhile. */
+  public boolean finish(ScriptEnd end, Supplier<Duration> patience) throws InterruptedException {
     batches.finish();
     return sender.finish(end, patience);
   }

@@ -5,13 +5,19 @@ import io.trainyard.contract.script.ScriptReceipt;
 import io.trainyard.contract.script.ScriptReport;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes what belongs to one run to the master. Blocking. A TrainyardException whose status is 429
- * or at least 500 makes the caller try again; any other is a refusal.
+ * Takes what belongs to one run to the master. Blocking. A TrainyardException whose status is 401,
+ * 403, 429 or at least 500 makes the caller try again; any other is a refusal.
  */
 public interface ScriptSink {
+  /** Returns the run's id once the master has given it one. Never blocks. */
+  default Optional<String> id() {
+    return Optional.empty();
+  }
+
   ScriptReceipt report(ScriptReport report);
 
   void storeFile(String name, Path content);

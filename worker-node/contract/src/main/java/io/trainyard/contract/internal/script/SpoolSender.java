@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +36,6 @@ final class SpoolSender implements AutoCloseable {
     boolean send() throws IOException;
   }
 
-  interface Writing {
-    void write() throws IOException;
-  }
-
   private final Set<String> noticed = ConcurrentHashMap.newKeySet();
   private final Set<String> failing = ConcurrentHashMap.newKeySet();
   private final CountDownLatch delivered = new CountDownLatch(1);
@@ -49,6 +46,7 @@ final class SpoolSender implements AutoCloseable {
   private volatile @Nullable ScriptEnd end;
   private volatile long contact = System.nanoTime();
   private long reported = System.nanoTime();
+  private long singlyUpTo;
   private RunLabels sentLabels = RunLabels.NONE;
 
   SpoolSender(Spool spool, ScriptSink sink) {
@@ -119,8 +117,16 @@ final class SpoolSender implements AutoCloseable {
       delivered.countDown();
       return false;
     }
+    boolean singly = !batches.isEmpty() && batches.get(0).sequence() <= singlyUpTo;
+    return send(singly ? batches.subList(0, 1) : batches, cancelled);
+  }
+
+  /**
+   * The batches of a refused report are sent again one by one, so that only the faulty are lost.
+   */
+  private boolean send(List<ScriptBatch> batches, Runnable cancelled) throws IOException {
     long sent = batches.isEmpty() ? 0 : batches.get(batches.size() - 1).sequence();
-    AtomicLong stored = new AtomicLong(sent);
+    AtomicLong stored = new AtomicLong(-1);
     refusable(
         "a report",
         () -> {
@@ -132,6 +138,10 @@ final class SpoolSender implements AutoCloseable {
           }
         });
     reported = System.nanoTime();
+    if (stored.get() < 0) {
+      singlyUpTo = Math.max(singlyUpTo, sent);
+      stored.set(batches.size() == 1 ? sent : 0);
+    }
     spool.removeUpTo(stored.get());
     return sent > 0 && stored.get() == sent;
   }
@@ -145,13 +155,14 @@ final class SpoolSender implements AutoCloseable {
     return file != null;
   }
 
-  /** A refusal is told, and does not hold up what follows. Waiting does not empty a full disk. */
+  /** A refusal is told and final, unless a new token or role can end it. A full disk stays full. */
   private void refusable(String what, Runnable request) {
     try {
       request.run();
     } catch (TrainyardException e) {
       int status = e.code().status();
-      if (status == 429 || (status >= 500 && e.code() != ErrorCode.INSUFFICIENT_STORAGE)) {
+      if (Set.of(401, 403, 429).contains(status)
+          || (status >= 500 && e.code() != ErrorCode.INSUFFICIENT_STORAGE)) {
         throw e;
       }
       notice("Trainyard has refused " + what + ": " + e.getMessage());
@@ -168,21 +179,17 @@ final class SpoolSender implements AutoCloseable {
     }
   }
 
-  void spooling(Writing writing) {
+  boolean finish(ScriptEnd last, Supplier<Duration> patience) throws InterruptedException {
     try {
-      writing.write();
+      spool.write("end", last);
     } catch (IOException e) {
       notice(Spool.failure(e));
     }
-  }
-
-  boolean finish(ScriptEnd last, Duration patience) throws InterruptedException {
-    spooling(() -> spool.write("end", last));
     contact = System.nanoTime();
     end = last;
     while (!delivered.await(100, TimeUnit.MILLISECONDS)) {
       if (closed.getCount() == 0
-          || Duration.ofNanos(System.nanoTime() - contact).compareTo(patience) > 0) {
+          || Duration.ofNanos(System.nanoTime() - contact).compareTo(patience.get()) > 0) {
         return false;
       }
     }
@@ -194,7 +201,11 @@ final class SpoolSender implements AutoCloseable {
   public synchronized void close() {
     if (closed.getCount() > 0) {
       closed.countDown();
-      spooling(() -> spool.close(delivered.getCount() == 0));
+      try {
+        spool.close(delivered.getCount() == 0);
+      } catch (IOException e) {
+        notice(Spool.failure(e));
+      }
     }
   }
 }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +38,11 @@ class ScriptRelayTest {
     spool = Spool.lock(folder).orElseThrow();
     input =
         new ScriptInput(
-            new BatchCutter(spool, "secret", notices::add), spool, new ExitReason(), notices::add);
+            new BatchCutter(spool, "secret", notices::add),
+            spool,
+            new ExitReason(),
+            notices::add,
+            () -> Optional.of("r-1"));
     relay = new ScriptRelay("secret", input, List.of("python", "train.py"));
   }
 
@@ -187,5 +192,13 @@ class ScriptRelayTest {
             send("POST", relay.url() + MLFLOW + "runs/log-batch", " ".repeat(3_000_000))
                 .statusCode())
         .isEqualTo(413);
+  }
+
+  @Test
+  void aSenderLearnsTheIdOfTheRunBesideItsOwn() throws Exception {
+    JsonNode answer = post("/api/v1/scripts", "{'script':{'command':['python']}}");
+
+    assertThat(answer.path("id").asText()).isEqualTo("r-1");
+    assertThat(answer.path("runId").asText()).isNotEqualTo("r-1");
   }
 }

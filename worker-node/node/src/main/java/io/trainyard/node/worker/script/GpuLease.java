@@ -23,9 +23,9 @@ record GpuLease(Map<String, FileChannel> locks) implements AutoCloseable {
     try {
       for (int i = 0; i < gpus.size() && lease.locks.size() < count; i++) {
         String id = gpus.get(i).id();
-        FileChannel file = FileLocks.open(folder.resolve(id + ".lock"));
+        FileChannel file = ScriptCache.openLocks(folder.resolve(id + ".lock"));
         lease.locks.put(id, file);
-        if (FileLocks.tryLock(file, 0, false) == null) {
+        if (ScriptCache.tryLock(file, 0, false) == null) {
           file.close();
           lease.locks.remove(id);
         }

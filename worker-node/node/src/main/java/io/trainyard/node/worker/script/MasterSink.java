@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Reports to a master with this computer's token, which the script does not get. */
 public final class MasterSink implements ScriptSink {
@@ -37,6 +38,11 @@ public final class MasterSink implements ScriptSink {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  @Override
+  public Optional<String> id() {
+    return Optional.of(runId);
   }
 
   @Override

@@ -16,7 +16,7 @@ record Requirements(List<String> lines, boolean local) {
 
   private static final Pattern LOCAL =
       Pattern.compile(
-          "(\\.|-[rcf]|--(requirement|constraint|find-links)).*|(?!.*://).*([/\\\\]|\\.whl|\\.tar\\.gz|\\.zip).*|.*file:.*");
+          "(?!.*://)(\\.|-[rcf]|--(requirement|constraint|find-links)|.*([/\\\\]|\\.whl|\\.tar\\.gz|\\.zip)).*|.*file:.*");
 
   /** An editable package would point into a folder that is deleted after the run. */
   static Requirements parse(byte[] file) {

@@ -1,10 +1,15 @@
 package io.trainyard.node.worker.script;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.trainyard.contract.internal.file.PatientFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -15,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The data and the environments that the workers of a computer share. An entry is a folder, a file
@@ -49,7 +55,7 @@ final class ScriptCache implements Closeable {
   }
 
   Path get(String key, Filler filler, Pause waiting) throws IOException, InterruptedException {
-    FileChannel locks = FileLocks.open(root.resolve(key + LOCK));
+    FileChannel locks = openLocks(root.resolve(key + LOCK));
     held.put(key, locks);
     lock(locks, IN_USE, waiting);
     FileLock filling = lock(locks, FILLING, waiting);
@@ -66,7 +72,7 @@ final class ScriptCache implements Closeable {
   private static FileLock lock(FileChannel locks, int position, Pause waiting)
       throws IOException, InterruptedException {
     while (true) {
-      FileLock lock = FileLocks.tryLock(locks, position, position == IN_USE);
+      FileLock lock = tryLock(locks, position, position == IN_USE);
       if (lock != null) {
         return lock;
       }
@@ -97,8 +103,8 @@ final class ScriptCache implements Closeable {
       bytes += Math.max(0, size);
       // Closing a second channel would end the locks of this process.
       if ((size < 0 || bytes > maxBytes) && !held.containsKey(key)) {
-        try (FileChannel locks = FileLocks.open(root.resolve(key + LOCK))) {
-          if (FileLocks.tryLock(locks, IN_USE, false) != null) {
+        try (FileChannel locks = openLocks(root.resolve(key + LOCK))) {
+          if (tryLock(locks, IN_USE, false) != null) {
             delete(key);
             bytes -= Math.max(0, size);
           }
@@ -138,6 +144,21 @@ final class ScriptCache implements Closeable {
   public void close() throws IOException {
     for (FileChannel locks : held.values()) {
       locks.close();
+    }
+  }
+
+  static FileChannel openLocks(Path file) throws IOException {
+    Files.createDirectories(file.getParent());
+    return FileChannel.open(file, CREATE, READ, WRITE);
+  }
+
+  /** Locks one byte. Returns null if another holds it. */
+  static @Nullable FileLock tryLock(FileChannel file, int position, boolean shared)
+      throws IOException {
+    try {
+      return file.tryLock(position, 1, shared);
+    } catch (OverlappingFileLockException inThisProcess) {
+      return null;
     }
   }
 }

@@ -10,6 +10,7 @@ import io.trainyard.contract.run.RunProgress;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.Steering;
 import io.trainyard.contract.script.ScriptEnd;
+import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.script.ScriptSpec;
 import io.trainyard.contract.team.Person;
 import io.trainyard.data.threads.ComputeThreads;
@@ -99,13 +100,33 @@ final class ScriptSession implements TrainingSession, Runnable {
               new ScriptFolder(
                   work, Objects.requireNonNull(script.job()), resources.archives(), steps));
       gpus.close();
-      if (results != null && !shuttingDown) {
-        results.collect(host::keep, steps::say);
-      }
-      if (!host.finish(end, shuttingDown ? SHUTDOWN_PATIENCE : Duration.ofDays(365))) {
+      if (!host.finish(collect(end, steps), this::patience)) {
         LOG.warn("The last output of run {} has not reached the master", attempt.runId());
       }
     }
+  }
+
+  /** Returns the end of the run, which is no success without its results. */
+  private ScriptEnd collect(ScriptEnd end, Steps steps) {
+    if (shuttingDown) {
+      return stopped.join();
+    }
+    try {
+      if (results != null) {
+        results.collect(steps.host()::keep, steps::say);
+      }
+      return end;
+    } catch (IOException | RuntimeException e) {
+      steps.say("The results cannot be collected: " + describe(e));
+      return end.state() == RunState.SUCCEEDED ? failed("could not collect the results.") : end;
+    }
+  }
+
+  /** The results outlast a night without the master, unless somebody wants the script gone. */
+  private Duration patience() {
+    Duration usual =
+        stopped.isDone() ? ScriptLimits.NO_CONTACT : ScriptLimits.FAILURE_WITHOUT_CONTACT;
+    return shuttingDown ? SHUTDOWN_PATIENCE : usual;
   }
 
   private ScriptEnd execute(ScriptFolder folder) throws InterruptedException {

@@ -48,7 +48,9 @@ final class ScriptZip {
   }
 
   private static Path target(Path folder, ZipEntry entry) throws IOException {
-    Path target = folder.resolve(ArchivePath.parse(entry.getName()).whole()).normalize();
+    // Only for its checks: it composes letters, and the script's own lists have the name as it is.
+    var unused = ArchivePath.parse(entry.getName());
+    Path target = folder.resolve(entry.getName().replace('\\', '/')).normalize();
     if (!target.startsWith(folder.normalize())) {
       throw new IOException(
           "The path " + Words.printable(entry.getName()) + " leads out of the archive.");

@@ -33,6 +33,10 @@ class RequirementsTest {
     "wheels/a.whl, true",
     "a @ file:a, true",
     "torch==2.1, false",
+    "-f https://example.org/wheels.html, false",
+    "-r https://example.org/more.txt, false",
+    "--constraint=https://example.org/c.txt, false",
+    "-f file:///wheels, true",
     "--index-url https://example.org/simple, false"
   })
   void anEnvironmentDependsOnTheFolderIfALineNamesAFile(String line, boolean local) {

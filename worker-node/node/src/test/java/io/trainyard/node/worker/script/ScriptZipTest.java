@@ -64,6 +64,13 @@ class ScriptZipTest {
     assertThat(root.resolve("zeros").toFile().length()).isLessThan(1_100_000);
   }
 
+  @Test
+  void aNameKeepsItsDecomposedLetters() throws IOException {
+    ScriptZip.unpack(zip("u\u0308.png", 1), root, 10, () -> {});
+
+    assertThat(root.resolve("u\u0308.png")).exists();
+  }
+
   private static InputStream zip(String name, int bytes) throws IOException {
     ByteArrayOutputStream zip = new ByteArrayOutputStream();
     try (ZipOutputStream out = new ZipOutputStream(zip)) {
