@@ -32,6 +32,6 @@ public final class ChartLegend extends HBox {
     Label label = new Label(name, stroke);
     label.getStyleClass().add("legend-name");
     getChildren().add(label);
-return label;
+    return label;
   }
 }

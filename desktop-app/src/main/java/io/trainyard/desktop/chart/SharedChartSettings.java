@@ -33,22 +33,22 @@ public final class SharedChartSettings {
 
   private final String unit;
 
-public SharedChartSettings() {
-this("iteration");
-}
+  public SharedChartSettings() {
+    this("iteration");
+  }
 
-/** The unit of the horizontal axis is "iteration", or "step" for a script. */
-public SharedChartSettings(String unit) {
-this.unit = unit;
+  /** The unit of the horizontal axis is "iteration", or "step" for a script. */
+  public SharedChartSettings(String unit) {
+    this.unit = unit;
     // A range of iterations means nothing on a time axis.
     axis.addListener((property, before, now) -> zoom.set(null));
   }
 
   String unit() {
-return unit;
-}
+    return unit;
+  }
 
-/** The strength, from 0 (no smoothing) to below 1. */
+  /** The strength, from 0 (no smoothing) to below 1. */
   public DoubleProperty smoothing() {
     return smoothing;
   }

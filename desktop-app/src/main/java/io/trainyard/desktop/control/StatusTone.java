@@ -1,11 +1,11 @@
 package io.trainyard.desktop.control;
-import io.trainyard.desktop.text.DisplayedState;
 
 import io.trainyard.contract.cluster.Health;
 import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.search.SearchState;
+import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.localcluster.supervise.ServiceStatus;
 import java.util.Arrays;
@@ -35,7 +35,9 @@ public enum StatusTone {
     if (AsSent.unknown(run, "state").isPresent()) {
       return NEUTRAL;
     }
-    return EstimateTexts.isNearChance(run) || EstimateTexts.missesCases(run) || DisplayedState.of(run) == DisplayedState.NO_CONTACT
+    return EstimateTexts.isNearChance(run)
+            || EstimateTexts.missesCases(run)
+            || DisplayedState.of(run) == DisplayedState.NO_CONTACT
         ? WARNING
         : of(run.state());
   }

@@ -56,9 +56,9 @@ final class FeedDeduplicator {
   /** Delivers the history, whose points say nothing about the delay. */
   synchronized void deliverStored(StoredTelemetry history) {
     if (history.series() != null && !stopped) {
-listener.series(history.series(), history.metrics());
-}
-delivered.recallMetrics();
+      listener.series(history.series(), history.metrics());
+    }
+    delivered.recallMetrics();
     deliver(history.metrics().stream().filter(delivered::isNew).toList());
     if (history.end() == null) {
       deliverLogs(history.lines());

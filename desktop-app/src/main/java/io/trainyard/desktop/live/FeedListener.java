@@ -1,6 +1,6 @@
 package io.trainyard.desktop.live;
-import io.trainyard.contract.script.ScriptSeries;
 
+import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
 import java.util.List;

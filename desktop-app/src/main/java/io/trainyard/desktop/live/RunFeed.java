@@ -63,7 +63,7 @@ final class RunFeed implements LiveFeeds.Feed {
   /** Whether the listener lacks a part of the run that only the history has. */
   private volatile boolean incomplete;
 
-private volatile boolean script;
+  private volatile boolean script;
 
   RunFeed(Supplier<TrainyardClient> cluster, String runId, FeedDeduplicator delivery) {
     this(
@@ -119,7 +119,7 @@ private volatile boolean script;
     try {
       RunView run = cluster.get().runs().find(runId);
       script = run.script() != null;
-if (run.state().isTerminal()) {
+      if (run.state().isTerminal()) {
         deliver(loadStored());
         return true;
       }

@@ -1,9 +1,9 @@
 package io.trainyard.desktop.live;
+
+import io.trainyard.client.RunsClient;
 import io.trainyard.client.TrainyardClient;
 import io.trainyard.contract.internal.series.SeriesSample;
 import io.trainyard.contract.script.ScriptSeries;
-
-import io.trainyard.client.RunsClient;
 import io.trainyard.contract.telemetry.LiveDataStart;
 import io.trainyard.contract.telemetry.LogLine;
 import io.trainyard.contract.telemetry.Metric;
@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param end where live data continues; null from an older master
  * @param series null unless the run is that of a script
  */
-record StoredTelemetry(List<Metric> metrics, List<LogLine> lines, @Nullable LiveDataStart end, @Nullable ScriptSeries series) {
+record StoredTelemetry(
+    List<Metric> metrics,
+    List<LogLine> lines,
+    @Nullable LiveDataStart end,
+    @Nullable ScriptSeries series) {
   /** A master returns at most this many log lines. */
   private static final int MAX_LINES = 10_000;
 
@@ -25,12 +29,12 @@ record StoredTelemetry(List<Metric> metrics, List<LogLine> lines, @Nullable Live
   private static final int MAX_POINTS = 10_000;
 
   static StoredTelemetry load(TrainyardClient client, String runId, boolean script) {
-RunsClient runs = client.runs();
+    RunsClient runs = client.runs();
     // The log lines come second, because the end of the history refers to both.
     MetricHistory metrics = runs.metrics(runId, MAX_POINTS);
     List<LogLine> lines = runs.logs(runId, MAX_LINES).lines();
     // So do the series, which must reach at least to where live data continues.
-ScriptSeries series = script ? client.scripts().series(runId, SeriesSample.MAX_POINTS) : null;
-return new StoredTelemetry(metrics.metrics(), lines, metrics.end(), series);
+    ScriptSeries series = script ? client.scripts().series(runId, SeriesSample.MAX_POINTS) : null;
+    return new StoredTelemetry(metrics.metrics(), lines, metrics.end(), series);
   }
 }

@@ -211,8 +211,8 @@ final class QuickSearch {
     }
 
     private String datasetOf(RunView run) {
-String name = context.snapshot().datasetOf(run);
-return name.isEmpty() ? "" : "  ·  " + name;
+      String name = context.snapshot().datasetOf(run);
+      return name.isEmpty() ? "" : "  ·  " + name;
     }
 
     private Node line(SearchResult searchResult) {

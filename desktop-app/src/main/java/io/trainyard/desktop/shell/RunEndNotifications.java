@@ -1,12 +1,11 @@
 package io.trainyard.desktop.shell;
-import io.trainyard.desktop.text.ScriptTexts;
-import io.trainyard.contract.script.ScriptLimits;
 
 import io.trainyard.client.compare.Comparison;
 import io.trainyard.client.compare.SharedItems;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.score.Score;
+import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.context.UserNotifications.Action;
@@ -16,6 +15,7 @@ import io.trainyard.desktop.text.DisplayedState;
 import io.trainyard.desktop.text.EstimateTexts;
 import io.trainyard.desktop.text.ReasonTexts;
 import io.trainyard.desktop.text.RunTexts;
+import io.trainyard.desktop.text.ScriptTexts;
 import io.trainyard.desktop.text.Translations;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,21 +46,33 @@ final class RunEndNotifications {
     String text =
         explained
             ? ReasonTexts.sentence(texts, run)
-            : EstimateTexts.of(run).map(words::expectation).or(() -> new ScriptTexts(texts).figure(run)).orElse("");
-    
+            : EstimateTexts.of(run)
+                .map(words::expectation)
+                .or(() -> new ScriptTexts(texts).figure(run))
+                .orElse("");
+
     Kind kind = guessing ? Kind.WARNING : kind(run.state());
     context.notifications().show(new Notification(kind, TOPIC, title, text, open(run)));
-}
+  }
 
-/** One topic for all, because a network that fails silences many scripts at once. */
-void showSilent(RunView script) {
-String title = texts.get("script.silent", RunTexts.name(script));
-context.notifications().show(new Notification(Kind.WARNING, "silent scripts", title, texts.get("script.silent.hint", ScriptLimits.FAILURE_WITHOUT_CONTACT.toHours()), open(script)));
-}
+  /** One topic for all, because a network that fails silences many scripts at once. */
+  void showSilent(RunView script) {
+    String title = texts.get("script.silent", RunTexts.name(script));
+    context
+        .notifications()
+        .show(
+            new Notification(
+                Kind.WARNING,
+                "silent scripts",
+                title,
+                texts.get("script.silent.hint", ScriptLimits.FAILURE_WITHOUT_CONTACT.toHours()),
+                open(script)));
+  }
 
-private List<Action> open(RunView run) {
-return List.of(new Action(texts.get("shell.openRun"), () -> context.navigation().openRun(run.runId())));
-}
+  private List<Action> open(RunView run) {
+    return List.of(
+        new Action(texts.get("shell.openRun"), () -> context.navigation().openRun(run.runId())));
+  }
 
   private static Kind kind(RunState state) {
     return switch (state) {

@@ -1,6 +1,4 @@
 package io.trainyard.desktop.shell;
-import java.util.Set;
-import java.util.HashSet;
 
 import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.run.RunState;
@@ -15,19 +13,24 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import javafx.beans.value.ChangeListener;
 
-/** Notifies the user when runs end or scripts fall silent. Runs that end soon after each other share a notification. */
+/**
+ * Notifies the user when runs end or scripts fall silent. Runs that end soon after each other share
+ * a notification.
+ */
 final class RunEndNotifier implements AutoCloseable {
   private static final Duration TOGETHER = Duration.ofSeconds(30);
 
   private final PageContext context;
   private final RunEndNotifications notifications;
   private final Map<String, RunState> known = new HashMap<>();
-private final Set<String> silent = new HashSet<>();
+  private final Set<String> silent = new HashSet<>();
   private final List<RunView> recent = new ArrayList<>();
   private final ChangeListener<ClusterSnapshot> changed =
       (o, before, now) -> checkForEndedRuns(now.ownRuns());
@@ -46,12 +49,12 @@ private final Set<String> silent = new HashSet<>();
       RunState before = known.put(run.runId(), run.state());
       if (before != null && !before.isTerminal() && run.state().isTerminal()) {
         ended.add(run);
-}
-if (DisplayedState.of(run) != DisplayedState.NO_CONTACT) {
-silent.remove(run.runId());
-} else if (silent.add(run.runId()) && before != null) {
-notifications.showSilent(run);
-}
+      }
+      if (DisplayedState.of(run) != DisplayedState.NO_CONTACT) {
+        silent.remove(run.runId());
+      } else if (silent.add(run.runId()) && before != null) {
+        notifications.showSilent(run);
+      }
     }
     if (!ended.isEmpty()) {
       notifyUser(ended);

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The states of runs that users see. REST answers and the command line call a trial that its search
- * has stopped cancelled; here it has a state of its own, because nobody has cancelled it. So has a running script that is silent.
+ * has stopped cancelled; here it has a state of its own, because nobody has cancelled it. So has a
+ * running script that is silent.
  */
 public enum DisplayedState {
   QUEUED,
@@ -32,9 +33,9 @@ public enum DisplayedState {
 
   public static DisplayedState of(RunState state, @Nullable CodedReason reason) {
     if (reason != null && reason.code().equals(ReasonCode.SCRIPT_NO_CONTACT.name())) {
-return NO_CONTACT;
-}
-return state == RunState.CANCELLED
+      return NO_CONTACT;
+    }
+    return state == RunState.CANCELLED
             && reason != null
             && STOPPED_BY_SEARCH.contains(reason.code())
         ? STOPPED_EARLY

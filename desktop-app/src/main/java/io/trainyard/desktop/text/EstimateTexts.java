@@ -86,7 +86,9 @@ public record EstimateTexts(Translations texts) {
 
   /** "91 %" or "off by 12,400", for lists. */
   public String figure(RunView run) {
-    return new ScriptTexts(texts).figure(run).orElseGet(() -> figure(of(run).orElse(null), run.testScore()));
+    return new ScriptTexts(texts)
+        .figure(run)
+        .orElseGet(() -> figure(of(run).orElse(null), run.testScore()));
   }
 
   /**

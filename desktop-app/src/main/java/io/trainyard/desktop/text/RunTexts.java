@@ -84,14 +84,14 @@ public record RunTexts(Translations texts) {
   }
 
   /** The progress in percent. A script has no known end, so it has its step. */
-public String progressText(RunView run) {
-if (run.script() != null) {
-return new ScriptTexts(texts).step(run.script());
-}
-return isProgressKnown(run) ? texts.formats().percent(progress(run)) : LocalFormats.NONE;
-}
+  public String progressText(RunView run) {
+    if (run.script() != null) {
+      return new ScriptTexts(texts).step(run.script());
+    }
+    return isProgressKnown(run) ? texts.formats().percent(progress(run)) : LocalFormats.NONE;
+  }
 
-/** The completed fraction of all iterations or of the step before them, from 0 to 1. */
+  /** The completed fraction of all iterations or of the step before them, from 0 to 1. */
   public static double progress(RunView run) {
     return PreparationProgress.of(run)
         .map(PreparationProgress::share)

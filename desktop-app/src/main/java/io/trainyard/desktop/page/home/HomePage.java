@@ -1,6 +1,5 @@
 package io.trainyard.desktop.page.home;
 
-import io.trainyard.client.DatasetNames;
 import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.team.Role;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
@@ -130,7 +129,10 @@ public final class HomePage extends Page {
     ago.setAlignment(Pos.CENTER_RIGHT);
     Label score = new Label(new EstimateTexts(texts).figure(entry.run(), entry.conclusion()));
     score.setMinWidth(Label.USE_PREF_SIZE);
-    String data = entry.run().script() == null ? context.snapshot().datasetOf(entry.run()) : texts.modelNames().of(entry.run());
+    String data =
+        entry.run().script() == null
+            ? context.snapshot().datasetOf(entry.run())
+            : texts.modelNames().of(entry.run());
     String about = entry.group() == null ? data : words.size(entry.group());
     Navigation go = context.navigation();
     Runnable open =

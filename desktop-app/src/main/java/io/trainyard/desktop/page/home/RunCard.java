@@ -68,9 +68,9 @@ final class RunCard extends VBox {
   private void build() {
     getStyleClass().addAll("card", "pickable");
     if (run.script() == null) {
-ModelTypeColour.mark(this, run.model());
-}
-meter.setVisible(run.script() == null);
+      ModelTypeColour.mark(this, run.model());
+    }
+    meter.setVisible(run.script() == null);
     name.setMinWidth(40);
     name.setWrapText(true);
     Label model = LabelFactory.caption(texts.modelNames().of(run));
@@ -82,7 +82,8 @@ meter.setVisible(run.script() == null);
     for (KeyFigureLabel keyFigureLabel : List.of(loss, score, speed)) {
       keyFigureLabel.setMinWidth(FIGURE_WIDTH);
     }
-    Nodes.showWhile(speed, widthProperty().greaterThan(WIDTH_FOR_SPEED).and(meter.visibleProperty()));
+    Nodes.showWhile(
+        speed, widthProperty().greaterThan(WIDTH_FOR_SPEED).and(meter.visibleProperty()));
     HBox figures = new HBox(14, loss, score, speed, LabelFactory.spacer(), progress);
     getChildren().addAll(head, curve, meter, figures);
     Nodes.fillWidth(this);
@@ -116,10 +117,10 @@ meter.setVisible(run.script() == null);
         run.state() == RunState.RUNNING ? latest(metrics.throughput(), reportedSpeed) : Double.NaN;
     speed.show(Double.isFinite(images) ? formats.integer(Math.round(images)) : LocalFormats.NONE);
     if (run.script() == null) {
-progress.show(formats.percent(done), caption());
-} else {
-progress.show(formats.integer(metrics.script().step()), texts.get("script.steps"));
-}
+      progress.show(formats.percent(done), caption());
+    } else {
+      progress.show(formats.integer(metrics.script().step()), texts.get("script.steps"));
+    }
   }
 
   private static double latest(PointSeries measured, @Nullable Double reported) {

@@ -1,8 +1,7 @@
 package io.trainyard.desktop.page.run;
-import java.time.Instant;
-import io.trainyard.contract.codec.Csv;
 
 import io.trainyard.client.RunsClient;
+import io.trainyard.contract.codec.Csv;
 import io.trainyard.contract.internal.file.PatientFiles;
 import io.trainyard.contract.score.Score;
 import io.trainyard.contract.telemetry.Metric;
@@ -15,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -47,14 +47,24 @@ final class ChartExport {
   private static void write(Metric metric, Writer out) {
     Map<String, @Nullable Double> values = new LinkedHashMap<>();
     if (metric instanceof Metric.Iteration iteration) {
-if (iteration.script() == null) {
-values.put("training_loss", iteration.loss());
-values.put("training_accuracy", iteration.accuracy());
-values.put("learning_rate", iteration.learningRate());
-values.put("images_per_second", iteration.imagesPerSecond());
-} else {
-iteration.script().points().forEach(point -> write(point.values(), metric.attempt(), point.step(), Instant.ofEpochMilli(point.at()), out));
-}
+      if (iteration.script() == null) {
+        values.put("training_loss", iteration.loss());
+        values.put("training_accuracy", iteration.accuracy());
+        values.put("learning_rate", iteration.learningRate());
+        values.put("images_per_second", iteration.imagesPerSecond());
+      } else {
+        iteration
+            .script()
+            .points()
+            .forEach(
+                point ->
+                    write(
+                        point.values(),
+                        metric.attempt(),
+                        point.step(),
+                        Instant.ofEpochMilli(point.at()),
+                        out));
+      }
       Metric.WorkerLoad load = iteration.load();
       if (load != null) {
         values.put("processor_percent", RunTelemetry.processorPercent(load));
@@ -68,22 +78,26 @@ iteration.script().points().forEach(point -> write(point.values(), metric.attemp
     write(values, metric.attempt(), metric.iteration(), metric.at(), out);
   }
 
+  private static void write(
+      Map<String, ? extends @Nullable Double> values,
+      int attempt,
+      long iteration,
+      Instant at,
+      Writer out) {
+    String place = "," + attempt + "," + iteration + "," + at + ",";
+    try {
+      for (var figure : values.entrySet()) {
+        if (figure.getValue() != null) {
+          // A script chooses its own names.
+          out.write(Csv.quoted(Csv.asText(figure.getKey())) + place + figure.getValue() + "\n");
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
-  private static void write(Map<String, ? extends @Nullable Double> values, int attempt, long iteration, Instant at, Writer out) {
-String place = "," + attempt + "," + iteration + "," + at + ",";
-try {
-for (var figure : values.entrySet()) {
-if (figure.getValue() != null) {
-// A script chooses its own names.
-out.write(Csv.quoted(Csv.asText(figure.getKey())) + place + figure.getValue() + "\n");
-}
-}
-} catch (IOException e) {
-throw new UncheckedIOException(e);
-}
-}
-
-static Path png(BufferedImage picture, Path file) throws IOException {
+  static Path png(BufferedImage picture, Path file) throws IOException {
     if (!ImageIO.write(picture, "png", file.toFile())) {
       throw new IOException("This Java runtime cannot write PNG files.");
     }

@@ -1,9 +1,9 @@
 package io.trainyard.desktop.page.run;
-import io.trainyard.contract.script.ScriptFile;
 
 import io.trainyard.client.RunsClient;
 import io.trainyard.contract.internal.file.FileNames;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptFile;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.UserNotifications.Action;
 import io.trainyard.desktop.context.UserNotifications.Kind;
@@ -60,23 +60,28 @@ record RunFiles(
   }
 
   /** A file of a script can have gigabytes, so it shows its progress and can be cancelled. */
-void save(ScriptFile kept) {
-RunView run = viewModel.run().get();
-FileChooser chooser = FileChoosers.file(context.texts().get("run.export"));
-chooser.setInitialFileName(FileNames.of(kept.name().substring(kept.name().lastIndexOf('/') + 1)));
-File file = run == null ? null : saveDialog.apply(chooser);
-if (run != null && file != null) {
-context.run(context.texts().get("script.saveFile", kept.name()),
-progress -> {
-context.client().scripts().download(run.runId(), kept, file.toPath(), progress::reportBytes);
-return file;
-},
-// No offer to open it: it may be another person's program.
-done -> context.succeeded(context.texts().get("run.export.done"), done.toString()));
-}
-}
+  void save(ScriptFile kept) {
+    RunView run = viewModel.run().get();
+    FileChooser chooser = FileChoosers.file(context.texts().get("run.export"));
+    chooser.setInitialFileName(
+        FileNames.of(kept.name().substring(kept.name().lastIndexOf('/') + 1)));
+    File file = run == null ? null : saveDialog.apply(chooser);
+    if (run != null && file != null) {
+      context.run(
+          context.texts().get("script.saveFile", kept.name()),
+          progress -> {
+            context
+                .client()
+                .scripts()
+                .download(run.runId(), kept, file.toPath(), progress::reportBytes);
+            return file;
+          },
+          // No offer to open it: it may be another person's program.
+          done -> context.succeeded(context.texts().get("run.export.done"), done.toString()));
+    }
+  }
 
-private RunsClient runs() {
+  private RunsClient runs() {
     return context.client().runs();
   }
 

@@ -69,9 +69,9 @@ public final class RunPage extends Page {
   private final ChartPreferences chartPreferences;
   private final RunChartsView charts;
   private final ScriptTrainingView script;
-private final VBox training;
-private final ScrollPane scrolled;
-private final TimelineCard timeline;
+  private final VBox training;
+  private final ScrollPane scrolled;
+  private final TimelineCard timeline;
   private final Label chartNote = LabelFactory.optional("caption");
   private final Label settingNotes = LabelFactory.optional("note-text");
   private final LogCard log;
@@ -122,7 +122,7 @@ private final TimelineCard timeline;
             browser);
 
     this.script = new ScriptTrainingView(context);
-this.training =
+    this.training =
         new VBox(preparation, figures, failure, queued, items, charts, timeline, chartNote);
     training.getStyleClass().add("run-column");
     // A small window has no room for both the charts and the lanes of many computers.
@@ -173,7 +173,7 @@ this.training =
 
   private MenuItem[] moreItems() {
     boolean known = shown().stream().allMatch(RunView::hasKnownKind);
-Stream<MenuItem> ofRun =
+    Stream<MenuItem> ofRun =
         Stream.of(RunCommand.CONTINUE, RunCommand.CLONE, RunCommand.EDIT, RunCommand.EXPORT)
             .filter(this::offers)
             .map(command -> item(command.key(), () -> execute(command)));
@@ -181,13 +181,14 @@ Stream<MenuItem> ofRun =
         Stream.of(
             item("run.export.csv", files::saveMetrics),
             item("run.export.png", () -> files.saveCharts(known ? charts : script.charts())),
-item("run.reproduce", this::copyCommand));
-// A script has metrics and charts, but no command that trains it again.
-return Stream.concat(ofRun, ofPage.limit(known ? 3 : isScript() ? 2 : 0)).toArray(MenuItem[]::new);
-}
+            item("run.reproduce", this::copyCommand));
+    // A script has metrics and charts, but no command that trains it again.
+    return Stream.concat(ofRun, ofPage.limit(known ? 3 : isScript() ? 2 : 0))
+        .toArray(MenuItem[]::new);
+  }
 
-private boolean isScript() {
-return shown().stream().anyMatch(run -> run.script() != null);
+  private boolean isScript() {
+    return shown().stream().anyMatch(run -> run.script() != null);
   }
 
   private MenuItem item(String key, Runnable act) {
@@ -225,7 +226,7 @@ return shown().stream().anyMatch(run -> run.script() != null);
 
   private void runChanged(@Nullable RunView before, @Nullable RunView now) {
     showState(now);
-scrolled.setContent(isScript() ? script : training);
+    scrolled.setContent(isScript() ? script : training);
     network.show(now, viewModel.telemetry().get().network());
     views.show(before, now);
     chartNote.setText(now == null ? "" : chartNote(now));
@@ -266,7 +267,9 @@ scrolled.setContent(isScript() ? script : training);
     if (run != null) {
       String worker = run.worker();
       boolean trains =
-          run.stateName().equals(RunState.RUNNING.name()) && PreparationProgress.of(run).isEmpty() && !isScript();
+          run.stateName().equals(RunState.RUNNING.name())
+              && PreparationProgress.of(run).isEmpty()
+              && !isScript();
       pill.show(
           StatusTone.of(run),
           trains && worker != null
@@ -290,16 +293,16 @@ scrolled.setContent(isScript() ? script : training);
       return;
     }
     network.refresh();
-log.refresh();
-if (run.script() == null) {
-refreshTraining(run);
-} else {
-script.show(run, run.script(), viewModel.telemetry().get());
-}
-}
+    log.refresh();
+    if (run.script() == null) {
+      refreshTraining(run);
+    } else {
+      script.show(run, run.script(), viewModel.telemetry().get());
+    }
+  }
 
-private void refreshTraining(RunView run) {
-RunKeyFigures now =
+  private void refreshTraining(RunView run) {
+    RunKeyFigures now =
         new RunKeyFigures(
             texts,
             run,
@@ -354,14 +357,14 @@ RunKeyFigures now =
   @Override
   public void onShown() {
     charts.setActive(true);
-script.charts().setActive(true);
+    script.charts().setActive(true);
     refreshTimer.play();
   }
 
   @Override
   public void onHidden() {
     charts.setActive(false);
-script.charts().setActive(false);
+    script.charts().setActive(false);
     refreshTimer.stop();
     chartPreferences.save();
   }
@@ -371,7 +374,7 @@ script.charts().setActive(false);
     refreshTimer.stop();
     chartPreferences.save();
     charts.close();
-script.close();
+    script.close();
     views.close();
     viewModel.close();
   }

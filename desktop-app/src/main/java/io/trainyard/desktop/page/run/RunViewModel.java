@@ -98,7 +98,8 @@ public final class RunViewModel implements AutoCloseable {
       snapshot
           .run(id)
           // A list has neither the files nor the settings of a script.
-.filter(now -> !now.equals(summary) || (now.script() != null && !now.state().isTerminal()))
+          .filter(
+              now -> !now.equals(summary) || (now.script() != null && !now.state().isTerminal()))
           .ifPresent(
               now -> {
                 summary = now;

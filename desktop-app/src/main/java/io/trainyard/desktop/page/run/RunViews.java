@@ -1,14 +1,13 @@
 package io.trainyard.desktop.page.run;
-import java.util.stream.Stream;
-import io.trainyard.contract.script.ScriptView;
-import io.trainyard.desktop.control.Nodes;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptView;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.context.PageName;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.CardTabs;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.page.run.network.FindingBanner;
 import io.trainyard.desktop.page.run.network.NetworkView;
 import io.trainyard.desktop.page.run.network.NetworkViewModel;
@@ -21,6 +20,7 @@ import io.trainyard.desktop.shared.model.TryPane;
 import io.trainyard.desktop.text.Translations;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.beans.InvalidationListener;
 import javafx.beans.Observable;
 import javafx.geometry.Pos;
@@ -36,7 +36,8 @@ import org.kordamp.ikonli.material2.Material2MZ;
 
 /**
  * The tabs of a run's page: its training, its network and its log, and once it has succeeded, its
- * result and its model. A script has its files instead. Tabs keep their places, and only the user changes the selected one.
+ * result and its model. A script has its files instead. Tabs keep their places, and only the user
+ * changes the selected one.
  */
 final class RunViews extends VBox implements AutoCloseable {
   private final CardTabs tabs = new CardTabs();
@@ -55,8 +56,8 @@ final class RunViews extends VBox implements AutoCloseable {
   private final ModelUseView use;
   private final ToggleButton useTab;
   private final ScriptFilesView kept;
-private final ToggleButton filesTab;
-private final Button showResult;
+  private final ToggleButton filesTab;
+  private final Button showResult;
 
   RunViews(PageContext context, Node training, Node log, RunFiles files, NetworkViewModel layers) {
     Translations texts = context.texts();
@@ -72,8 +73,8 @@ private final Button showResult;
     networkTab = add("run-network", texts.get("network.title"), network);
     logTab = add("run-log", texts.get("run.view.log"), log);
     kept = new ScriptFilesView(texts, files);
-filesTab = add("run-files", texts.get("script.files"), kept);
-use = new ModelUseView(context, files.saveDialog(), files::saveReport);
+    filesTab = add("run-files", texts.get("script.files"), kept);
+    use = new ModelUseView(context, files.saveDialog(), files::saveReport);
     useTab = add("run-use", texts.get("run.view.use"), use);
     tryTab.setGraphic(new FontIcon(Material2MZ.PLAY_ARROW));
     tryTab.setOnAction(event -> openTry());
@@ -171,12 +172,13 @@ use = new ModelUseView(context, files.saveDialog(), files::saveReport);
         done || (now != null && now.checkpoint() != null && !now.state().isTerminal());
     // A run of an unknown kind has only its facts and its log.
     ScriptView script = now == null ? null : now.script();
-boolean known = now == null || now.hasKnownKind() || script != null;
-Stream.of(resultTab, tryTab, addTab, useTab).forEach(tab -> Nodes.setShown(tab, script == null));
-Nodes.setShown(filesTab, script != null);
-if (script != null) {
-kept.show(script.files());
-}
+    boolean known = now == null || now.hasKnownKind() || script != null;
+    Stream.of(resultTab, tryTab, addTab, useTab)
+        .forEach(tab -> Nodes.setShown(tab, script == null));
+    Nodes.setShown(filesTab, script != null);
+    if (script != null) {
+      kept.show(script.files());
+    }
     trainingTab.setDisable(!known);
     networkTab.setDisable(!known);
     useTab.setDisable(!done);

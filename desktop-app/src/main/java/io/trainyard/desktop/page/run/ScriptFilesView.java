@@ -1,22 +1,23 @@
 package io.trainyard.desktop.page.run;
-import javafx.scene.layout.VBox;
-import io.trainyard.desktop.text.Translations;
-import javafx.scene.layout.StackPane;
-import javafx.scene.control.ScrollPane;
+
 import io.trainyard.contract.script.ScriptFile;
-import javafx.scene.control.OverrunStyle;
-import org.jspecify.annotations.Nullable;
-import io.trainyard.desktop.control.Nodes;
-import javafx.scene.Node;
-import org.kordamp.ikonli.material2.Material2AL;
-import java.util.List;
-import io.trainyard.desktop.control.LabelFactory;
-import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
-import io.trainyard.desktop.control.EmptyStatePanel;
-import io.trainyard.desktop.control.CodeLine;
 import io.trainyard.desktop.control.Buttons;
+import io.trainyard.desktop.control.CodeLine;
+import io.trainyard.desktop.control.EmptyStatePanel;
+import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
+import io.trainyard.desktop.text.Translations;
+import java.util.List;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.OverrunStyle;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.material2.Material2AL;
 
 /** The tab Files of a script: what it has kept, each with a button that saves it. */
 final class ScriptFilesView extends StackPane {

@@ -1,9 +1,8 @@
 package io.trainyard.desktop.page.runs;
-import io.trainyard.contract.script.ScriptSeries;
-import io.trainyard.contract.telemetry.Metric;
-import java.util.List;
 
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptSeries;
+import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.desktop.chart.PointSeries;
 import io.trainyard.desktop.context.PageContext;
@@ -16,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -39,7 +39,7 @@ final class RunCurves {
 
   private final Function<String, MetricHistory> source;
   private final Function<String, ScriptSeries> series;
-private final TaskRunner tasks;
+  private final TaskRunner tasks;
   private final Clock clock;
   private final Map<String, Curve> known =
       new LinkedHashMap<>(16, 0.75f, true) {
@@ -53,9 +53,13 @@ private final TaskRunner tasks;
   private boolean loading;
 
   /** Background threads call the functions, which load a selection of a run's metrics. */
-  RunCurves(Function<String, MetricHistory> source, Function<String, ScriptSeries> series, TaskRunner tasks, Clock clock) {
+  RunCurves(
+      Function<String, MetricHistory> source,
+      Function<String, ScriptSeries> series,
+      TaskRunner tasks,
+      Clock clock) {
     this.source = source;
-this.series = series;
+    this.series = series;
     this.tasks = tasks;
     this.clock = clock;
   }
@@ -65,10 +69,10 @@ this.series = series;
   }
 
   static Function<String, ScriptSeries> ofScripts(PageContext context) {
-return runId -> context.client().scripts().series(runId, POINTS);
-}
+    return runId -> context.client().scripts().series(runId, POINTS);
+  }
 
-/** The curves that the page shows. It keeps no others, because it has hundreds of runs. */
+  /** The curves that the page shows. It keeps no others, because it has hundreds of runs. */
   record Loaded(PointSeries trainingLoss, PointSeries validationScore) {}
 
   private static final class Curve {
@@ -141,10 +145,10 @@ return runId -> context.client().scripts().series(runId, POINTS);
   private Loaded load(RunView run) {
     RunTelemetry telemetry = new RunTelemetry();
     List<Metric> history = source.apply(run.runId()).metrics();
-if (run.script() != null) {
-telemetry.series(series.apply(run.runId()), history);
-}
-telemetry.metrics(history);
+    if (run.script() != null) {
+      telemetry.series(series.apply(run.runId()), history);
+    }
+    telemetry.metrics(history);
     return new Loaded(telemetry.trainingLoss(), telemetry.validationScore());
   }
 }

@@ -90,7 +90,8 @@ public final class RunsPage extends Page {
 
     this.rows = new RunRows(() -> context.snapshot().datasets());
     ChartedRuns charted = new ChartedRuns();
-    RunCurves curves = new RunCurves(metrics, RunCurves.ofScripts(context), context.tasks(), context.clock());
+    RunCurves curves =
+        new RunCurves(metrics, RunCurves.ofScripts(context), context.tasks(), context.clock());
     this.table =
         new RunsTable(
             texts.get("models.title"),

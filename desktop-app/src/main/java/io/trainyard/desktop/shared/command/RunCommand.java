@@ -1,9 +1,9 @@
 package io.trainyard.desktop.shared.command;
-import io.trainyard.contract.script.ScriptView;
 
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptView;
 import java.util.List;
 import java.util.Locale;
 
@@ -61,11 +61,11 @@ public enum RunCommand {
       return false;
     }
     ScriptView script = run.script();
-if (script != null && (this == PAUSE || (this == RETRY && script.spec().job() == null))) {
-// Only the queue has a script's folder, and nobody has its state.
-return false;
-}
-boolean ended = run.state().isTerminal();
+    if (script != null && (this == PAUSE || (this == RETRY && script.spec().job() == null))) {
+      // Only the queue has a script's folder, and nobody has its state.
+      return false;
+    }
+    boolean ended = run.state().isTerminal();
     return switch (this) {
       case OPEN, CLONE, EDIT -> true;
       case PAUSE -> !ended && run.state() != RunState.PAUSED && run.state() != RunState.PAUSING;

@@ -62,10 +62,10 @@ public final class RunCommandExecutor {
   }
 
   static boolean areScripts(List<RunView> runs) {
-return runs.stream().allMatch(run -> run.script() != null);
-}
+    return runs.stream().allMatch(run -> run.script() != null);
+  }
 
-private String namingOwners(List<RunView> runs, String key) {
+  private String namingOwners(List<RunView> runs, String key) {
     return context.access().naming(runs.stream().map(RunView::submittedBy), texts.get(key));
   }
 
@@ -84,7 +84,8 @@ private String namingOwners(List<RunView> runs, String key) {
           dialogs.confirm(
               over,
               texts.get("runs.confirm.cancel", runs.size(), RunTexts.name(first)),
-              namingOwners(runs, areScripts(runs) ? "script.cancelText" : "runs.confirm.cancelText"),
+              namingOwners(
+                  runs, areScripts(runs) ? "script.cancelText" : "runs.confirm.cancelText"),
               texts.get(command.key()),
               () -> callForEach(command, runs, RunsClient::cancel));
       case REMOVE -> remove(runs.stream().map(RunEntry::of).toList(), over);

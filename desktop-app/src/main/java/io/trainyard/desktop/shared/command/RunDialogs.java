@@ -1,5 +1,4 @@
 package io.trainyard.desktop.shared.command;
-import io.trainyard.desktop.control.Nodes;
 
 import io.trainyard.contract.error.Problem;
 import io.trainyard.contract.error.TrainyardException;
@@ -9,6 +8,7 @@ import io.trainyard.contract.run.RunView;
 import io.trainyard.contract.run.SteerRequest;
 import io.trainyard.desktop.control.ConfirmationDialogs;
 import io.trainyard.desktop.control.LabelFactory;
+import io.trainyard.desktop.control.Nodes;
 import io.trainyard.desktop.control.hyperparameter.ContinueFields;
 import io.trainyard.desktop.control.hyperparameter.SettingCheck;
 import io.trainyard.desktop.control.hyperparameter.SteeringFields;
@@ -70,15 +70,16 @@ record RunDialogs(Translations texts) {
   void export(@Nullable Window over, String title, List<RunView> runs, Consumer<Boolean> then) {
     boolean forecasts = runs.stream().anyMatch(EstimateTexts::isForecast);
     boolean scripts = RunCommandExecutor.areScripts(runs);
-CheckBox withDatasets = new CheckBox(texts.get("runs.withDatasets"));
-Nodes.setShown(withDatasets, !scripts);
+    CheckBox withDatasets = new CheckBox(texts.get("runs.withDatasets"));
+    Nodes.setShown(withDatasets, !scripts);
     Dialog<ButtonType> dialog = dialog(over, title, texts.get("runs.chooseFile"));
     dialog
         .getDialogPane()
         .setContent(
             new VBox(
                 12,
-                LabelFactory.wrapped(texts.get(scripts ? "script.exportText" : "runs.exportText"), "muted"),
+                LabelFactory.wrapped(
+                    texts.get(scripts ? "script.exportText" : "runs.exportText"), "muted"),
                 ForecastNotices.historyWarning(texts, forecasts),
                 withDatasets));
     show(dialog, () -> then.accept(withDatasets.isSelected()));

@@ -1,11 +1,11 @@
 package io.trainyard.desktop.shared.curves;
-import io.trainyard.contract.script.ScriptProbe;
-import io.trainyard.contract.script.ScriptData;
-import io.trainyard.contract.model.LayerView;
 
+import io.trainyard.contract.model.LayerView;
 import io.trainyard.contract.network.NetworkSample;
 import io.trainyard.contract.network.RunNetwork;
 import io.trainyard.contract.score.Finding;
+import io.trainyard.contract.script.ScriptData;
+import io.trainyard.contract.script.ScriptProbe;
 import io.trainyard.contract.telemetry.Counting;
 import io.trainyard.contract.telemetry.Metric;
 import java.util.ArrayList;
@@ -49,21 +49,19 @@ public final class LiveNetwork {
     Map<Long, NetworkSample> samples = new TreeMap<>();
     stored.samples().forEach(sample -> samples.put(sample.iteration(), sample));
     List<Finding> findings = stored.findings();
-List<LayerView> layers = stored.layers();
+    List<LayerView> layers = stored.layers();
     for (Metric.Iteration point : points) {
       // The steps of a script start at 0 and may go back, but none of its batches is taken back.
-ScriptData script = point.script();
-ScriptProbe probe = script == null ? null : script.probe();
-layers = probe == null ? layers : Objects.requireNonNullElse(probe.layers(), layers);
-if (script != null || (point.iteration() > end && counting.metric(point.attempt(), point.iteration()))) {
+      ScriptData script = point.script();
+      ScriptProbe probe = script == null ? null : script.probe();
+      layers = probe == null ? layers : Objects.requireNonNullElse(probe.layers(), layers);
+      if (script != null
+          || (point.iteration() > end && counting.metric(point.attempt(), point.iteration()))) {
         Optional.ofNullable(point.network()).ifPresent(it -> samples.put(it.iteration(), it));
         findings = Objects.requireNonNullElse(point.findings(), findings);
       }
     }
     return new RunNetwork(
-        stored.runId(),
-        stored.inputShape(), layers,
-        List.copyOf(samples.values()),
-        findings);
+        stored.runId(), stored.inputShape(), layers, List.copyOf(samples.values()), findings);
   }
 }

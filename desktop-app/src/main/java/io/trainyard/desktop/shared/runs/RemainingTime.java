@@ -22,10 +22,10 @@ public final class RemainingTime {
 
   /** Fetches the estimate, which is the one that the form has shown for these settings. */
   public static void load(PageContext context, RunView run, RunTelemetry telemetry) {
-if (run.script() != null) {
-return;
-}
-String runId = run.runId();
+    if (run.script() != null) {
+      return;
+    }
+    String runId = run.runId();
     context.start(
         BackgroundTask.unlisted(
                 runId, progress -> context.client().runs().previewClone(runId, CloneRequest.SAME))

@@ -64,7 +64,9 @@ public record RunEntryTexts(Translations texts) {
   }
 
   public String progressText(RunEntry entry) {
-    return entry.group() == null ? new RunTexts(texts).progressText(entry.run()) : texts.formats().percent(progress(entry));
+    return entry.group() == null
+        ? new RunTexts(texts).progressText(entry.run())
+        : texts.formats().percent(progress(entry));
   }
 
   /** The time from the start to the end or until now; empty for runs with the same setting. */

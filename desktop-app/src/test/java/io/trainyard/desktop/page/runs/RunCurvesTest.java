@@ -1,10 +1,10 @@
 package io.trainyard.desktop.page.runs;
-import io.trainyard.contract.script.ScriptSeries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.RunView;
+import io.trainyard.contract.script.ScriptSeries;
 import io.trainyard.contract.telemetry.Metric;
 import io.trainyard.contract.telemetry.MetricHistory;
 import io.trainyard.desktop.page.SampleRuns;
@@ -25,7 +25,9 @@ class RunCurvesTest {
   private final ManualTaskExecutor executor = new ManualTaskExecutor();
   private final List<String> requests = new ArrayList<>();
   private final MovedClock clock = new MovedClock();
-  private final RunCurves curves = new RunCurves(this::metrics, id -> new ScriptSeries(0, List.of(), null, null), executor.tasks(), clock);
+  private final RunCurves curves =
+      new RunCurves(
+          this::metrics, id -> new ScriptSeries(0, List.of(), null, null), executor.tasks(), clock);
   private boolean isDown;
 
   private MetricHistory metrics(String runId) {

@@ -34,7 +34,7 @@ final class QueueOptions {
     } else if (gpus < 0 || gpus > ScriptLimits.MAX_GPUS) {
       throw new UsageException("--gpus must be from 0 to " + ScriptLimits.MAX_GPUS + ".");
     } else if (data != null && !Files.isDirectory(data)) {
-      throw new UsageException("--data needs a folder, and " + data + " is none.");
+      throw new UsageException("--data needs a folder, and " + data + " is not one.");
     }
   }
 
@@ -50,7 +50,7 @@ final class QueueOptions {
     SentFolder files = new SentFolder(given, SentFolder.Rules.ofData());
     // The master forgets an unused archive after an hour, so the slow one goes first.
     String sentData = upload(files, "the data", output);
-    output.messages().say("The script finds the data in " + path + ".");
+    output.messages().say("The script gets the data as the folder \"" + path + "\".");
     return new ScriptJob(upload(script, "the folder", output), sentData, gpus, path, null);
   }
 

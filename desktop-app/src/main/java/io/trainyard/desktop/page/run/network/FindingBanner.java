@@ -90,8 +90,9 @@ public final class FindingBanner extends HBox {
 
   private HBox actions(RunView run, Finding finding) {
     HBox line = LabelFactory.line(10);
-// Only its author can change a script.
-String changes = run.script() == null ? new SettingChangeTexts(texts).of(finding.remedy(), run) : "";
+    // Only its author can change a script.
+    String changes =
+        run.script() == null ? new SettingChangeTexts(texts).of(finding.remedy(), run) : "";
     List<Remedy> remedies =
         run.state().isTerminal()
             ? List.of(finding.remedy().withoutSteering())

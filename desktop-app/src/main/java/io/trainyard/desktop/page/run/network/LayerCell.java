@@ -1,5 +1,4 @@
 package io.trainyard.desktop.page.run.network;
-import javafx.scene.control.OverrunStyle;
 
 import io.trainyard.contract.model.LayerView;
 import io.trainyard.desktop.control.LabelFactory;
@@ -17,6 +16,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
+import javafx.scene.control.OverrunStyle;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -42,8 +42,8 @@ final class LayerCell extends ListCell<LayerGroup> {
     this.overview = overview;
     Stream.of(LayerFigure.values()).forEach(figure -> bars.put(figure, new FigureBar(figure)));
     name.setMinWidth(USE_PREF_SIZE);
-name.setTextOverrun(OverrunStyle.LEADING_ELLIPSIS);
-name.setMaxWidth(LayerList.MAX_NAME_WIDTH - 3 * BLOCK_INDENT);
+    name.setTextOverrun(OverrunStyle.LEADING_ELLIPSIS);
+    name.setMaxWidth(LayerList.MAX_NAME_WIDTH - 3 * BLOCK_INDENT);
     Nodes.collapseIfHidden(warning);
     row = list.columns(title, shape, parameters, List.copyOf(bars.values()));
     row.prefWidthProperty().bind(list.widthProperty().subtract(LayerList.ROW_MARGINS));

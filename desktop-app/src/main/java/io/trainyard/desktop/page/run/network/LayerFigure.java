@@ -33,9 +33,11 @@ enum LayerFigure {
   private static final int MAX_DECADES = 12;
 
   static AxisRange usualUpdate(RunView run) {
-    return !run.hasKnownKind() ? USUAL_UPDATE : new AxisRange(
-        USUAL_UPDATE.from(),
-        LayerStatistics.highestUsualUpdate(run.hyperparameters(), run.model()));
+    return !run.hasKnownKind()
+        ? USUAL_UPDATE
+        : new AxisRange(
+            USUAL_UPDATE.from(),
+            LayerStatistics.highestUsualUpdate(run.hyperparameters(), run.model()));
   }
 
   @Nullable Double of(LayerStatistics layer) {

@@ -1,5 +1,4 @@
 package io.trainyard.desktop.page.run.network;
-import io.trainyard.desktop.control.CodeLine;
 
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.model.LayerView;
@@ -11,6 +10,7 @@ import io.trainyard.desktop.cluster.ClusterApi;
 import io.trainyard.desktop.context.PageContext;
 import io.trainyard.desktop.control.Buttons;
 import io.trainyard.desktop.control.CardTabs;
+import io.trainyard.desktop.control.CodeLine;
 import io.trainyard.desktop.control.EmptyStatePanel;
 import io.trainyard.desktop.control.KeyFigureLabel;
 import io.trainyard.desktop.control.LabelFactory;
@@ -58,7 +58,7 @@ public final class NetworkView extends VBox implements AutoCloseable {
   private final FiltersView filters;
   private final KeyFigureLabel parameters;
   private final PanelCard card;
-private final Node unwatched;
+  private final Node unwatched;
   private @Nullable NetworkDiagram diagram;
   private @Nullable RunNetwork network;
   private int proposedIndex;
@@ -75,8 +75,13 @@ private final Node unwatched;
     this.parameters = new KeyFigureLabel(texts.get("layers.column.parameters"));
     this.filters = new FiltersView(context);
     this.card = new PanelCard(back, title, parts, note).tools(iteration, time);
-    this.unwatched = new EmptyStatePanel(Material2AL.LAYERS, texts.get("script.unwatched"), texts.get("script.unwatched.hint"), new CodeLine(texts, "run.watch(model, optimizer)"));
-Node table = table();
+    this.unwatched =
+        new EmptyStatePanel(
+            Material2AL.LAYERS,
+            texts.get("script.unwatched"),
+            texts.get("script.unwatched.hint"),
+            new CodeLine(texts, "run.watch(model, optimizer)"));
+    Node table = table();
     Node pictures = Nodes.scrolling(filters);
     parts.add(texts.get("network.layers"), () -> card.body(table)).setSelected(true);
     this.filtersTab = parts.add(texts.get("network.filters"), () -> card.body(pictures));
@@ -171,9 +176,9 @@ Node table = table();
           Buttons.small(texts.get("models.retry"), viewModel::load));
     }
     if (shown.network() != null && shown.run().script() != null) {
-return unwatched;
-}
-String key =
+      return unwatched;
+    }
+    String key =
         shown.network() == null
             ? "network.loading"
             : shown.run().state().isTerminal() ? "network.unknown" : "network.notYet";
@@ -183,17 +188,17 @@ String key =
   private void show(RunView run, RunNetwork now) {
     Nodes.setIfChanged(getChildren(), List.of(card));
     if (run.script() != null) {
-// The order in which modules are called does not tell how they are connected.
-Nodes.setIfChanged(picture.getChildren(), List.of(parameters));
-} else if (diagram == null) {
-diagram = new NetworkDiagram(run.model(), Encoder.of(run.hyperparameters()).isPresent());
+      // The order in which modules are called does not tell how they are connected.
+      Nodes.setIfChanged(picture.getChildren(), List.of(parameters));
+    } else if (diagram == null) {
+      diagram = new NetworkDiagram(run.model(), Encoder.of(run.hyperparameters()).isPresent());
       Nodes.fillWidth(diagram);
       picture.getChildren().setAll(parameters, diagram);
     }
     if (diagram != null) {
-diagram.show(now.inputShape(), now.layers());
-}
-setVgrow(picture, diagram == null ? Priority.NEVER : Priority.ALWAYS);
+      diagram.show(now.inputShape(), now.layers());
+    }
+    setVgrow(picture, diagram == null ? Priority.NEVER : Priority.ALWAYS);
     filters.show(run);
     usual = LayerFigure.usualUpdate(run);
     parameters.show(
@@ -247,9 +252,9 @@ setVgrow(picture, diagram == null ? Priority.NEVER : Priority.ALWAYS);
   private void showSelected() {
     LayerGroup layer = layers.selected().get();
     if (diagram != null) {
-diagram.mark(layer == null ? 0 : Objects.requireNonNullElse(layer.first().number(), 0));
-}
-if (network != null && layer != null && layers.open().get()) {
+      diagram.mark(layer == null ? 0 : Objects.requireNonNullElse(layer.first().number(), 0));
+    }
+    if (network != null && layer != null && layers.open().get()) {
       title.setText(layer.name(network.findings()));
       note.setText(
           texts.get(

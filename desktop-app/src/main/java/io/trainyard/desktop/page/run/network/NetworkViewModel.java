@@ -68,10 +68,14 @@ public final class NetworkViewModel {
     }
   }
 
-  /** A result brings its own findings, and a new attempt takes back samples. Those of a script may have come before its feed began. */
+  /**
+   * A result brings its own findings, and a new attempt takes back samples. Those of a script may
+   * have come before its feed began.
+   */
   private static List<Object> stageOf(RunView run) {
     List<Finding> findings = run.script() == null ? List.of() : run.script().summary().findings();
-return List.of(run.state(), Counting.of(run.attempts()), findings.stream().map(Finding::code).toList());
+    return List.of(
+        run.state(), Counting.of(run.attempts()), findings.stream().map(Finding::code).toList());
   }
 
   /** Takes what the feed has delivered. */
@@ -91,12 +95,12 @@ return List.of(run.state(), Counting.of(run.attempts()), findings.stream().map(F
   }
 
   /** A script sends its layers once, which may be between the master's answer and the feed. */
-private boolean lacksLayers() {
-RunNetwork known = network();
-return known != null && known.layers().isEmpty() && !known.samples().isEmpty();
-}
+  private boolean lacksLayers() {
+    RunNetwork known = network();
+    return known != null && known.layers().isEmpty() && !known.samples().isEmpty();
+  }
 
-void load() {
+  void load() {
     String id = Objects.requireNonNull(run).runId();
     boolean ended = run.state().isTerminal();
     question.changed();

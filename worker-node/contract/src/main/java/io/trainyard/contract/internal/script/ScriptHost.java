@@ -77,11 +77,15 @@ public final class ScriptHost implements AutoCloseable {
       return new ScriptEnd(
           end.state(), end.reason() == null ? null : batches.hidden(end.reason()), code);
     } catch (IOException e) {
+      String program = launch.command().get(0);
       String why = String.valueOf((e.getCause() == null ? e : e.getCause()).getMessage());
       return new ScriptEnd(
           RunState.FAILED,
-          "Cannot start %s: %s."
-              .formatted(launch.command().get(0), why.replaceFirst(".*error=\\d+, ", "")),
+          "Cannot start %s: %s.%s"
+              .formatted(
+                  program,
+                  why.replaceFirst(".*error=\\d+, ", ""),
+                  program.endsWith(".py") ? " Put python before it." : ""),
           null);
     }
   }

@@ -23,9 +23,9 @@ public record ModelNames(Sentences sentences) {
 
   public String of(RunView run) {
     if (run.script() != null) {
-return sentences.get("model.script", run.script().spec().title());
-}
-if (!run.hasKnownKind()) {
+      return sentences.get("model.script", run.script().spec().title());
+    }
+    if (!run.hasKnownKind()) {
       return run.modelName().isEmpty() ? "-" : run.modelName();
     }
     if (run.labelKind().hasBoxes()) {

@@ -52,7 +52,9 @@ public final class ScriptDiagnosis {
     Optional<Finding> untrained = layers.untrainedLayer();
     Optional<Finding> cause = seen.or(() -> rate.tooHigh(diverged.isPresent() || dead.isPresent()));
     List<Finding> found = new ArrayList<>();
-    Stream.of(cause, untrained, diverged, dead).flatMap(Optional::stream).forEach(found::add);
+    // Such a mistake can kill units, and their remedy would lead away from it.
+    Optional<Finding> deadAnyway = dead.filter(any -> seen.isEmpty());
+    Stream.of(cause, untrained, diverged, deadAnyway).flatMap(Optional::stream).forEach(found::add);
     Optional<Finding> evalMode = loop.evalMode();
     if (found.isEmpty()) {
       slowLearning()

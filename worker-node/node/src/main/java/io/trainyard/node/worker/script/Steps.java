@@ -19,7 +19,7 @@ record Steps(ScriptHost host, CompletableFuture<ScriptEnd> stopped) {
   private static final long PAUSE_SECONDS = 2;
 
   void say(String sentence) {
-    host.print("[trainyard] " + sentence);
+    host.print("trainyard: " + sentence);
   }
 
   void checkStop() {

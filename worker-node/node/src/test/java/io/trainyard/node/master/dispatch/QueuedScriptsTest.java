@@ -44,7 +44,8 @@ class QueuedScriptsTest {
 
     assertThat(plan()).containsExactly("a on lab-worker-1", "none on lab-worker-2");
     assertThat(reason("two"))
-        .isEqualTo("waits for a computer with 2 GPUs that allows scripts of alice");
+        .isEqualTo(
+            "waits for 2 GPUs: no connected computer that allows scripts of alice has that many");
     assertThat(reason("b")).startsWith("waits for a free worker");
   }
 
