@@ -26,6 +26,7 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -133,7 +134,7 @@ public final class RequestJsonReader {
       object = typeOf(name, object);
     }
     if (type.getPackage().equals(ScriptReport.class.getPackage())) {
-      return "given in the form that /docs shows";
+      return formOf(typeOf(path.get(path.size() - 1), object));
     }
     if (type == VersionRequest.class) {
       return switch (path.get(path.size() - 1)) {
@@ -146,6 +147,18 @@ public final class RequestJsonReader {
     }
     // Objects without their own record contain only texts.
     return object.isRecord() ? allowed(path.get(path.size() - 1)) : "a text";
+  }
+
+  /** The type of a field inside a list or a map is not known here. */
+  private static String formOf(Class<?> type) {
+    if (type == Object.class) {
+      return "given in the form that /docs shows";
+    } else if (type.isEnum()) {
+      return "one of " + Arrays.toString(type.getEnumConstants()).replaceAll("[\\[\\]]", "");
+    } else if (type.isRecord() || type == Map.class) {
+      return "an object";
+    }
+    return type == String.class ? "a text" : type == List.class ? "a list" : "a whole number";
   }
 
   private static Class<?> typeOf(String field, Class<?> object) {
