@@ -2,16 +2,21 @@ package io.trainyard.node.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trainyard.contract.journal.JournalEvent.AttemptFailed;
 import io.trainyard.contract.journal.JournalEvent.CancelRequested;
+import io.trainyard.contract.journal.JournalEvent.HandedOver;
 import io.trainyard.contract.journal.JournalEvent.Imported;
 import io.trainyard.contract.journal.JournalEvent.PauseRequested;
 import io.trainyard.contract.journal.JournalEvent.Removed;
 import io.trainyard.contract.journal.JournalEvent.SteerRequested;
+import io.trainyard.contract.journal.Owner;
+import io.trainyard.contract.run.RunError;
 import io.trainyard.contract.run.RunState;
 import io.trainyard.contract.run.SteerKey;
 import io.trainyard.contract.script.ScriptJob;
 import io.trainyard.contract.script.ScriptLimits;
 import io.trainyard.contract.team.Person;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ScriptRulesTest {
@@ -45,6 +50,30 @@ class ScriptRulesTest {
 
     assertThat(scenario.run("a").state()).isEqualTo(RunState.CANCELLED);
     assertThat(scenario.run("a").counting().metric(1, 1_000)).isTrue();
+  }
+
+  @Test
+  void aQueuedScriptWhoseEndNeverArrivesIsNotStartedAgain() {
+    Owner owner = scenario.worker("worker-1");
+    for (String run : List.of("silent", "shutDown", "cancelled")) {
+      scenario
+          .script(run, "alice", 0)
+          .opened(run, 1)
+          .claimed(run, owner)
+          .then(new PauseRequested(run));
+    }
+
+    scenario
+        .then(
+            new AttemptFailed("silent", 1, owner, new RunError(EndReasons.INTERNAL, "stopped"), 0))
+        .then(new HandedOver("shutDown", 1, owner, EndReasons.SHUTDOWN, 0))
+        .then(new CancelRequested("cancelled"))
+        .then(new HandedOver("cancelled", 1, owner, EndReasons.CANCEL, 0));
+
+    assertThat(scenario.run("silent").state()).isEqualTo(RunState.FAILED);
+    assertThat(scenario.run("shutDown").state()).isEqualTo(RunState.FAILED);
+    assertThat(scenario.run("cancelled").state()).isEqualTo(RunState.CANCELLED);
+    assertThat(scenario.registry().dispatched()).isEmpty();
   }
 
   @Test
