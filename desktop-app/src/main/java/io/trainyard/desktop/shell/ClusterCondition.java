@@ -2,6 +2,7 @@ package io.trainyard.desktop.shell;
 
 import io.trainyard.contract.cluster.ClusterView;
 import io.trainyard.contract.cluster.Health;
+import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.desktop.cluster.ClusterSnapshot;
 import io.trainyard.desktop.cluster.ConnectionState;
 import io.trainyard.desktop.context.PageContext;
@@ -51,7 +52,10 @@ record ClusterCondition(StatusTone tone, String word, String facts) {
                     embedded
                         ? texts.get("shell.embedded")
                         : texts.get("shell.clusterFacts", view.workers().size()));
-    return of(texts, StatusTone.of(state), state.name().toLowerCase(Locale.ROOT), facts);
+    String word =
+        AsSent.unknown(view.health(), "status")
+            .orElse(texts.get("shell.cluster." + state.name().toLowerCase(Locale.ROOT)));
+    return new ClusterCondition(StatusTone.of(state), word, facts);
   }
 
   private static ClusterCondition of(

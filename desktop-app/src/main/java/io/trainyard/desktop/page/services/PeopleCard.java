@@ -54,7 +54,8 @@ final class PeopleCard extends TitledCard {
     Person me = context.snapshot().me();
     if (!drawn.equals(List.of(people, me))) {
       drawn = List.of(people, me);
-      note().setText(texts.get("people.you", me.name(), texts.of("people.may.", me.role())));
+      String role = AsSent.unknown(me, "role").orElse(texts.of("people.may.", me.role()));
+      note().setText(texts.get("people.you", me.name(), role));
       grid.getChildren().clear();
       people.forEach(person -> addRow(person, me.role() == Role.ADMIN));
     }

@@ -47,7 +47,7 @@ record ServicesViewModel(
               view.health().node(),
               "",
               StatusTone.SUCCESS,
-              word(Health.State.UP),
+              texts.of("health.", Health.State.UP),
               List.of(view.version())));
     }
     return known.stream().map(service -> localService(service, Optional.empty())).toList();
@@ -76,7 +76,7 @@ record ServicesViewModel(
         ServiceNames.title(texts, check.name()),
         "",
         StatusTone.of(check.status()),
-        word(check.status()),
+        word(check, check.status()),
         List.of(texts.get("services.storage")));
   }
 
@@ -172,15 +172,15 @@ record ServicesViewModel(
         address,
         fault.map(StatusTone::of).orElseGet(() -> StatusTone.of(service.state())),
         fault
-            .map(this::word)
+            .flatMap(state -> health.map(check -> word(check, state)))
             .orElseGet(
                 () ->
                     AsSent.unknown(service, "state").orElse(texts.of("service.", service.state()))),
         facts);
   }
 
-  private String word(Health.State state) {
-    return texts.of("health.", state);
+  private String word(Health.Dependency check, Health.State state) {
+    return AsSent.unknown(check, "status").orElse(texts.of("health.", state));
   }
 
   private Optional<String> hitRate(ServiceKind kind) {
@@ -197,7 +197,7 @@ record ServicesViewModel(
   /** Services of a remote cluster: one entry per Kafka broker, one for each other service. */
   private List<ServiceSummary> remoteServices(ServiceKind kind, Health.Dependency dependency) {
     StatusTone tone = StatusTone.of(dependency.status());
-    String word = word(dependency.status());
+    String word = word(dependency, dependency.status());
     Double millis = dependency.latencyMillis();
     List<String> facts = new ArrayList<>();
     if (millis != null) {

@@ -75,8 +75,12 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
     }
     return cluster.problems().stream()
         .filter(check -> check.name().equals(service.kind().label()))
-        .flatMap(check -> status.faultOf(service, check).stream())
-        .map(Health.State::name)
+        .flatMap(
+            check ->
+                status
+                    .faultOf(service, check)
+                    .map(fault -> AsSent.word(check, "status", fault))
+                    .stream())
         .findFirst()
         .orElse(AsSent.word(service, "state", service.state()));
   }
@@ -104,11 +108,12 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
   }
 
   /** The unhealthy dependencies; empty if the cluster is UP. */
-  static List<String> describe(Health.State state, List<Health.Dependency> checks) {
+  static List<String> describe(Health health, Health.State state, List<Health.Dependency> checks) {
     if (state == Health.State.UP) {
       return List.of();
     }
-    List<String> lines = new ArrayList<>(List.of("The cluster is " + state + ":"));
+    String word = AsSent.word(health, "status", state);
+    List<String> lines = new ArrayList<>(List.of("The cluster is " + word + ":"));
     checks.stream()
         .filter(dependency -> dependency.why() != null)
         .forEach(d -> lines.add("  " + d.name() + ": " + d.why()));
@@ -117,7 +122,8 @@ record MasterReport(ClusterView cluster, Map<String, String> runNames, List<Clus
 
   /** Returns empty if the cluster is up. */
   List<String> problems() {
-    List<String> lines = new ArrayList<>(describe(cluster.overallState(), cluster.problems()));
+    List<String> lines =
+        new ArrayList<>(describe(cluster.health(), cluster.overallState(), cluster.problems()));
     lines(cluster.lostWorkers(), ": It is not responding, and gets no runs.").forEach(lines::add);
     return lines;
   }

@@ -173,7 +173,8 @@ public final class StatusCommand extends ProcessCommand {
   /** Prints problems only: a cluster can be DEGRADED although all of its processes run. */
   private void print(Optional<Health> health) {
     health.ifPresent(
-        now -> MasterReport.describe(now.status(), now.dependencies()).forEach(console::print));
+        now ->
+            MasterReport.describe(now, now.status(), now.dependencies()).forEach(console::print));
   }
 
   private int containers() throws Exception {

@@ -7,6 +7,7 @@ import io.trainyard.cli.text.Table;
 import io.trainyard.contract.codec.Words;
 import io.trainyard.contract.encoder.EncoderList;
 import io.trainyard.contract.encoder.EncoderView;
+import io.trainyard.contract.internal.compat.AsSent;
 import java.util.Locale;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -40,7 +41,7 @@ final class EncoderListCommand extends ClusterCommand {
   }
 
   private static String state(EncoderView encoder) {
-    String state = lowerCase(encoder.state());
+    String state = AsSent.unknown(encoder, "state").orElse(lowerCase(encoder.state()));
     return encoder.state().isFetching()
         ? state + ", " + 100 * encoder.doneBytes() / encoder.bytes() + " %"
         : state;

@@ -3,6 +3,7 @@ package io.trainyard.cli.search;
 import io.trainyard.cli.text.HyperparameterText;
 import io.trainyard.cli.text.QuantityFormat;
 import io.trainyard.contract.codec.Words;
+import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.search.SearchView;
 import io.trainyard.contract.search.TrialView;
 import java.util.ArrayList;
@@ -21,7 +22,8 @@ final class SearchDetailsText {
     Integer minutes = search.minutes();
     return "%s, %s of up to %s%s"
         .formatted(
-            search.method().name().toLowerCase(Locale.ROOT),
+            AsSent.unknown(search, "method")
+                .orElse(search.method().name().toLowerCase(Locale.ROOT)),
             QuantityFormat.count(search.runs(), "trial"),
             QuantityFormat.count(search.epochs(), "epoch"),
             minutes == null ? "" : ", " + QuantityFormat.count(minutes, "minute"));

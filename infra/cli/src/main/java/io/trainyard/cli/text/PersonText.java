@@ -1,5 +1,6 @@
 package io.trainyard.cli.text;
 
+import io.trainyard.contract.internal.compat.AsSent;
 import io.trainyard.contract.team.Person;
 import io.trainyard.contract.team.Role;
 import java.util.Locale;
@@ -20,13 +21,14 @@ public final class PersonText {
   /** Returns a text such as {@code a member with 10 GB of storage}. */
   public static String rights(Person person) {
     Long limit = limit(person);
-    return (person.role() == Role.ADMIN ? "an " : "a ")
-        + role(person)
+    String role = role(person);
+    return (role.matches("(?i)[aeiou].*") ? "an " : "a ")
+        + role
         + (limit == null ? "" : " with " + QuantityFormat.bytes(limit) + " of storage");
   }
 
   public static String role(Person person) {
-    return person.role().name().toLowerCase(Locale.ROOT);
+    return AsSent.unknown(person, "role").orElse(person.role().name().toLowerCase(Locale.ROOT));
   }
 
   /** Only members have a limit. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trainyard.cli.CommandTestCluster;
 import io.trainyard.cli.ExampleRuns;
+import io.trainyard.cli.text.PersonText;
 import io.trainyard.contract.api.Golden;
 import io.trainyard.contract.api.Route;
 import io.trainyard.contract.codec.Json;
@@ -125,6 +126,38 @@ class NewerMasterTest {
 
     assertThat(cluster.out())
         .contains("\"state\":\"MIGRATING\"", "{\"event\":\"artifact\",\"file\":\"plot.png\"}");
+  }
+
+  @Test
+  void showsAnUnknownStateOfAnEncoder() throws IOException {
+    cluster.on("/api/v1/encoders", golden(Route.ENCODERS, "MISSING", "VERIFYING"));
+
+    assertThat(cluster.run("encoder", "list")).isZero();
+
+    assertThat(cluster.out()).contains("VERIFYING").doesNotContain("missing");
+  }
+
+  @Test
+  void showsAnUnknownMethodOfASearch() throws IOException {
+    JsonNode search = golden(Route.SEARCH, "ASHA", "BAYES");
+    String id = search.path("searchId").asText();
+    cluster.on("/api/v1/searches/" + id, search);
+
+    assertThat(cluster.run("search", "show", id)).isZero();
+
+    assertThat(cluster.out()).contains("BAYES, 3 trials");
+  }
+
+  @Test
+  void namesAnUnknownRoleOfTheCaller() throws IOException {
+    cluster.on("/api/v1/me", golden(Route.ME, "MEMBER", "OWNER"));
+
+    assertThat(PersonText.you(cluster.client().people().me()))
+        .isEqualTo("You are alice, an OWNER.");
+  }
+
+  private static JsonNode golden(Route route, String known, String newer) throws IOException {
+    return tree(new String(Golden.answer(route).orElseThrow(), UTF_8).replace(known, newer));
   }
 
   private static JsonNode tree(String json) throws IOException {
