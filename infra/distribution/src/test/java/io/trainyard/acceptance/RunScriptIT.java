@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -163,8 +164,9 @@ class RunScriptIT {
                 "odd",
                 "[0]",
                 "lightning_loss",
-                "[0,1,2,3]",
-                "loss",
-                "[1,2,3,4,5]"));
+                "[0,1,2,3]"));
+    // Transformers logs through a pool of threads, so its points arrive in any order.
+    assertThat(Objects.requireNonNull(steps.get("loss")).replaceAll("[\\[\\]]", "").split(",", -1))
+        .containsExactlyInAnyOrder("1", "2", "3", "4", "5");
   }
 }

@@ -51,6 +51,9 @@ final class LargeRunMain implements TrainingListener {
   /** Like a checkpoint that is stored while the next round runs. */
   private final List<NetworkState> beingSaved = new ArrayList<>();
 
+  /** Moves only between epochs: the owner then reads its inbox, but a helper is never late. */
+  private long nanoTime;
+
   private LargeRunMain() {}
 
   public static void main(String[] args) throws IOException {
@@ -91,7 +94,6 @@ final class LargeRunMain implements TrainingListener {
     if (runId.equals("helped")) {
       awaitHelper(exchange, keys, job);
     }
-    // With a clock that stands still, a helper is never late.
     try (FixedHelperCoordinator helpers =
         new FixedHelperCoordinator(
             exchange,
@@ -103,7 +105,7 @@ final class LargeRunMain implements TrainingListener {
                 workers
                     .speeds()
                     .forEach(speed -> System.out.println("learned by " + speed.worker())),
-            () -> 0)) {
+            () -> nanoTime)) {
       TrainingOutcome outcome =
           new Trainer(System::nanoTime)
               .train(job, this, () -> false, SteeringSource.none(), helpers);
@@ -133,6 +135,7 @@ final class LargeRunMain implements TrainingListener {
   @Override
   public void checkpointPossible(RunningTraining training, boolean epochEnded) {
     if (epochEnded) {
+      nanoTime += Duration.ofSeconds(1).toNanos();
       beingSaved.forEach(NetworkState::release);
       beingSaved.clear();
       beingSaved.add(training.copyState().network());
