@@ -154,6 +154,13 @@ public final class HyperparameterCatalog {
           new HyperparameterDefinition.Builder<>(
                   "mirror", AUGMENTATION, new Switch(), model -> false)
               .onlyFor(not(LabelKind::hasBoxes)));
+  public static final HyperparameterDefinition<Boolean> MIRROR_AVERAGING =
+      since(
+          7,
+          new HyperparameterDefinition.Builder<>(
+                  "mirrorAveraging", AUGMENTATION, new Switch(), model -> true)
+              .onlyFor(not(LabelKind::hasBoxes)));
+
   public static final HyperparameterDefinition<Double> BRIGHTNESS =
       since(1, number("brightness", AUGMENTATION, 0.9).onlyFor(not(LabelKind::hasBoxes)));
 

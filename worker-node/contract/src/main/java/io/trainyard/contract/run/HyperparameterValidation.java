@@ -115,6 +115,9 @@ final class HyperparameterValidation {
     if (LayerSettings.lacksOutputDropout(chosen)) {
       chosen.put(LayerSettings.OUTPUT_DROPOUT, true);
     }
+    if (LayerSettings.lacksAveragedAnswers(chosen)) {
+      chosen.put(LayerSettings.AVERAGED_ANSWERS, true);
+    }
     if (LayerSettings.lacksScaledRounds(chosen, workers)) {
       chosen.put(LayerSettings.SCALED_ROUNDS, true);
     }

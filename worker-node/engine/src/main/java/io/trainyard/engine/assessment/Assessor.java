@@ -107,12 +107,14 @@ public final class Assessor {
   /** Returns how many of its first training items a single network predicts in its assessment. */
   public static int trainingSampleSize(TrainingJob job, int epochs) {
     long count =
-        trainingSampleSize(MAX_TRAINING_ITEMS, FinishedTraining.forwardPassBudget(job, epochs, 1));
+        trainingSampleSize(
+            job, MAX_TRAINING_ITEMS, FinishedTraining.forwardPassBudget(job, epochs, 1));
     return (int) Math.min(count, job.training().items());
   }
 
-  private static long trainingSampleSize(int maxItems, long forwardPasses) {
-    return Math.max(MIN_TRAINING_ITEMS, Math.min(maxItems, forwardPasses / 2));
+  private static long trainingSampleSize(TrainingJob job, int maxItems, long forwardPasses) {
+    int passesPerItem = job.layout().mirrorAveraging(job.hyperparameters()).isPresent() ? 2 : 1;
+    return Math.max(MIN_TRAINING_ITEMS, Math.min(maxItems, forwardPasses / 2 / passesPerItem));
   }
 
   /** Scores the networks without their trees on the first training items. */
@@ -120,7 +122,9 @@ public final class Assessor {
       throws IOException {
     ItemPredictor predictor = ItemPredictor.withoutTrees(training);
     List<Network> allNetworks = training.model().networks();
-    long count = trainingSampleSize(maxItems, training.forwardPassBudget() / allNetworks.size());
+    long count =
+        trainingSampleSize(
+            training.job(), maxItems, training.forwardPassBudget() / allNetworks.size());
     List<ScoredPrediction> predictions = new ArrayList<>();
     new AssessmentItemReader(training)
         .readFirst(

@@ -168,6 +168,13 @@ public final class HeapModel implements PredictingModel {
   }
 
   private float[] outputs(SimdNetwork network, Batch batch) {
+    return layout
+        .mirrorAveraging(provenance.hyperparameters())
+        .map(averaging -> averaging.meanOutputs(batch, view -> outputsOfOnePass(network, view)))
+        .orElseGet(() -> outputsOfOnePass(network, batch));
+  }
+
+  private float[] outputsOfOnePass(SimdNetwork network, Batch batch) {
     float[] outputs = network.predict(batch.features(), batch.items());
     for (int item = 0; item < batch.items(); item++) {
       layout.target().activate(outputs, item * layout.target().outputSize());

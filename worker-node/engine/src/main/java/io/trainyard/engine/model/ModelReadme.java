@@ -1,10 +1,12 @@
 package io.trainyard.engine.model;
 
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.engine.architecture.MirrorAveraging;
 import io.trainyard.engine.dl4j.Dl4jConfiguration;
 import io.trainyard.engine.export.Templates;
 import io.trainyard.engine.targets.TemperatureScaling;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +30,10 @@ public final class ModelReadme {
   public static Templates templates(ModelProvenance model, @Nullable Double threshold) {
     NetworkLayout layout = model.layout();
     boolean graph = Dl4jConfiguration.isGraph(layout.description());
+    Optional<MirrorAveraging> mirror = layout.mirrorAveraging(model.hyperparameters());
     boolean plain =
         model.networkCount() == 1
+            && mirror.isEmpty()
             && model.temperature() == null
             && !model.hyperparameters().trees();
     return ModelLabels.export(model, threshold)
@@ -49,6 +53,7 @@ public final class ModelReadme {
         .with("trees", model.hyperparameters().trees())
         .with("networks", model.networkCount())
         .with("minProbability", TemperatureScaling.MIN_PROBABILITY)
+        .withOptional("mirror", mirror.map(ModelReadme::mirrorIndexCode).orElse(null))
         .withOptional("temperature", model.temperature());
   }
 
@@ -69,6 +74,12 @@ public final class ModelReadme {
         .with("familiarity", familiarity)
         .with("assessment", assessment)
         .fill("other-files.md");
+  }
+
+  /** Returns the Java code for the index that the input {@code i} has in the mirror image. */
+  private static String mirrorIndexCode(MirrorAveraging mirror) {
+    return "i + (%1$s - 1 - 2 * (i / %2$s %% %1$s)) * %2$s"
+        .formatted(mirror.columns(), mirror.stride());
   }
 
   /** Returns the Java code that reshapes a flat item into the network's input. */

@@ -278,6 +278,14 @@ public final class Network implements TrainableNetwork {
    * Returns the outputs for a batch, such as class probabilities, with the shape (batch, output).
    */
   public float[] predict(Batch batch) {
+    return layout
+        .mirrorAveraging(hyperparameters)
+        .map(averaging -> averaging.meanOutputs(batch, computation::predict))
+        .orElseGet(() -> computation.predict(batch));
+  }
+
+  /** Leaves out the mirror images, so the outputs may not be the model's answers. */
+  public float[] predictInOnePass(Batch batch) {
     return computation.predict(batch);
   }
 

@@ -12,6 +12,7 @@ import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.architecture.InputFormat;
+import io.trainyard.engine.architecture.MirrorAveraging;
 import io.trainyard.engine.architecture.NetworkArchitecture;
 import io.trainyard.engine.architecture.OwnLayersArchitecture;
 import io.trainyard.engine.architecture.ShapeObstacle;
@@ -228,6 +229,13 @@ public record NetworkLayout(
   /** Returns whether these are the settings of a run of 0.6.0 whose dropout has never acted. */
   public boolean ignoresDropout(Hyperparameters settings) {
     return target.perItem().isPresent() && LayerSettings.lacksOutputDropout(settings.additional());
+  }
+
+  /** Returns empty if a run with these settings answers for a picture without its mirror image. */
+  public Optional<MirrorAveraging> mirrorAveraging(Hyperparameters settings) {
+    return settings.additional().containsKey(LayerSettings.AVERAGED_ANSWERS) && itemShape.rank() > 1
+        ? Optional.of(MirrorAveraging.of(itemShape, architecture.inputFormat()))
+        : Optional.empty();
   }
 
   /** Returns, for each input of the network, the index of its value in the stored item. */

@@ -2,6 +2,7 @@ package io.trainyard.engine.onnx;
 
 import io.trainyard.contract.codec.Json;
 import io.trainyard.contract.model.Remarks;
+import io.trainyard.engine.architecture.MirrorAveraging;
 import io.trainyard.engine.encoder.WeightsSource;
 import io.trainyard.engine.export.OnnxInputs;
 import io.trainyard.engine.graph.OnnxGraph;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import onnx.Onnx.ModelProto;
 
 /** Converts a trained model to the content of an ONNX file. */
@@ -33,9 +35,13 @@ final class OnnxConverter {
     OnnxGraph graph =
         provenance.embedding().isPresent() ? OnnxGraph.forEncoders() : new OnnxGraph();
     String items = inputs.addTo(graph, weights);
-    String outputs =
-        calibrated(
-            graph, meanOutputs(graph, model, inNetworkOrder(graph, layout, items)), provenance);
+    String ordered = inNetworkOrder(graph, layout, items);
+    String mean =
+        layout
+            .mirrorAveraging(provenance.hyperparameters())
+            .map(averaging -> meanWithMirrorImages(graph, model, averaging, ordered))
+            .orElseGet(() -> meanOutputs(graph, model, ordered));
+    String outputs = calibrated(graph, mean, provenance);
     ModelLabels.export(provenance, model.threshold()).addOutputs(graph, outputs);
     NoveltyDetector noveltyDetector = model.familiarity();
     if (noveltyDetector != null) {
@@ -61,6 +67,20 @@ final class OnnxConverter {
       case ROWS_AS_STEPS ->
           graph.transpose(graph.reshape(items, -1, shape.get(1), shape.get(0)), 0, 2, 1);
     };
+  }
+
+  /** The mirror images join the batch, so that the file has the weights only once. */
+  private static String meanWithMirrorImages(
+      OnnxGraph graph, ModelParameters model, MirrorAveraging averaging, String items) {
+    int columns = averaging.columns();
+    String reversed =
+        graph.columns(
+            graph.reshape(items, -1, columns, averaging.stride()),
+            LongStream.range(0, columns).map(column -> columns - 1 - column).toArray());
+    String mirrored = graph.apply("Reshape", reversed, graph.apply("Shape", items));
+    String outputs = meanOutputs(graph, model, graph.concat(0, items, mirrored));
+    List<String> halves = graph.addWithTwoOutputs("Split", outputs);
+    return graph.add("Mean", halves);
   }
 
   private static String meanOutputs(OnnxGraph graph, ModelParameters model, String items) {

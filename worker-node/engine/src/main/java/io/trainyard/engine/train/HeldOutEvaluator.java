@@ -1,5 +1,6 @@
 package io.trainyard.engine.train;
 
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.model.KnownPredictions;
 import io.trainyard.engine.model.Network;
@@ -64,9 +65,18 @@ final class HeldOutEvaluator {
     }
     evaluator.useSmallBatches(otherWork != null);
     double before = timer.seconds(TrainingPhase.VALIDATE);
+    evaluator.useOnePass(!isLastPlanned && !anyEpochCanBecomeModel());
     Optional<EvaluationResult> result = validate(sink);
+    evaluator.useOnePass(false);
     validationSeconds = timer.seconds(TrainingPhase.VALIDATE) - before;
     return result;
+  }
+
+  /** Then all epochs are scored as the model is. A fold keeps the predictions of its validation. */
+  private boolean anyEpochCanBecomeModel() {
+    return job.keepsBest()
+        || job.hyperparameters().get(HyperparameterCatalog.PATIENCE, job.layout().model()) > 0
+        || job.hyperparameters().folds() > 1;
   }
 
   private Optional<EvaluationResult> validate(SplitEvaluator.OutputSink sink) throws IOException {

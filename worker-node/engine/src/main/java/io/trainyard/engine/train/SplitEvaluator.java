@@ -34,6 +34,7 @@ public final class SplitEvaluator {
   private final SuspensionTimer stopSignal;
   private final PhaseTimer timer;
   private final Batch batch;
+  private boolean onePass;
 
   public SplitEvaluator(
       List<Network> networks,
@@ -103,7 +104,15 @@ public final class SplitEvaluator {
     batch.setLimit(small ? Math.min(SMALL_BATCH_SIZE, batch.capacity()) : batch.capacity());
   }
 
+  /** Lets a single network leave out the mirror images, which halves the time. */
+  void useOnePass(boolean wanted) {
+    onePass = wanted;
+  }
+
   private float[] outputs(Optional<List<float[]>> known) {
+    if (onePass) {
+      return networks.get(0).predictInOnePass(batch);
+    }
     if (known.isEmpty() || !isFirstOutput(known.get().get(0))) {
       return TrainedModel.meanOutputs(networks, batch);
     }

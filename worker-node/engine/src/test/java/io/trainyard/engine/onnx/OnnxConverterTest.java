@@ -50,7 +50,10 @@ class OnnxConverterTest {
                 Map.of("filters", List.of(9, 16, 12), "units", List.of(20, 10))),
             Arguments.of(ModelType.CNN, ItemShape.of(4, 4), Map.of("filters", List.of(16))),
             Arguments.of(ModelType.LSTM, colours, Map.of("units", List.of(20, 30, 25))));
-    return Stream.concat(defaults, chosen);
+    Stream<Arguments> mirrored =
+        Stream.of(ModelType.values())
+            .map(type -> Arguments.of(type, colours, Map.of("averagedAnswers", true)));
+    return Stream.of(defaults, chosen, mirrored).flatMap(some -> some);
   }
 
   @ParameterizedTest

@@ -3,18 +3,21 @@ package io.trainyard.engine.train;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.Batch;
 import io.trainyard.data.item.BatchLoader;
 import io.trainyard.data.item.InMemorySplitData;
 import io.trainyard.data.item.ItemShape;
+import io.trainyard.data.item.Split;
 import io.trainyard.data.synthetic.SyntheticDigits;
 import io.trainyard.engine.model.Network;
 import io.trainyard.engine.model.NetworkLayout;
 import io.trainyard.engine.targets.ClassificationTarget;
 import io.trainyard.engine.targets.EvaluationResult;
 import io.trainyard.engine.targets.Evaluator;
+import io.trainyard.engine.targets.HeldOutPrediction;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +25,7 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks how schedules and augmentation change a training. */
@@ -58,6 +62,58 @@ class SettingsEffectTest {
     assertThat(changed.trainLoss()).as("harder to learn").isGreaterThan(plain.trainLoss());
     assertThat(changed.test()).isEqualTo(evaluate(changed.network()));
     assertThat(changed.validation()).contains(changed.test());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"keep, last, false", "keep, best, true", "patience, 5, true"})
+  void mirrorImagesCountInEachScoreThatCanBeTheModels(
+      String key, String value, boolean inFirstEpoch) throws IOException {
+    Object typed = HyperparameterCatalog.find(key).orElseThrow().fromText(value);
+    List<Double> released = new ArrayList<>();
+    List<Double> averaged = new ArrayList<>();
+
+    TrainingOutcome.Finished before =
+        train(ModelType.MLP, Map.of(key, typed, "mirror", true), validationLosses(released));
+    TrainingOutcome.Finished now =
+        train(
+            ModelType.MLP,
+            Map.of(key, typed, "mirror", true, "averagedAnswers", true),
+            validationLosses(averaged));
+
+    assertThat(now.trainLoss()).isEqualTo(before.trainLoss());
+    assertThat(!averaged.get(0).equals(released.get(0))).isEqualTo(inFirstEpoch);
+    assertThat(now.test()).isEqualTo(evaluate(now.network())).isNotEqualTo(before.test());
+    assertThat(now.network().layout().target().evaluate(now.heldOut()).loss())
+        .isCloseTo(now.test().loss(), within(1e-6));
+  }
+
+  @Test
+  void theOutOfFoldPredictionsAreAveragedWithMirrorImages() throws IOException {
+    Map<String, Object> settings = Map.of("folds", 2, "mirror", true, "averagedAnswers", true);
+    TrainingOutcome.Finished finished = train(ModelType.MLP, settings, new TrainingListener() {});
+    HeldOutPrediction first =
+        finished.heldOut().stream()
+            .filter(item -> item.split() == Split.TRAINING && item.index() == 0)
+            .findFirst()
+            .orElseThrow();
+    Network network = finished.networks().get(first.fold());
+    Batch batch = network.newBatch(1);
+    try (BatchLoader items = training.inOrder()) {
+      assertThat(items.next(batch)).isTrue();
+    }
+
+    assertThat(first.outputs())
+        .containsExactly(network.predict(batch), within(1e-5f))
+        .isNotEqualTo(network.predictInOnePass(batch));
+  }
+
+  private static TrainingListener validationLosses(List<Double> losses) {
+    return new TrainingListener() {
+      @Override
+      public void epochDone(EpochReport report) {
+        losses.add(report.validation().orElseThrow().loss());
+      }
+    };
   }
 
   /** The largest change of a parameter in each iteration. */

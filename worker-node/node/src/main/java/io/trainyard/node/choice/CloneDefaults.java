@@ -68,6 +68,10 @@ public record CloneDefaults(
         && LayerSettings.lacksOutputDropout(parent.hyperparameters().additional())) {
       notes.add(SettingNote.DROPOUT_BEGINS.reason());
     }
+    if (clone.hyperparameters().additional().containsKey(LayerSettings.AVERAGED_ANSWERS)
+        && LayerSettings.lacksAveragedAnswers(parent.hyperparameters().additional())) {
+      notes.add(SettingNote.AVERAGING_BEGINS.reason());
+    }
     return new Choice(clone.hyperparameters(), given, notes);
   }
 

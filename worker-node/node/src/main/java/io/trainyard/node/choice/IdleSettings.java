@@ -3,6 +3,8 @@ package io.trainyard.node.choice;
 import static io.trainyard.contract.run.HyperparameterCatalog.GRADIENT;
 import static io.trainyard.contract.run.HyperparameterCatalog.KEEP;
 import static io.trainyard.contract.run.HyperparameterCatalog.LABEL_SMOOTHING;
+import static io.trainyard.contract.run.HyperparameterCatalog.MIRROR;
+import static io.trainyard.contract.run.HyperparameterCatalog.MIRROR_AVERAGING;
 import static io.trainyard.contract.run.HyperparameterCatalog.OPTIMIZER;
 import static io.trainyard.contract.run.HyperparameterCatalog.PATIENCE;
 import static io.trainyard.contract.run.HyperparameterCatalog.SCHEDULE;
@@ -53,6 +55,7 @@ public record IdleSettings(RunSpec run, Collection<String> given, TrainingData d
       case IDLE_SMOOTHING -> isGiven(LABEL_SMOOTHING, 0.0) && layout.target().labelSmoothing() > 0;
       case IDLE_SHIFT ->
           isGiven(SHIFT) && value(SHIFT) > 0 && layout.hasOwnLayers() && shiftInPixels() < 0.5;
+      case IDLE_AVERAGING -> isGiven(MIRROR_AVERAGING, true) && !value(MIRROR);
       case IDLE_PATIENCE -> isGiven(PATIENCE) && value(PATIENCE) >= epochs;
       case IDLE_KEEP -> isGiven(KEEP, "best") && epochs == 1 && !settings.fineTunes();
       default -> false;

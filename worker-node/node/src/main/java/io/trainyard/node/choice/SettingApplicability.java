@@ -84,8 +84,10 @@ record SettingApplicability(TrainingData data, ModelType model, Hyperparameters 
     } else if (type instanceof Layers) {
       boolean detector = data.kind().requiredEncoder().isPresent();
       return List.of(detector ? "conv 2" : model == ModelType.LSTM ? "lstm 2" : "dense 2");
+    } else if (type instanceof Switch) {
+      return List.of(String.valueOf(!setting.defaultOf(model).orElseThrow().equals(true)));
     }
-    return List.of(type instanceof Switch ? "true" : type instanceof DecimalNumber ? "0.1" : "2");
+    return List.of(type instanceof DecimalNumber ? "0.1" : "2");
   }
 
   private <T> boolean accepts(HyperparameterDefinition<T> setting, String value) {

@@ -80,7 +80,15 @@ class IdleSettingsIT {
   void eachSettingIsTriedHereOrHasATestOfItsOwn() {
     Stream<String> elsewhere =
         Stream.of(
-            "encoder", "fineTune", "trees", "answer", "gradient", "folds", "patience", "keep");
+            "encoder",
+            "fineTune",
+            "trees",
+            "answer",
+            "gradient",
+            "folds",
+            "patience",
+            "keep",
+            "mirrorAveraging");
 
     assertThat(Stream.concat(CHANGES.stream().map(change -> change.split("=", 2)[0]), elsewhere))
         .containsAll(
@@ -204,6 +212,8 @@ class IdleSettingsIT {
     "table, MLP, batchSize=8;warmupEpochs=0.1,",
     "recordings, LSTM, labelSmoothing=0, IDLE_SMOOTHING",
     "table, MLP, labelSmoothing=0,",
+    "pictures, CNN, mirrorAveraging=true, IDLE_AVERAGING",
+    "pictures, CNN, mirror=true;mirrorAveraging=true,",
     "table, MLP, epochs=5;patience=5, IDLE_PATIENCE",
     "table, MLP, epochs=5;patience=3,",
     "table, MLP, epochs=1;keep=best, IDLE_KEEP",

@@ -14,7 +14,14 @@ class SettingApplicabilityTest {
   @Test
   void photosHaveAugmentationAndNoTrees() {
     assertThat(of(PHOTOS, ModelType.MLP, Encoder.NONE, false).keys())
-        .contains("units", "layers", "mirror", "gradient", "labelSmoothing", "clipNorm")
+        .contains(
+            "units",
+            "layers",
+            "mirror",
+            "mirrorAveraging",
+            "gradient",
+            "labelSmoothing",
+            "clipNorm")
         .doesNotContain("trees", "recipe", "answer", "encoder", "fineTune", "filters");
     assertThat(of(PHOTOS, ModelType.CNN, Encoder.NONE, false).keys())
         .contains("units", "filters", "layers");
@@ -24,7 +31,7 @@ class SettingApplicabilityTest {
   void aFrozenEncoderNeitherAugmentsNorSamples() {
     assertThat(of(PHOTOS, ModelType.MLP, "dinov2-small", false).keys())
         .contains("encoder", "fineTune", "folds", "dropout")
-        .doesNotContain("mirror", "gradient", "trees");
+        .doesNotContain("mirror", "mirrorAveraging", "gradient", "trees");
   }
 
   @Test

@@ -59,7 +59,7 @@ class CloneSettingsTest {
     Run clone = cloneOf(parent, "{'dataset':'arrows'}");
 
     assertThat(settings(parent).additional()).containsEntry("mirror", true);
-    assertThat(settings(clone)).isEqualTo(settings(parent).without(HyperparameterCatalog.MIRROR));
+    assertThat(settings(clone)).isEqualTo(withoutMirroring(parent));
     assertThat(choice(clone).reason())
         .contains("Mirror: off instead of on.", "their direction may matter");
     assertThat(RunFacts.choice(choice(clone), Sentences.forWindow(Locale.GERMAN)))
@@ -132,7 +132,7 @@ class CloneSettingsTest {
     addVersion("arrows", 1_000);
 
     assertThat(settings(cloneOf(parent, "{'dataset':'badges@2'}")))
-        .isEqualTo(settings(parent).without(HyperparameterCatalog.MIRROR))
+        .isEqualTo(withoutMirroring(parent))
         .isNotEqualTo(settings(parent));
   }
 
@@ -198,6 +198,36 @@ class CloneSettingsTest {
   }
 
   @Test
+  void mirroringBringsAveragingUnlessItIsSwitchedOff() throws IOException {
+    Run usual = submit(CNN, "{'dataset':'badges'}");
+    Run off = submit(CNN, "{'dataset':'badges','mirrorAveraging':false}");
+    Run unmirrored = cloneOf(usual, "{'mirror':false}");
+
+    assertThat(
+            List.of(
+                usual,
+                cloneOf(unmirrored, "{'mirror':true}"),
+                cloneOf(off, "{'mirrorAveraging':true}")))
+        .allSatisfy(run -> assertThat(settings(run).additional()).containsKey("averagedAnswers"));
+    assertThat(List.of(off, unmirrored, cloneOf(off, "{'dataset':'flags'}")))
+        .noneMatch(run -> settings(run).additional().containsKey("averagedAnswers"));
+    assertThat(settings(usual).since()).isEqualTo(7);
+  }
+
+  @Test
+  void aReleasedRunThatMirrorsAveragesInItsCloneAndNotInItsRetry() throws IOException {
+    var stored = new Hyperparameters(1, 8, 0.01, 1, Map.of("mirror", true));
+    Run parent = released(new RunSpec(CNN, "badges", stored, null, List.of()));
+    journal.scenario.then(new CancelRequested(parent.id()));
+
+    Run clone = cloneOf(parent, "{}");
+
+    assertThat(settings(clone).additional()).containsEntry("averagedAnswers", true);
+    assertThat(choice(clone).codedReasons()).containsExactly(SettingNote.AVERAGING_BEGINS.reason());
+    assertThat(settings(submissions.retry(parent.id(), null))).isEqualTo(stored);
+  }
+
+  @Test
   void aWarningEndsWithItsCause() throws IOException {
     Run parent = submit(ModelType.MLP, "{'optimizer':'adamw'}");
 
@@ -242,6 +272,11 @@ class CloneSettingsTest {
     assertThat(Objects.requireNonNull(submissions.defaults("badges").rules()).dependent())
         .containsAll(changed.keySet())
         .doesNotContain("optimizer", "layers");
+  }
+
+  private static Hyperparameters withoutMirroring(Run run) {
+    Hyperparameters rest = settings(run).without(HyperparameterCatalog.MIRROR);
+    return TaskRequest.DEFAULTS.toSpec(CNN, rest).hyperparameters();
   }
 
   private Run released(RunSpec spec) {

@@ -196,7 +196,7 @@ class SubmissionServiceTest {
     TaskRequest request = with(Map.of("shift", 0.1, "mirror", true));
 
     assertThat(submit(ModelType.LSTM, request).spec().hyperparameters().additional())
-        .isEqualTo(Map.of("shift", 0.1, "mirror", true));
+        .isEqualTo(Map.of("shift", 0.1, "mirror", true, "averagedAnswers", true));
   }
 
   private void assertRefused(ModelType model, String key, String value, String message) {

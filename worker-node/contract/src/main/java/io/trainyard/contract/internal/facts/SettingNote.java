@@ -23,6 +23,9 @@ public enum SettingNote {
   MIRROR_KEPT,
   /** The dropout that a clone inherits had no effect in its parent. */
   DROPOUT_BEGINS,
+
+  /** A clone averages with mirror images, which its parent of an earlier version did not. */
+  AVERAGING_BEGINS,
   /** The run is too short for its fixed workers (their number, the most that it suits). */
   MANY_WORKERS,
   /** Muon trains on fixed workers by the method of 0.6.0. */
@@ -36,6 +39,7 @@ public enum SettingNote {
   IDLE_WARMUP,
   IDLE_SMOOTHING,
   IDLE_SHIFT,
+  IDLE_AVERAGING,
   IDLE_PATIENCE,
   IDLE_KEEP;
 

@@ -31,6 +31,15 @@ public final class LayerSettings {
    */
   public static final String SCALED_ROUNDS = "scaledRounds";
 
+  /**
+   * The key that marks a run with {@code mirror} and {@code mirrorAveraging}. Runs of earlier
+   * versions lack it, and their models must answer as before.
+   */
+  public static final String AVERAGED_ANSWERS = "averagedAnswers";
+
+  private static final List<String> MARKS =
+      List.of(OUTPUT_DROPOUT, SCALED_ROUNDS, AVERAGED_ANSWERS);
+
   private static final List<String> SIZES = List.of("units", "filters");
 
   private LayerSettings() {}
@@ -96,16 +105,22 @@ public final class LayerSettings {
         && !values.containsKey(SCALED_ROUNDS);
   }
 
+  /** Returns whether the settings ask for mirror averaging, but lack {@link #AVERAGED_ANSWERS}. */
+  public static boolean lacksAveragedAnswers(Map<String, ?> values) {
+    return Boolean.TRUE.equals(values.get(HyperparameterCatalog.MIRROR.key()))
+        && !Boolean.FALSE.equals(values.get(HyperparameterCatalog.MIRROR_AVERAGING.key()))
+        && !values.containsKey(AVERAGED_ANSWERS);
+  }
+
   /** Returns the oldest version that knows the marks among the values: 7 for 0.7.0. */
   public static int sinceOfMarks(Map<String, ?> values) {
-    return values.containsKey(OUTPUT_DROPOUT) || values.containsKey(SCALED_ROUNDS) ? 7 : 1;
+    return MARKS.stream().anyMatch(values::containsKey) ? 7 : 1;
   }
 
   /** Returns the values without the marks, which are no settings of a user. */
   public static Map<String, Object> unmarked(Map<String, Object> values) {
     Map<String, Object> rest = new LinkedHashMap<>(values);
-    rest.remove(OUTPUT_DROPOUT);
-    rest.remove(SCALED_ROUNDS);
+    MARKS.forEach(rest::remove);
     return rest;
   }
 
