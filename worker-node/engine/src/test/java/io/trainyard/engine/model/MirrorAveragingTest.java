@@ -3,6 +3,7 @@ package io.trainyard.engine.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
@@ -14,7 +15,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,18 +72,37 @@ class MirrorAveragingTest {
     assertThat(ModelReadme.of(model.provenance())).contains("## Mirror images");
   }
 
+  @Test
+  void theReadmeOfAReleasedModelLacksOnlyTheSectionOnMirrorImages() {
+    String averaged = readmeBeforeProgram(AVERAGED);
+
+    assertThat(averaged).contains("swapped.\n\n## Mirror images", "does.\n\n## Use the model");
+    assertThat(readmeBeforeProgram(RELEASED))
+        .isEqualTo(averaged.replaceAll("(?s)## Mirror images.*(?=## Use)", ""));
+  }
+
+  private static String readmeBeforeProgram(Hyperparameters settings) {
+    var preparation = new PicturePreparation(PicturePreparation.Fit.PAD);
+    String readme = ModelReadme.of(provenance(ModelType.CNN, settings, preparation));
+    return readme.substring(0, readme.indexOf("```"));
+  }
+
+  private static ModelProvenance provenance(
+      ModelType type, Hyperparameters settings, @Nullable PicturePreparation preparation) {
+    return ModelProvenance.untrained(
+            type,
+            "0f".repeat(32),
+            false,
+            SHAPE.dimensions(),
+            List.of("0", "1", "2"),
+            settings,
+            preparation)
+        .withProgress(settings, 1, 3);
+  }
+
   private static TrainedModel model(
       ModelType type, Hyperparameters settings, int networks, Network.Factory factory) {
-    ModelProvenance provenance =
-        ModelProvenance.untrained(
-                type,
-                "0f".repeat(32),
-                false,
-                SHAPE.dimensions(),
-                List.of("0", "1", "2"),
-                settings,
-                null)
-            .withProgress(settings, 1, 3);
+    ModelProvenance provenance = provenance(type, settings, null);
     return new TrainedModel(
         IntStream.range(0, networks)
             .mapToObj(seed -> new Hyperparameters(1, 8, 0.001, seed, settings.additional()))
