@@ -93,7 +93,7 @@ def _coco(folder: Path) -> Iterator[Picture]:
 
 def _yolo(folder: Path) -> Iterator[Picture]:
     names = yaml.safe_load(next(folder.glob("**/data.yaml")).read_text())["names"]
-    for file in sorted(folder.glob("**/images/*.jpg")):
+    for file in sorted(folder.glob("**/images/*.*")):
         columns, rows = Image.open(file).size
         lines = (file.parents[1] / f"labels/{file.stem}.txt").read_text().splitlines()
         boxes = []

@@ -21,6 +21,7 @@ record ReasonValues(Translations texts) {
           ReasonCode.SETTING_NEEDS_VALIDATION,
           ReasonCode.SETTING_NEEDS_PICTURES,
           ReasonCode.SETTING_NEEDS_CLASSES,
+          ReasonCode.SETTING_NEEDS_BOXES,
           ReasonCode.SETTING_NOT_WITH_TAGS,
           ReasonCode.SETTING_NOT_WITH_ENCODER,
           ReasonCode.SETTING_NEEDS_VALUES,

@@ -132,6 +132,7 @@ class FindingTextsTest {
               200, 17);
       case LABEL_GIVEN_AWAY -> of("folgt aus a, b.", "a, b", "--column a=left-out");
       case OVERFITTING_TAGS -> of("im Mittel 99 % bei den Trainingsdaten, aber nur 74 %", 99, 74);
+      case RESOLUTION_TOO_LOW -> of("Bei der Auflösung 448", 448, 20, 75, 1260);
       case OBJECTS_TOO_SMALL ->
           of(
               "31 % der 40 Objekte, die in den skalierten Bildern kleiner als 28 x 28 Pixel sind, aber 88 % der größeren. Fügen Sie den Datensatz mit der Größe 588x588",

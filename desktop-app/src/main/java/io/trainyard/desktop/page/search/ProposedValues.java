@@ -31,6 +31,7 @@ record ProposedValues(ModelOptions options, ModelOption model, SearchMethod meth
           Map.entry("warmupEpochs", "0,0.5,1"),
           Map.entry("labelSmoothing", "0,0.1,0.2"),
           Map.entry("clipNorm", "0,1,5"),
+          Map.entry("resolution", "448,672,896"),
           Map.entry("folds", "3,5,10"),
           Map.entry("shift", "0,0.1,0.2"),
           Map.entry("rotation", "0,10,20"),

@@ -14,7 +14,10 @@ public record BoxLabel(String format) {
   /** The side of the encoder's patches in pixels. Both sides of an item are multiples of it. */
   public static final int PATCH = 14;
 
-  /** The longest side of an item, because the time of the attention grows with its fourth power. */
+  /**
+   * The longest side that is encoded in one piece, because the time of the attention grows with its
+   * fourth power.
+   */
   public static final int MAX_SIDE = 64 * PATCH;
 
   public BoxLabel {

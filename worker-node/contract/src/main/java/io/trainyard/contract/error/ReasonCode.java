@@ -116,6 +116,8 @@ public enum ReasonCode {
   /** The master has chosen an encoder for photos, or for boxes (encoder). */
   CHOSE_PHOTO_ENCODER,
   CHOSE_DETECTOR,
+  /** A detector sees tiles (their number along each side, a resolution without tiles). */
+  SEES_TILES,
   /** The accurate encoder would take too long (fast encoder, accurate one, its minutes). */
   CHOSE_FAST_ENCODER,
   /** The master has chosen an encoder for texts (encoder, 1 if they are in English or else 0). */
@@ -202,6 +204,7 @@ public enum ReasonCode {
   /** The label is tags (key). */
   SETTING_NOT_WITH_TAGS,
   SETTING_NOT_WITH_BOXES,
+  SETTING_NEEDS_BOXES,
   /** A search varies the hyperparameter, but has fewer than two values for it (its key). */
   SETTING_NEEDS_VALUES,
   /** A search has a range for a hyperparameter that needs single values (its key). */

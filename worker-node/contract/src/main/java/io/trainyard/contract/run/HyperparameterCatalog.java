@@ -9,6 +9,7 @@ import static java.util.function.Predicate.not;
 
 import io.trainyard.contract.dataset.LabelKind;
 import io.trainyard.contract.encoder.Encoder;
+import io.trainyard.contract.internal.label.Tiles;
 import io.trainyard.contract.internal.layers.LayerText;
 import io.trainyard.contract.run.HyperparameterDefinition.Group;
 import io.trainyard.contract.run.HyperparameterType.Choice;
@@ -105,6 +106,16 @@ public final class HyperparameterCatalog {
           6,
           new HyperparameterDefinition.Builder<>(
               LayerText.KEY, NETWORK, new HyperparameterType.Layers(), model -> LayerText.AUTO));
+  public static final HyperparameterDefinition<Long> RESOLUTION =
+      since(
+          7,
+          new HyperparameterDefinition.Builder<>(
+                  "resolution",
+                  NETWORK,
+                  new WholeNumber(Tiles.AS_STORED, Tiles.MAX_RESOLUTION),
+                  model -> model == ModelType.MLP ? Long.valueOf(Tiles.AS_STORED) : null)
+              .onlyFor(LabelKind::hasBoxes));
+
   public static final HyperparameterDefinition<Double> DROPOUT =
       since(1, number("dropout", NETWORK, 0.9));
 

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,6 +103,8 @@ public final class HyperparameterDefinition<T> {
   public Optional<ReasonCode> obstacleWith(LabelKind label) {
     if (labels.test(label)) {
       return Optional.empty();
+    } else if (Stream.of(LabelKind.values()).filter(labels).allMatch(LabelKind::hasBoxes)) {
+      return Optional.of(ReasonCode.SETTING_NEEDS_BOXES);
     } else if (label.isOneValue()) {
       return Optional.of(
           label.hasClasses() ? ReasonCode.SETTING_NEEDS_NUMBER : ReasonCode.SETTING_NEEDS_CLASSES);

@@ -127,6 +127,11 @@ public enum FindingCode {
    * items can be larger or else 0, that larger size as rows x columns).
    */
   OBJECTS_TOO_SMALL,
+  /**
+   * A detector misses small objects in pictures that it scales down (its resolution, percent found,
+   * the small objects, the stored side).
+   */
+  RESOLUTION_TOO_LOW,
   /** A detector misses a rare class (class, its objects, of which were found). */
   RARE_OBJECTS_MISSED,
   /** A detector that is not good has had few pictures (training pictures). */

@@ -130,11 +130,16 @@ final class BoxStaging {
     if (options.rows() != null && options.columns() != null) {
       return DetectionSize.nearest(new PictureSize(options.rows(), options.columns()));
     }
-    return DetectionSize.choose(
-        sample.stream()
-            .map(one -> new PictureSize(one.size().height(), one.size().width()))
-            .toList(),
-        sample.stream().flatMapToDouble(one -> one.annotation().objectSizes(one.size())).toArray());
+    double[] objects =
+        sample.stream().flatMapToDouble(one -> one.annotation().objectSizes(one.size())).toArray();
+    PictureSize chosen =
+        DetectionSize.choose(
+            sample.stream()
+                .map(one -> new PictureSize(one.size().height(), one.size().width()))
+                .toList(),
+            objects);
+    DetectionSize.aboutTiles(chosen, objects).ifPresent(files.notes()::add);
+    return chosen;
   }
 
   private Decoded decode(Annotated picture) throws IOException, UnreadablePictureException {

@@ -29,7 +29,19 @@ class DetectionSizeTest {
   @Test
   void aWantedSizeIsLimited() {
     assertThat(DetectionSize.nearest(new PictureSize(10, 1024)))
-        .isEqualTo(new PictureSize(56, 896));
+        .isEqualTo(new PictureSize(56, 1022));
+  }
+
+  @Test
+  void tinyObjectsGetTwoTokensInWholeTilesUpToTheLargestItem() {
+    double[] tiny = {0.01, 1.0 / 32, 0.2, 0.2};
+    PictureSize size = DetectionSize.choose(List.of(WIDE), tiny);
+
+    assertThat(size).isEqualTo(new PictureSize(672, 896));
+    assertThat(DetectionSize.aboutTiles(size, tiny).orElseThrow()).contains("1/32", "672x896");
+    assertThat(DetectionSize.aboutTiles(size, new double[] {0.04})).isEmpty();
+    assertThat(DetectionSize.choose(List.of(TALL), new double[] {0.001}))
+        .isEqualTo(new PictureSize(1260, 966));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.trainyard.engine.assessment;
 
+import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.internal.label.PictureBoxes;
 import io.trainyard.contract.score.Assessment;
 import io.trainyard.contract.score.Estimate;
@@ -8,6 +9,7 @@ import io.trainyard.contract.score.FindingCode;
 import io.trainyard.contract.score.ItemPage;
 import io.trainyard.contract.score.Remedy;
 import io.trainyard.contract.score.ScoreMetric;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.data.item.Split;
 import io.trainyard.engine.detection.score.BoxThreshold;
 import io.trainyard.engine.detection.score.DetectorScores;
@@ -16,6 +18,7 @@ import io.trainyard.engine.diagnosis.Diagnosis;
 import io.trainyard.engine.model.ModelProvenance;
 import io.trainyard.engine.targets.HeldOutPrediction;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -84,8 +87,13 @@ record DetectorAssessor(FinishedTraining training, Diagnosis diagnosis) {
     if (useless && tooShort.isPresent()) {
       return tooShort.stream();
     }
-    List<Integer> shape = training.provenance().itemShape();
-    MissedObjects missed = new MissedObjects(scores, shape.get(0), shape.get(1));
+    ItemShape map = training.provenance().layout().itemShape();
+    MissedObjects missed =
+        new MissedObjects(
+            scores,
+            BoxLabel.PATCH * map.length(1),
+            BoxLabel.PATCH * map.length(2),
+            Collections.max(training.provenance().itemShape()));
     int pictures = Math.toIntExact(training.trainedItemCount());
     return Stream.of(
             tooShort,

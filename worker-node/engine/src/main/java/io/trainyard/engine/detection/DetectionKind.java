@@ -6,6 +6,7 @@ import io.trainyard.contract.dataset.PicturePreparation;
 import io.trainyard.contract.encoder.Encoder;
 import io.trainyard.contract.error.CodedReason;
 import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import io.trainyard.data.item.ItemShape;
@@ -47,7 +48,8 @@ public record DetectionKind(PicturePreparation picture) implements ModelKind {
 
   @Override
   public Optional<Embedding> embedding(ModelType model, Hyperparameters settings, ItemShape item) {
-    return Optional.of(new TokenMapEmbedding(item));
+    long resolution = settings.get(HyperparameterCatalog.RESOLUTION, ModelType.MLP);
+    return Optional.of(new TokenMapEmbedding(item, (int) resolution));
   }
 
   @Override

@@ -115,7 +115,7 @@ public record PictureEmbedding(Encoder encoder, ItemShape picture) implements Em
     return scaled(0) == picture.length(0) ? wide : resized(graph, wide, scaled(0), scaled(1));
   }
 
-  private static String resized(OnnxGraph graph, String pictures, int rows, int columns) {
+  static String resized(OnnxGraph graph, String pictures, int rows, int columns) {
     String items = graph.add("Shape", List.of(pictures), OnnxAttribute.of("end", 2));
     String shape = graph.concat(0, items, graph.integers(rows, columns));
     String resized =

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import onnx.Onnx.AttributeProto;
 import onnx.Onnx.AttributeProto.AttributeType;
+import onnx.Onnx.GraphProto;
 import org.nd4j.shade.protobuf.ByteString;
 import org.nd4j.shade.protobuf.UnknownFieldSet;
 
@@ -40,6 +41,10 @@ public final class OnnxAttribute {
 
   public static AttributeProto of(String name, String value) {
     return named(name, AttributeType.STRING).setS(ByteString.copyFromUtf8(value)).build();
+  }
+
+  static AttributeProto of(String name, GraphProto value) {
+    return named(name, AttributeType.GRAPH).setG(value).build();
   }
 
   public static AttributeProto ofFloats(String name, int count, IntToDoubleFunction value) {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import onnx.Onnx.AttributeProto;
 import onnx.Onnx.GraphProto;
 import onnx.Onnx.ModelProto;
@@ -147,6 +148,32 @@ public final class OnnxGraph {
     List<String> outputs = List.of(unique(operator), unique(operator));
     addNode(operator, List.of(inputs), outputs);
     return outputs;
+  }
+
+  /**
+   * Computes a body for each entry along the first axis of these tensors, one after the other, and
+   * stacks its results. All of them are floats.
+   */
+  public String scan(List<String> tensors, Function<List<String>, String> body) {
+    List<String> entries = tensors.stream().map(tensor -> unique("entry")).toList();
+    int first = graph.getNodeCount();
+    String result = body.apply(entries);
+    GraphProto.Builder inner = GraphProto.newBuilder().setName(unique("body"));
+    List<NodeProto> nodes = List.copyOf(graph.getNodeList());
+    inner.addAllNode(nodes.subList(first, nodes.size())).addOutput(floatsOfAnyShape(result));
+    entries.forEach(entry -> inner.addInput(floatsOfAnyShape(entry)));
+    graph.clearNode().addAllNode(nodes.subList(0, first));
+    return add(
+        "Scan",
+        tensors,
+        OnnxAttribute.of("body", inner.build()),
+        OnnxAttribute.of("num_scan_inputs", tensors.size()));
+  }
+
+  private static ValueInfoProto floatsOfAnyShape(String name) {
+    ValueInfoProto.Builder value = ValueInfoProto.newBuilder().setName(name);
+    value.getTypeBuilder().getTensorTypeBuilder().setElemType(TensorType.FLOAT.code());
+    return value.build();
   }
 
   private void addNode(

@@ -49,7 +49,8 @@ public final class ModelLabels {
           new DetectionExport(
               model.labels(),
               model.calibration(),
-              ((DetectionTarget) model.layout().target()).grid());
+              ((DetectionTarget) model.layout().target()).grid(),
+              new ItemShape(model.itemShape()));
     };
   }
 }

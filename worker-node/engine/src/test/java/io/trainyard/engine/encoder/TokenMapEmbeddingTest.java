@@ -1,7 +1,9 @@
 package io.trainyard.engine.encoder;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import io.trainyard.contract.internal.label.Tiles;
 import io.trainyard.data.item.ItemContent;
 import io.trainyard.data.item.ItemShape;
 import java.io.IOException;
@@ -13,13 +15,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TokenMapEmbeddingTest {
   private static final ItemShape PICTURE = ItemShape.of(28, 56, 3);
-  private static final TokenMapEmbedding STEP = new TokenMapEmbedding(PICTURE);
+  private static final TokenMapEmbedding STEP = new TokenMapEmbedding(PICTURE, Tiles.AS_STORED);
   private static final float ZERO = 128 * (1f / 255);
 
   @TempDir static Path folder;
 
   private static float[] embed(float[] picture) throws IOException {
-    try (Embedder embedder = STEP.open(new TinyWeights(folder))) {
+    return embed(STEP, picture);
+  }
+
+  private static float[] embed(TokenMapEmbedding step, float[] picture) throws IOException {
+    try (Embedder embedder = step.open(new TinyWeights(folder))) {
       return embedder.embed(List.of(ItemContent.of(picture)))[0];
     }
   }
@@ -54,5 +60,38 @@ class TokenMapEmbeddingTest {
 
     assertThat(filledColumns(embed(picture))).containsExactly(1, 2);
     assertThat(filledColumns(embed(new float[picture.length]))).isEmpty();
+  }
+
+  @Test
+  void aTiledMapIsTheMeanOfEachTileAndTheEnlargedOverview() throws IOException {
+    ItemShape wide = ItemShape.of(28, 1036, 3);
+    float[] picture = SampleItems.pictureItem(wide, 1).numbers();
+    float[] upperRight = new float[14 * 518 * 3];
+    for (int row = 0; row < 14; row++) {
+      System.arraycopy(picture, (1036 * row + 518) * 3, upperRight, 518 * row * 3, 518 * 3);
+    }
+
+    float[] map = embed(new TokenMapEmbedding(wide, 1036), picture);
+
+    float[] tile = embed(new TokenMapEmbedding(ItemShape.of(14, 518, 3), 518), upperRight);
+    float[] overview = embed(new TokenMapEmbedding(wide, 518), picture);
+    // Column 41 of the map is column 4 of the tile, and lies between 20 and 21 of the overview.
+    for (int channel = 0; channel < 384; channel++) {
+      float[] parts = {
+        tile[37 * channel + 4], overview[37 * channel + 20], overview[37 * channel + 21]
+      };
+      if (IntStream.range(0, 3).allMatch(i -> parts[i] > 0 && parts[i] < 1)) {
+        assertThat(map[2 * 74 * channel + 41])
+            .isCloseTo((parts[0] + 0.75f * parts[1] + 0.25f * parts[2]) / 2, within(1.1f / 255));
+      }
+    }
+  }
+
+  @Test
+  void onlyAnotherViewOfThePictureHasAnotherId() {
+    assertThat(STEP.id())
+        .isEqualTo("dinov2-small/tokens1/28x56x3")
+        .isEqualTo(new TokenMapEmbedding(PICTURE, 56).id())
+        .isNotEqualTo(new TokenMapEmbedding(PICTURE, 112).id());
   }
 }

@@ -83,7 +83,7 @@ record EncodedSample(
    * Writes a photo for an untrained detector. It is turned, has other proportions than an item, and
    * is so large that the decoder skips pixels.
    */
-  static EncodedSample forDetector(Path folder) throws IOException {
+  static EncodedSample forDetector(Path folder, int resolution) throws IOException {
     ItemShape shape = ItemShape.of(56, 84, 3);
     BufferedImage photo = new BufferedImage(2400, 1700, BufferedImage.TYPE_3BYTE_BGR);
     photo
@@ -101,7 +101,13 @@ record EncodedSample(
             16,
             0.001,
             7L,
-            Map.of("encoder", Encoder.DINOV2_SMALL.key(), "units", List.of(8, 8)));
+            Map.of(
+                "encoder",
+                Encoder.DINOV2_SMALL.key(),
+                "units",
+                List.of(8, 8),
+                "resolution",
+                resolution));
     ModelProvenance provenance =
         TrainedSamples.provenance(ModelType.MLP, shape, 2, preparation, settings)
             .with(new Calibration(null, null, null, null, PredictedObjects.MIN_THRESHOLD));

@@ -173,9 +173,10 @@ class ExportProgramsIT {
     assertAnswers(model, TestModels.predict(model, List.of(item))[0], 2e-2, List.of("picture.png"));
   }
 
-  @Test
-  void forADetector() throws Exception {
-    EncodedSample sample = EncodedSample.forDetector(folder);
+  @ParameterizedTest
+  @ValueSource(ints = {0, 560})
+  void forADetector(int resolution) throws Exception {
+    EncodedSample sample = EncodedSample.forDetector(folder, resolution);
     WeightsSource weights = new PublishedWeights();
     sample.exportTo(folder, weights);
     BoundingBox place = PaddedPicture.placeOf(1700, 2400, ItemShape.of(56, 84, 3));

@@ -31,11 +31,7 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
     Optional<Encoder> required = data.kind().requiredEncoder();
     if (required.isPresent()) {
       ModelAdvice advice = data.kind().advice(data.view(), data.manifest(), cluster::workers);
-      List<CodedReason> why =
-          List.of(
-              CodedReason.of(advice.reason(), advice.values().toArray()),
-              encodingTime(required.get()));
-      return new Recommendation(ModelType.MLP, data.defaults(required.get()), ModelChoice.of(why));
+      return detector(CodedReason.of(advice.reason(), advice.values().toArray()), given);
     }
     Optional<Encoder> wanted = given.encoderInFront();
     if (wanted.isPresent()) {
@@ -54,6 +50,15 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
             ? forSetting(ModelType.MLP, HyperparameterCatalog.RECIPE.key(), given)
             : follow(advice, given);
     return new ForecasterChoice(data, cluster).addTo(network, advice.forecaster(), given);
+  }
+
+  private Recommendation detector(CodedReason why, GivenSettings given) {
+    DetectorRecipes recipes = new DetectorRecipes(data);
+    Hyperparameters seen = recipes.withResolutionOf(given);
+    List<CodedReason> sentences = new ArrayList<>(List.of(why));
+    recipes.aboutTiles(seen).ifPresent(sentences::add);
+    sentences.add(encodingTime(seen));
+    return new Recommendation(ModelType.MLP, recipes.standard(), ModelChoice.of(sentences));
   }
 
   private Recommendation follow(ModelAdvice advice, GivenSettings given) {
@@ -147,8 +152,12 @@ record ModelChooser(TrainingData data, ClusterResources cluster) {
   }
 
   CodedReason encodingTime(Encoder encoder) {
+    return encodingTime(data.defaults(encoder));
+  }
+
+  private CodedReason encodingTime(Hyperparameters settings) {
     long items = data.view().items();
-    Embedding embedding = data.embedding(ModelType.MLP, data.defaults(encoder)).orElseThrow();
+    Embedding embedding = data.embedding(ModelType.MLP, settings).orElseThrow();
     double seconds = embedding.seconds(items, cluster.threads().free());
     return seconds <= 100
         ? CodedReason.of(ReasonCode.ENCODING_SECONDS, items, 5 * (int) Math.ceil(seconds / 5))

@@ -118,7 +118,9 @@ public record TrainingData(
   Hyperparameters defaults(ModelType model, GivenSettings given) {
     ConvnetDefaults convnet = new ConvnetDefaults(this, given);
     if (kind().requiredEncoder().isPresent()) {
-      return Hyperparameters.defaultsOf(model, view);
+      return model == ModelType.MLP
+          ? new DetectorRecipes(this).standard()
+          : Hyperparameters.defaultsOf(model, view);
     } else if (model == ModelType.MLP && given.wantsTabularRecipe()) {
       return TabularRecipe.defaultsFor(view);
     } else if (model == ModelType.MLP && kind().offers(Encoder.Input.TEXTS, shape())) {
@@ -133,7 +135,9 @@ public record TrainingData(
   }
 
   Hyperparameters defaults(Encoder encoder) {
-    return Hyperparameters.defaultsOf(encoder, view);
+    return kind().requiredEncoder().equals(Optional.of(encoder))
+        ? new DetectorRecipes(this).standard()
+        : Hyperparameters.defaultsOf(encoder, view);
   }
 
   /** Throws an UnsupportedShapeException if the workers cannot train this network on it. */
@@ -168,9 +172,9 @@ public record TrainingData(
     return kind().embedding(model, settings, shape());
   }
 
-  /** Returns the embedding that every run on this dataset needs, if there is one. */
-  public Optional<Embedding> requiredEmbedding() {
-    return kind().requiredEncoder().flatMap(encoder -> embedding(ModelType.MLP, defaults(encoder)));
+  /** Returns the embedding of a run, if every run on this dataset needs one. */
+  public Optional<Embedding> requiredEmbedding(RunSpec run) {
+    return kind().requiredEncoder().flatMap(any -> embedding(run.model(), run.hyperparameters()));
   }
 
   Optional<SplitEncoder> splitEncoder(Hyperparameters settings) {

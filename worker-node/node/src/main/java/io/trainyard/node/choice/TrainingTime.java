@@ -41,6 +41,7 @@ record TrainingTime(TrainingData data, int threads, FreeComputers free, List<Run
           "units",
           "filters",
           "encoder",
+          "resolution",
           "fineTune",
           "recipe",
           "folds",
@@ -183,7 +184,10 @@ record TrainingTime(TrainingData data, int threads, FreeComputers free, List<Run
   private boolean isEncoded(Hyperparameters settings) {
     return Encoder.of(settings).isPresent()
         && earlier.stream()
-            .anyMatch(run -> Encoder.of(run.spec().hyperparameters()).equals(Encoder.of(settings)));
+            .map(run -> run.spec().hyperparameters())
+            .filter(other -> Encoder.of(other).equals(Encoder.of(settings)))
+            .map(other -> data.embedding(ModelType.MLP, other))
+            .anyMatch(data.embedding(ModelType.MLP, settings)::equals);
   }
 
   /** A trial, or a run that had help, says little about a single run on one computer. */

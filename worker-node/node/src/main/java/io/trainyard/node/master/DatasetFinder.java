@@ -87,8 +87,8 @@ record DatasetFinder(Datasets datasets) {
   /**
    * Refuses a run whose embeddings would fill the disk. Only those of a detector are that large.
    */
-  void checkRoom(TrainingData data) {
-    data.requiredEmbedding()
+  void checkRoom(RunSpec run, TrainingData data) {
+    data.requiredEmbedding(run)
         .ifPresent(embedding -> datasets.checkRoomFor(data.manifest(), embedding));
   }
 

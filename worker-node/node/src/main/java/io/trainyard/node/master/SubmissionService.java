@@ -279,7 +279,7 @@ public final class SubmissionService {
     DatasetFinder.Found known = datasets.find(request.datasetOrDefault(), needsDefaults);
     RunSpec spec = complete(model, request, known);
     known.check(spec);
-    known.stored().ifPresent(datasets::checkRoom);
+    known.stored().ifPresent(data -> datasets.checkRoom(spec, data));
     RunSpec timed =
         known
             .stored()
@@ -298,7 +298,7 @@ public final class SubmissionService {
 
   private NewRun checked(NewRun run, DatasetFinder.Found known) {
     known.check(run.spec());
-    known.stored().ifPresent(datasets::checkRoom);
+    known.stored().ifPresent(data -> datasets.checkRoom(run.spec(), data));
     return run.on(known);
   }
 }

@@ -81,7 +81,7 @@ class IdleSettingsIT {
     Stream<String> elsewhere =
         Stream.of(
             "encoder",
-            "fineTune",
+            "resolution", "fineTune",
             "trees",
             "answer",
             "gradient",

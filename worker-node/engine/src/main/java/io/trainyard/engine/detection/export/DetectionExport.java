@@ -1,7 +1,7 @@
 package io.trainyard.engine.detection.export;
 
-import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.detection.PredictedObjects;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.detection.BoxGrid;
 import io.trainyard.engine.detection.score.BoxThreshold;
 import io.trainyard.engine.export.LabelExport;
@@ -12,12 +12,12 @@ import io.trainyard.engine.targets.Calibration;
 import java.util.List;
 
 /** Exports the outputs of a detector: the class, the probability and the box of each object. */
-public record DetectionExport(List<String> labels, Calibration calibration, BoxGrid grid)
+public record DetectionExport(
+    List<String> labels, Calibration calibration, BoxGrid grid, ItemShape picture)
     implements LabelExport {
   @Override
   public void addOutputs(OnnxGraph graph, String logits) {
-    double spacing = (double) BoxLabel.PATCH / BoxGrid.SPLIT;
-    OnnxBoxDecoder.Boxes found = new OnnxBoxDecoder(graph, grid, spacing).decode(logits);
+    OnnxBoxDecoder.Boxes found = new OnnxBoxDecoder(graph, grid, picture).decode(logits);
     String names = graph.apply("Gather", graph.texts(labels), found.classes());
     graph.outputOfObjects("labels", names, TensorType.STRING, List.of());
     graph.outputOfObjects("probabilities", found.probabilities(), TensorType.FLOAT, List.of());

@@ -1,6 +1,7 @@
 package io.trainyard.engine.detection.export;
 
 import io.trainyard.contract.detection.PredictedObjects;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.detection.BoxDecoder;
 import io.trainyard.engine.detection.BoxGrid;
 import io.trainyard.engine.graph.OnnxGraph;
@@ -11,9 +12,9 @@ import java.util.stream.LongStream;
 /**
  * Does in an ONNX graph what {@link BoxGrid} and {@link BoxDecoder} do in Java, for one picture.
  *
- * @param spacing the distance between the places of the grid, in pixels
+ * @param picture the shape of the input, in whose pixels the boxes are
  */
-record OnnxBoxDecoder(OnnxGraph graph, BoxGrid grid, double spacing) {
+record OnnxBoxDecoder(OnnxGraph graph, BoxGrid grid, ItemShape picture) {
   /** The names of tensors with one row for each box, the most probable first. */
   record Boxes(String classes, String probabilities, String corners) {}
 
@@ -61,7 +62,9 @@ record OnnxBoxDecoder(OnnxGraph graph, BoxGrid grid, double spacing) {
             "Add",
             graph.floats(List.of(grid.places(), BoxGrid.SIDES), centres),
             graph.apply("Mul", distances, graph.row(-1, -1, 1, 1)));
-    return graph.apply("Mul", corners, graph.scalar(spacing));
+    float across = (float) (picture.length(1) / grid.frame().width());
+    float down = (float) (picture.length(0) / grid.frame().height());
+    return graph.apply("Mul", corners, graph.row(across, down, across, down));
   }
 
   /** Returns the indices of the candidates that non-maximum suppression keeps, in their order. */

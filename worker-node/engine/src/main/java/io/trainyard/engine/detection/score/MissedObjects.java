@@ -2,6 +2,7 @@ package io.trainyard.engine.detection.score;
 
 import io.trainyard.contract.detection.BoxLabel;
 import io.trainyard.contract.internal.label.ClassBox;
+import io.trainyard.contract.run.HyperparameterCatalog;
 import io.trainyard.contract.score.ClassFigures;
 import io.trainyard.contract.score.Finding;
 import io.trainyard.contract.score.FindingCode;
@@ -11,21 +12,26 @@ import io.trainyard.engine.detection.score.DetectorScores.Recall;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
  * Looks for a kind of object that a detector finds significantly less often than others.
  *
- * @param rows with {@code columns} the size of an item in pixels
+ * @param rows with {@code columns} the size in pixels at which the detector sees an item
+ * @param storedSide the longer side of a stored item
  */
-public record MissedObjects(DetectorScores scores, int rows, int columns) {
+public record MissedObjects(DetectorScores scores, int rows, int columns, int storedSide) {
 
   /** An object with less area than a square of this side is small. */
   private static final int SMALL_SIDE = 2 * BoxLabel.PATCH;
 
   private static final double ADVISED_ZOOM = 1.5;
   private static final double MIN_ZOOM = 1.2;
+
+  /** An upload takes no larger {@code resize}. */
+  private static final int MAX_RESIZE = 73 * BoxLabel.PATCH;
 
   /** With fewer objects, single ones decide a recall. */
   private static final int MIN_OBJECTS = 5;
@@ -48,7 +54,7 @@ public record MissedObjects(DetectorScores scores, int rows, int columns) {
   /** With a better AP50, only the threshold hides the objects. */
   private static final double POOR_AP50 = 0.6;
 
-  /** Advises a larger size of the items, or tiles if they can hardly be larger. */
+  /** Advises all stored pixels, or else larger items, or cutting the pictures. */
   public Optional<Finding> tooSmall() {
     Predicate<ClassBox> isSmall =
         box -> box.bounds().area() * rows * columns < SMALL_SIDE * SMALL_SIDE;
@@ -60,7 +66,14 @@ public record MissedObjects(DetectorScores scores, int rows, int columns) {
             < MIN_LOST_SHARE * (small.objects() + larger.objects())) {
       return Optional.empty();
     }
-    double zoom = Math.min(ADVISED_ZOOM, (double) BoxLabel.MAX_SIDE / Math.max(rows, columns));
+    int side = Math.max(rows, columns);
+    if (storedSide >= MIN_ZOOM * side) {
+      Remedy finer = Remedy.cloneWith(Map.of(HyperparameterCatalog.RESOLUTION.key(), storedSide));
+      return Optional.of(
+          FindingCode.RESOLUTION_TOO_LOW.with(
+              finer, side, percent(small), (int) small.objects(), storedSide));
+    }
+    double zoom = Math.min(ADVISED_ZOOM, (double) MAX_RESIZE / side);
     return Optional.of(
         FindingCode.OBJECTS_TOO_SMALL.with(
             Remedy.none(),

@@ -9,6 +9,7 @@ import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
 import io.trainyard.contract.detection.BoundingBox;
 import io.trainyard.contract.internal.label.ClassBox;
+import io.trainyard.data.item.ItemShape;
 import io.trainyard.engine.detection.BoxGrid;
 import io.trainyard.engine.detection.DetectionTarget;
 import io.trainyard.engine.graph.OnnxGraph;
@@ -50,7 +51,7 @@ class OnnxBoxDecoderTest {
   private static float[] decodeInOnnx(float[] logits) throws OrtException {
     OnnxGraph graph = OnnxGraph.forEncoders();
     OnnxBoxDecoder.Boxes found =
-        new OnnxBoxDecoder(graph, GRID, 1)
+        new OnnxBoxDecoder(graph, GRID, ItemShape.of(2 * GRID.rows(), 2 * GRID.columns(), 3))
             .decode(graph.input("logits", TensorType.FLOAT, List.of(logits.length)));
     String rows =
         graph.concat(

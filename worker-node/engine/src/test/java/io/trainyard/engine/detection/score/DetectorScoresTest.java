@@ -100,9 +100,12 @@ class DetectorScoresTest {
   void missedSmallObjectsAskForALargerSizeOrForTiles() {
     add(20, List.of(fish(1, LARGE), fish(1, SMALL)), List.of(fish(0.9, LARGE)));
 
-    assertThat(new MissedObjects(scores(), 280, 392).tooSmall().orElseThrow().text())
+    assertThat(new MissedObjects(scores(), 280, 392, 392).tooSmall().orElseThrow().text())
         .contains("0 % of the 20 objects", "but 100 % of the larger", "--resize 420x588");
-    assertThat(new MissedObjects(scores(), 840, 840).tooSmall().orElseThrow().text())
+    Finding scaledDown = new MissedObjects(scores(), 280, 392, 840).tooSmall().orElseThrow();
+    assertThat(scaledDown.text()).contains("At the resolution 392");
+    assertThat(scaledDown.remedy().command("r")).contains("trainyard clone r --set resolution=840");
+    assertThat(new MissedObjects(scores(), 896, 896, 896).tooSmall().orElseThrow().text())
         .contains("tiles");
   }
 
@@ -112,7 +115,7 @@ class DetectorScoresTest {
     add(20, both, both);
     add(40, both, List.of());
 
-    assertThat(new MissedObjects(scores(), 392, 392).tooSmall()).isEmpty();
+    assertThat(new MissedObjects(scores(), 392, 392, 392).tooSmall()).isEmpty();
   }
 
   @Test
@@ -120,11 +123,11 @@ class DetectorScoresTest {
     add(40, List.of(fish(1, LARGE)), List.of(fish(0.9, LARGE)));
     add(2, List.of(new ClassBox(2, 1, LARGE)), List.of());
     add(6, List.of(new ClassBox(2, 1, LARGE)), List.of(new ClassBox(2, 0.3, LARGE)));
-    assertThat(new MissedObjects(scores(), 392, 392).rareClass()).isEmpty();
+    assertThat(new MissedObjects(scores(), 392, 392, 392).rareClass()).isEmpty();
 
     add(8, List.of(new ClassBox(1, 1, LARGE)), List.of());
 
-    assertThat(new MissedObjects(scores(), 392, 392).rareClass().map(Finding::values))
+    assertThat(new MissedObjects(scores(), 392, 392, 392).rareClass().map(Finding::values))
         .contains(List.of("ray", 8, 0));
   }
 

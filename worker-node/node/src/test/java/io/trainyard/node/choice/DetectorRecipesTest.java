@@ -1,0 +1,90 @@
+package io.trainyard.node.choice;
+
+import static io.trainyard.contract.run.HyperparameterCatalog.RESOLUTION;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trainyard.contract.dataset.DatasetManifest;
+import io.trainyard.contract.dataset.DatasetSplit;
+import io.trainyard.contract.dataset.PicturePreparation;
+import io.trainyard.contract.detection.BoxLabel;
+import io.trainyard.contract.error.CodedReason;
+import io.trainyard.contract.error.ReasonCode;
+import io.trainyard.contract.run.Hyperparameters;
+import io.trainyard.contract.run.ModelType;
+import io.trainyard.contract.run.TaskRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DetectorRecipesTest {
+  private static TrainingData boxes(int side, int classes) {
+    DatasetSplit heldOut = new DatasetSplit(50, List.of());
+    return TrainingData.of(
+        "boxes",
+        new DatasetManifest(
+            DatasetManifest.IMAGE_CLASSIFICATION,
+            List.of(side, side, 3),
+            classes,
+            IntStream.range(0, classes).mapToObj(i -> "class " + i).toList(),
+            false,
+            null,
+            null,
+            new DatasetSplit(400, List.of()),
+            heldOut,
+            heldOut,
+            new PicturePreparation(
+                PicturePreparation.Fit.PAD, null, null, null, null, null, new BoxLabel("COCO"))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {392, 448, 896, 1260})
+  void theRecipesCanBeTrainedAndTakeLongerAndLonger(int side) {
+    TrainingData data = boxes(side, 3);
+    TrainingTime time = TrainingTime.on(data, new FakeResources());
+
+    List<Hyperparameters> recipes = new DetectorRecipes(data).all();
+
+    recipes.forEach(recipe -> data.checkTrainable(ModelType.MLP, recipe));
+    assertThat(recipes.indexOf(data.defaults(ModelType.MLP))).isBetween(1, recipes.size() - 2);
+    assertThat(recipes.stream().map(recipe -> time.seconds(ModelType.MLP, recipe)))
+        .isSorted()
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void onlyLargeItemsGetTilesAndManyClassesFewerOfThem() {
+    assertThat(boxes(448, 3).defaults(ModelType.MLP).since()).isEqualTo(6);
+    assertThat(boxes(1260, 3).defaults(ModelType.MLP).get(RESOLUTION, ModelType.MLP))
+        .isEqualTo(1260);
+    assertThat(boxes(1260, 300).defaults(ModelType.MLP).get(RESOLUTION, ModelType.MLP))
+        .isBetween(519L, 1259L);
+  }
+
+  @Test
+  void theChoiceNamesTheTilesOfTheResolutionThatTheRunGets() {
+    ModelChooser chooser = new ModelChooser(boxes(1260, 3), new FakeResources());
+    GivenSettings coarse = GivenSettings.NONE.with(Map.of(RESOLUTION.key(), 448));
+
+    assertThat(chooser.choose(GivenSettings.NONE).choice().codedReasons())
+        .contains(CodedReason.of(ReasonCode.SEES_TILES, 3, 448));
+    assertThat(chooser.choose(coarse).choice().codedReasons())
+        .extracting(CodedReason::code)
+        .containsExactly("CHOSE_DETECTOR", "ENCODING_MINUTES");
+  }
+
+  @Test
+  void otherLabelsHaveNoResolution() {
+    TrainingData photos = ExampleData.pictures(500, 64, 3);
+    Hyperparameters settings = photos.defaults(ModelType.MLP).with(RESOLUTION, 448L);
+
+    assertThatThrownBy(
+            () ->
+                DatasetCompatibility.check(
+                    TaskRequest.DEFAULTS.toSpec(ModelType.MLP, settings), photos))
+        .hasMessageContaining("resolution works only for object detection");
+  }
+}
