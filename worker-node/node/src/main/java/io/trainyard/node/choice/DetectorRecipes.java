@@ -3,14 +3,14 @@ package io.trainyard.node.choice;
 import static io.trainyard.contract.run.HyperparameterCatalog.RESOLUTION;
 import static io.trainyard.contract.run.HyperparameterCatalog.UNITS;
 
-import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.CodedReason;
-import java.util.Optional;
+import io.trainyard.contract.error.ReasonCode;
 import io.trainyard.contract.error.TrainyardException;
 import io.trainyard.contract.internal.label.Tiles;
 import io.trainyard.contract.run.Hyperparameters;
 import io.trainyard.contract.run.ModelType;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,7 +33,7 @@ record DetectorRecipes(TrainingData data) {
         Stream.concat(
                 Stream.of(standard),
                 SIDES.stream().filter(higher -> higher > 1.2 * side).map(this::at))
-            .map(DetectorRecipes::withLargeHead)
+            .map(this::withLargeHead)
             .filter(this::fitsWorker);
     return Stream.of(quicker, Stream.of(standard), better).flatMap(some -> some).toList();
   }
@@ -67,8 +67,10 @@ record DetectorRecipes(TrainingData data) {
     return Hyperparameters.defaultsOf(ModelType.MLP, data.view()).with(RESOLUTION, (long) side);
   }
 
-  private static Hyperparameters withLargeHead(Hyperparameters recipe) {
-    return recipe.with(UNITS, LARGE_HEAD).withEpochs(MORE_EPOCHS * recipe.epochs());
+  private Hyperparameters withLargeHead(Hyperparameters recipe) {
+    Hyperparameters longer = recipe.withEpochs(MORE_EPOCHS * recipe.epochs());
+    Hyperparameters large = longer.with(UNITS, LARGE_HEAD);
+    return fitsWorker(large) ? large : longer;
   }
 
   private int sideOf(Hyperparameters recipe) {

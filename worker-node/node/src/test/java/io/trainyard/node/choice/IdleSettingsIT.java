@@ -81,7 +81,8 @@ class IdleSettingsIT {
     Stream<String> elsewhere =
         Stream.of(
             "encoder",
-            "resolution", "fineTune",
+            "resolution",
+            "fineTune",
             "trees",
             "answer",
             "gradient",
